@@ -169,6 +169,42 @@ struct NamedGoalTests {
         #expect(open.step == nil)
     }
 
+    @Test(
+        "a change counts by what it has done to the object, and not by the words of its request",
+        arguments: [
+            ("kubectl label cm tea a=b", true),
+            (
+                #"kubectl patch cm tea --type=json -p '[{"value":{"a":"b"},"op":"add","path":"/metadata/labels"}]'"#,
+                true
+            ),
+            (
+                "kubectl get cm tea -o json | jq '.metadata.labels.a=\"b\"' | kubectl replace -f -",
+                true
+            ),
+            (
+                "kubectl get cm tea -o json | jq '.metadata.labels.a=\"b\"' | kubectl replace --force -f -",
+                false
+            ),
+            ("kubectl annotate cm tea a=b", false),
+            ("kubectl label cm tea a=b --dry-run=server", false),
+        ])
+    func changes(_ line: String, _ counts: Bool) throws {
+        let open = try OpenLab(
+            "goal: did change verb=updated kind=ConfigMap name=tea sets=metadata.labels.a=b")
+        open.window.type(Self.tea, line)
+        #expect((open.step == nil) == counts && open.points == (counts ? 1 : 0))
+    }
+
+    @Test("a change can remove a field, and check shows a line end in a value")
+    func removedField() throws {
+        let open = try OpenLab(
+            "goal: did change sets=data.price=\nname: Remove\ngoal: configmap/tea has {.data.a} = b\nname: Add"
+        )
+        open.window.type(Self.tea, #"kubectl patch cm tea -p '{"data":{"price":null,"a":"b\n"}}'"#)
+        let said = open.window.type("check")
+        #expect(said.contains("[x] Remove") && said.contains(#"= b\n"#))
+    }
+
     @Test("output that an earlier step has saved keeps its source")
     func savedOutput() throws {
         let source = "\nfrom: did request resource=namespaces"

@@ -50,7 +50,7 @@ struct QuizTests {
                 "answer: no\nwrong yes: x",
                 [
                     "no", "N", "No, it stays.", "不会", "否", "it will not", "it can't",
-                    "I think it doesn't",
+                    "I think it doesn't","I don't think so",
                 ],
                 ["yes", "Y", "会", "是的", "I think it does"], ["maybe", "3"]
             ),
@@ -104,8 +104,8 @@ struct QuizTests {
             ),
             (
                 "option: the file\noption: only the variable\noption: both\nanswer: b\nwrong a: x",
-                ["b", "B)", "option b", "the variable", "b. the variable", "选 b"],
-                ["a", "file"], ["d", "a b", "the", "2"]
+                ["b", "B)", "option b", "the variable", "b. the variable", "b, it stays", "选 b"],
+                ["a", "file"], ["d", "a b", "a, b", "the", "2"]
             ),
         ])
     func spellings(_ lines: String, right: [String], mistaken: [String], unclear: [String]) throws {
@@ -117,6 +117,21 @@ struct QuizTests {
         ] {
             for answer in answers { #expect(key.judge(answer) == judgement, "\(answer)") }
         }
+    }
+
+    @Test("a yes or no goes to the one open question that takes it, if the newest one does not")
+    func lateAnswer() throws {
+        let lab = try Self.lab(
+            """
+            ```question first\nask: Is it?\nanswer: no\nwrong yes: x\nbecause: So.\n```
+            ```step zero\ndo: Do.\ngoal: configmap/zero is there\nsolution: kubectl create cm zero\n```
+            ```question second\nask: How many?\nanswer: 0\nwrong 1: x\nbecause: So.\n```
+
+            """)
+        var quiz = Quiz(lab.questions)
+        for place in 0...1 { quiz.ask(before: place, in: NoCluster()) }
+        _ = quiz.take("no", Texts(.english), in: NoCluster())
+        #expect(quiz.results == ["first": true] && quiz.current == 1)
     }
 
     @Test(

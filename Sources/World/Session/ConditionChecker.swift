@@ -96,7 +96,9 @@ struct ConditionChecker: Sendable {
             let found = Self.text(at: path, in: object)
             if found == value { return .holds }
             return .differs(
-                found.isEmpty ? "\(name) has no \(path)" : "\(name) still has \(path) = \(found)")
+                found.isEmpty
+                    ? "\(name) has no \(path)"
+                    : "\(name) still has \(path) = \(found.replacing("\n", with: "\\n"))")
         case .isInState("Running"):
             let phase = object["status"]["phase"].string ?? "unknown"
             guard phase == "Running" else { return .differs("\(name) is \(phase)") }

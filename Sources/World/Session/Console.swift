@@ -13,6 +13,9 @@ package protocol ClusterView {
     /// It takes none of the cluster's time. The name `*` stands for the list of all objects.
     func cachedValues(of reference: FieldReference) -> [String]?
 
+    /// The write to an object that has this id in the cluster's `History`; nil once it is forgotten.
+    func write(withID id: Int) -> History.Write?
+
     /// Runs a lab's script where the learner does not see it; returns why it has failed, if it has.
     func runHidden(_ script: String) -> String?
 
@@ -67,6 +70,8 @@ extension Console {
 }
 
 extension ClusterView {
+    package func write(withID id: Int) -> History.Write? { nil }
+
     package func runHidden(_ script: String) -> String? { "this console runs no scripts" }
 
     package func runHiddenWithClients(_ script: String) -> String? { runHidden(script) }

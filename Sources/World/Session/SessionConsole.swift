@@ -1,7 +1,7 @@
 import API
 import Cluster
 import Encoding
-import Simulation
+package import Simulation
 package import Transcript
 
 /// A session as a console: each command runs at pace instant, up to the limits of `CommandLimit`.
@@ -157,6 +157,8 @@ package final class SessionConsole: Console {
         }
         return value ?? nil
     }
+
+    package func write(withID id: Int) -> History.Write? { session.simulation.history[id]?.write }
 
     package func cachedValues(of reference: FieldReference) -> [String]? {
         guard let object = cachedObject(of: reference),

@@ -17,7 +17,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
     private(set) var conditions: [Condition] = []
 
     enum Kind: String, CaseIterable {
-        case request, etcd, connect, lookup, run, read, write, variable
+        case request, etcd, connect, lookup, run, read, write, variable, change
 
         var fields: [Field] {
             let own: [Field] =
@@ -33,6 +33,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
                 case .run: [.arguments, .outcome]
                 case .read, .write: [.path]
                 case .variable: [.name, .value]
+                case .change: [.verb, .kind, .namespace, .name, .user, .sets]
                 }
             return own + [.from, .program, .command, .running]
         }
@@ -42,6 +43,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             switch self {
             case .run: [.program, .command, .arguments]
             case .variable: [.name]
+            case .change: [.kind]
             case .request, .etcd, .connect, .lookup, .read, .write: [.resource, .path]
             }
         }
@@ -49,7 +51,8 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
 
     enum Field: String {
         case from, program, user, method, path, verb, resource, namespace, name, status, via
-        case verified, key, value, endpoint, outcome, to, arguments, body, command, query, running
+        case verified, key, value, endpoint, outcome, to, arguments, body, command, query, running,
+            kind, sets
         case refusedBy = "refused-by"
         case dryRun = "dry-run"
 
@@ -101,6 +104,13 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             if let known = field.values, !value.parts(between: "|").allSatisfy(known.contains) {
                 throw LabError("\(word): \(field.rawValue) is \(known.joined(separator: ", "))")
             }
+            if kind == .change, field == .verb,
+                value.parts(between: "|").contains(where: {
+                    History.Write.Verb(rawValue: $0) == nil
+                })
+            {
+                throw LabError("\(word): the verb of a change is created, updated, deleted")
+            }
             if kind == .request {
                 try RequestWords.check(value.parts(between: "|"), of: field.rawValue)
             }
@@ -145,13 +155,15 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             let patterns = filled[condition] ?? condition.patterns(in: view)
             filled[condition] = patterns
             let value = values[condition.field] ?? ""
+            let all = condition.field == .sets ? value.parts(between: "\n") : [value]
             return !patterns.isEmpty
-                && patterns.contains(where: value.fits(wildcard:)) != condition.isNegated
+                && all.contains { patterns.contains(where: $0.fits(wildcard:)) }
+                    != condition.isNegated
         }
         var match = Match()
         for place in within.clamped(to: record.sequence.indices)
         where Kind(record.sequence[place].action) == kind {
-            let values = Self.fields(of: record.sequence[place], in: record)
+            let values = Self.fields(of: record.sequence[place], in: record, view)
             var wrong = conditions.filter { !$0.hasReference && !fits($0, values) }.map(\.field)
             if !namesDryRun, values[.dryRun] == "true", values[.refusedBy] == Self.none {
                 wrong.append(.dryRun)
@@ -174,7 +186,9 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
         !match(record, in: view).places.isEmpty
     }
 
-    private static func fields(of effect: Effect, in record: CommandRecord) -> [Field: String] {
+    private static func fields(of effect: Effect, in record: CommandRecord, _ view: any ClusterView)
+        -> [Field: String]
+    {
         let own: [Field: String] =
             switch effect.action {
             case .request(let request):
@@ -203,7 +217,16 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
                 ]
             case .read(.file(let path)), .write(let path): [.path: path]
             case .read(.variable(let name, let value)): [.name: name, .value: value]
-            case .change: [:]
+            case .change(.object(let id)):
+                view.write(withID: id).map {
+                    [
+                        .verb: $0.verb.rawValue, .kind: $0.subject.kind,
+                        .namespace: $0.subject.namespace,
+                        .name: $0.subject.name, .user: $0.user,
+                        .sets: $0.setFields.joined(separator: "\n"),
+                    ]
+                } ?? [:]
+            case .change(.file), .change(.shell): [:]
             }
         return own.merging([
             .from: effect.host, .program: effect.program, .command: effect.subcommand,
@@ -223,7 +246,8 @@ extension EffectPattern.Kind {
         case .read(.file): self = .read
         case .write: self = .write
         case .read(.variable): self = .variable
-        case .change: return nil
+        case .change(.object): self = .change
+        case .change(.file), .change(.shell): return nil
         }
     }
 }

@@ -21,7 +21,8 @@ extension Texts {
 
     /// What was found in place of an effect: one that has only `difference` wrong.
     func nearMiss(_ difference: EffectPattern.Condition) -> String {
-        let value = spelled(String(difference.value.prefix(Self.longestValue)))
+        let value = spelled(
+            String(difference.value.prefix(Self.longestValue)).replacing("\n", with: ", "))
         return pick("one that differs in one point", "只有一处不同")
             + listed([field(difference.field, value)])
     }
@@ -72,6 +73,7 @@ extension Texts {
         case .lookup: pick("a DNS lookup", "DNS 查询")
         case .run: pick("a run of a program", "程序的运行")
         case .read: pick("a look at a file or directory", "对文件或目录的读取")
+        case .change: pick("a change of an object", "对对象的修改")
         case .write: pick("a write to a file", "对文件的写入")
         case .variable: pick("a look at an environment variable", "对环境变量的读取")
         }
@@ -84,6 +86,8 @@ extension Texts {
         case .command: pick("subcommand", "子命令")
         case .query: pick("parameters", "查询参数")
         case .running: pick("still running", "仍在运行")
+        case .kind: pick("kind", "类型")
+        case .sets: pick("new value", "新的值")
         case .user: pick("user", "用户")
         case .method: pick("method", "方法")
         case .path: pick("path", "路径")

@@ -5,7 +5,7 @@ struct AnswerWords {
 
     /// Words that add nothing to an answer.
     private static let fillers = Set(
-        "a an the it its s ll is are will be gets get on in at to of i think option answer called named 是 在 的 个 选 我 觉 得 它 上 叫 都 也 还"
+        "a an the it its s ll is are will be gets get on in at to of i think option answer called named about roughly around 约 应 该 是 在 的 个 选 我 觉 得 它 上 叫 都 也 还"
             .split(separator: " ").map(String.init))
     private static let yes: Set = [
         "y", "yes", "yeah", "yep", "true", "是", "会", "能", "对", "有", "可", "要",
@@ -47,7 +47,9 @@ struct AnswerWords {
 
     /// `b`, `option b`, or `b) the kubelet`.
     var letter: String? {
-        if let head = text.prefixMatch(of: /\W*([a-z])[).:]/) { return String(head.1) }
+        if let head = text.prefixMatch(of: /\W*([a-z])(?:[).:]|(?:,| -) *(?=\S\S))/) {
+            return String(head.1)
+        }
         let rest = words.filter { $0 == "a" || !Self.fillers.contains($0) }
         return rest.count == 1 && rest[0].utf8.count == 1 && rest[0].allSatisfy(\.isLetter)
             ? rest[0] : nil
@@ -58,6 +60,9 @@ struct AnswerWords {
         let short =
             /(?:i think )?(?:it|they|he|she) (?:does|do|can|will|wo|would|is|are|has|have)(n? t| ?not)?/
         if let match = words.joined(separator: " ").wholeMatch(of: short) { return match.1 == nil }
+        if let match = words.joined(separator: " ").wholeMatch(of: /i (don t )?think so/) {
+            return match.1 == nil
+        }
         let first = words.first { Self.yes.contains($0) || !Self.fillers.contains($0) } ?? ""
         return Self.yes.contains(first) ? true : Self.no.contains(first) ? false : nil
     }

@@ -104,7 +104,9 @@ package struct Quiz {
         {
             return [texts.alreadyPredicted(index + 1)] + others(than: index, texts)
         }
-        guard let index = named ?? current ?? open.last else { return [texts.noOpenQuestion] }
+        guard let index = named ?? earlierQuestion(for: value) ?? current ?? open.last else {
+            return [texts.noOpenQuestion]
+        }
         guard standings.indices.contains(index), case .open(let asked, let tries) = standings[index]
         else {
             return [texts.questionNotOpen(index + 1)]
@@ -118,6 +120,17 @@ package struct Quiz {
         replies[index] = lines
         guard case .closed = standings[index] else { return lines }
         return lines + others(than: index, texts)
+    }
+
+    /// The only open question that takes a yes or a no, if `value` is one and means nothing to the current question.
+    private func earlierQuestion(for value: String) -> Int? {
+        let keys = standings.map { standing -> AnswerKey? in
+            if case .open(let key, _) = standing { key } else { nil }
+        }
+        guard let current, keys[current]?.judge(value) == .unclear, AnswerWords(value).isYes != nil
+        else { return nil }
+        let fitting = open.filter { keys[$0]?.form == .yesOrNo }
+        return fitting.count == 1 ? fitting.first : nil
     }
 
     private mutating func take(
