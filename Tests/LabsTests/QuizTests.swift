@@ -50,7 +50,7 @@ struct QuizTests {
                 "answer: no\nwrong yes: x",
                 [
                     "no", "N", "No, it stays.", "不会", "否", "it will not", "it can't",
-                    "I think it doesn't","I don't think so",
+                    "I think it doesn't", "I don't think so",
                 ],
                 ["yes", "Y", "会", "是的", "I think it does"], ["maybe", "3"]
             ),
