@@ -205,6 +205,13 @@ struct NamedGoalTests {
         #expect(said.contains("[x] Remove") && said.contains(#"= b\n"#))
     }
 
+    @Test("check shows the value of a reference in what it expects")
+    func expectedValue() throws {
+        let open = try OpenLab(
+            "goal: did connect to=${service/kubernetes .spec.clusterIP}:443\nname: Call")
+        #expect(open.window.type("check").contains("(address: 10.96.0.1:443)"))
+    }
+
     @Test("output that an earlier step has saved keeps its source")
     func savedOutput() throws {
         let source = "\nfrom: did request resource=namespaces"

@@ -70,14 +70,26 @@ package struct Checklist {
 }
 
 extension Checklist.Gap {
+    /// The same with the values that the references in its expectation have now. That takes none of the cluster's time.
+    func filled(in view: any ClusterView) -> Self {
+        let text = expected.replacing(/\$\{([^}]*)\}/) { match in
+            guard let reference = FieldReference(parsing: match.1) else { return String(match.0) }
+            return view.cachedValues(of: reference)?.first ?? "<\(match.1)>"
+        }
+        return Self(expected: text, found: found, remedy: remedy)
+    }
+
     init(_ state: StateCondition, reason: String, _ texts: Texts) {
         let (wanted, found) = state.comparison(reason)
         guard case .prints = state.test else {
             self.init(expected: wanted, found: found)
             return
         }
-        let all = wanted.parts(between: " | ").map(texts.wildcard)
-        self.init(expected: all.joined(separator: texts.pick(", or ", "，或")), found: found)
+        func spoken(_ output: String) -> String {
+            output == StateCondition.nothing ? texts.pick(output, "没有输出") : output
+        }
+        let all = wanted.parts(between: " | ").map(spoken).map(texts.wildcard)
+        self.init(expected: all.joined(separator: texts.pick(", or ", "，或")), found: spoken(found))
     }
 }
 

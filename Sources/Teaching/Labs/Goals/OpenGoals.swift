@@ -63,7 +63,8 @@ package struct OpenGoals {
             gaps[state.description] = Checklist.Gap(state, reason: reason, texts)
         }
         let open = facts.map(\.text) + states.filter { !held.contains($0) }.map(\.description)
-        checklist = Checklist(step, unmet: Set(open).union(gaps.keys), gaps: gaps)
+        checklist = Checklist(
+            step, unmet: Set(open).union(gaps.keys), gaps: gaps.mapValues { $0.filled(in: view) })
         self.sentences = checklist.items.compactMap { item in
             item.gap.map { texts.unmet(item.name, $0) }
         }

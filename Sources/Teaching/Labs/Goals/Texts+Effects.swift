@@ -51,7 +51,7 @@ extension Texts {
     }
 
     private func alternatives(of condition: EffectPattern.Condition) -> String {
-        var all = condition.value.replacing(/\$\{([^}]*)\}/) { "<\($0.1)>" }.parts(between: "|")
+        var all = condition.value.parts(between: "|")
             .map(wildcard)
         if all.count > Self.mostAlternatives {
             all = all.prefix(Self.mostAlternatives - 1) + [pick("similar", "类似的值")]
