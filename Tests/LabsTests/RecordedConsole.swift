@@ -16,6 +16,8 @@ final class RecordingConsole: Console {
         var prompts: [String: String] = [:]
         /// What the lab's references had afterwards.
         var values: [FieldReference: String] = [:]
+        /// The command's writes to objects, by their ids.
+        var writes: [Int: History.Write] = [:]
     }
     private(set) var entries = [Entry()]
     private let references: [FieldReference]
@@ -24,7 +26,10 @@ final class RecordingConsole: Console {
 
     /// `pause` is what the learner takes before each command, besides typing.
     init(_ console: SessionConsole, for lab: Lab, pause: Duration = .zero) {
-        references = lab.steps.flatMap(lab.facts).flatMap(\.references)
+        let texts = lab.steps.flatMap(lab.facts).flatMap { fact in
+            fact.sources.map(\.description) + fact.signs.map { Fact($0).text }
+        }
+        references = FieldReference.references(in: texts)
         (self.console, self.pause) = (console, pause)
     }
 
@@ -38,6 +43,9 @@ final class RecordingConsole: Console {
         for reference in references {
             entries[entries.count - 1].values[reference] =
                 console.cachedValues(of: reference)?.first
+        }
+        for id in result.record.writes {
+            entries[entries.count - 1].writes[id] = console.write(withID: id)
         }
         return result
     }
@@ -66,6 +74,8 @@ final class RecordingConsole: Console {
 
     func value(of reference: FieldReference) -> String? { console.value(of: reference) }
 
+    func write(withID id: Int) -> History.Write? { console.write(withID: id) }
+
     var recording: RecordedConsole { RecordedConsole(entries, origin: origin) }
 }
 
@@ -85,6 +95,8 @@ final class RecordedConsole: Console {
     func runAgain(_ command: ConsoleCommand, after pause: Duration) -> ConsoleResult? { nil }
 
     func value(of reference: FieldReference) -> String? { entries[position].values[reference] }
+
+    func write(withID id: Int) -> History.Write? { entries.lazy.compactMap { $0.writes[id] }.first }
 
     func run(_ command: ConsoleCommand) -> ConsoleResult {
         guard position + 1 < entries.count, entries[position + 1].command == command,

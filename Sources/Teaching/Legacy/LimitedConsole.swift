@@ -73,6 +73,8 @@ final class LimitedConsole: Console {
 
     func value(of reference: FieldReference) -> String? { console.value(of: reference) }
 
+    func write(withID id: Int) -> History.Write? { console.write(withID: id) }
+
     func wait(until condition: StateCondition, within limit: Duration) -> ConditionOutcome {
         console.wait(until: condition, within: limit)
     }

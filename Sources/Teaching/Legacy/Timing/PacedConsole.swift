@@ -136,4 +136,6 @@ final class PacedConsole: Console {
     func holds(_ condition: StateCondition) -> ConditionOutcome { console.holds(condition) }
 
     func value(of reference: FieldReference) -> String? { console.value(of: reference) }
+
+    func write(withID id: Int) -> History.Write? { console.write(withID: id) }
 }
