@@ -128,12 +128,11 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
 
     var namesProgram: Bool { conditions.contains { $0.field == .program && !$0.isNegated } }
 
-    /// Whether it asks only what the API server was asked, and not who asked it, or how. A container's output is no such answer.
+    /// Whether it asks only what the API server was asked, and not who asked it, or how.
     var isPlainRequest: Bool {
         kind == .request
             && conditions.allSatisfy {
                 [.verb, .method, .resource, .namespace, .name, .status].contains($0.field)
-                    && !["pods/log", "pods/exec"].contains($0.value)
             }
     }
 
