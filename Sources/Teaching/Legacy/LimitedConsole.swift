@@ -73,6 +73,10 @@ final class LimitedConsole: Console {
 
     func value(of reference: FieldReference) -> String? { console.value(of: reference) }
 
+    func cachedValues(of reference: FieldReference) -> [String]? {
+        console.cachedValues(of: reference)
+    }
+
     func write(withID id: Int) -> History.Write? { console.write(withID: id) }
 
     func wait(until condition: StateCondition, within limit: Duration) -> ConditionOutcome {

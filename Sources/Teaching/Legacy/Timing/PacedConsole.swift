@@ -137,5 +137,9 @@ final class PacedConsole: Console {
 
     func value(of reference: FieldReference) -> String? { console.value(of: reference) }
 
+    func cachedValues(of reference: FieldReference) -> [String]? {
+        console.cachedValues(of: reference)
+    }
+
     func write(withID id: Int) -> History.Write? { console.write(withID: id) }
 }
