@@ -1,5 +1,6 @@
 // The class at a glance: a bar for each step of the chosen lab, with who is there and who is stuck.
 import { $, el, update } from "./dom.js";
+import { say } from "./words.js";
 
 /** @typedef {import("./messages.js").Learner} Learner */
 
@@ -16,7 +17,9 @@ export function showBars(link, watch) {
 
   /** @param {Learner} learner */
   function chip({ name, presence, activity: { isStuck, minutes, hasHandUp } }) {
-    const label = `${hasHandUp ? "✋ " : ""}${name}${isStuck ? `: stuck, ${minutes} min` : presence === "here" ? "" : " (away)"}`;
+    const label =
+      (hasHandUp ? "✋ " : "") +
+      (isStuck ? say("{0}: stuck, {1} min", name, minutes ?? 0) : presence === "here" ? name : say("{0} (away)", name));
     return el(`button.${isStuck ? "bad" : presence === "here" ? "" : "away"}`, { onclick: () => watch(name) }, label);
   }
 
@@ -37,7 +40,7 @@ export function showBars(link, watch) {
           here.toSorted((a, b) => Number(b.activity.isStuck ?? 0) - Number(a.activity.isStuck ?? 0)).map(chip),
         ),
       );
-    const bars = [...steps.map((name, index) => `${index + 1} ${name}`), "done"].map((title, step) =>
+    const bars = [...steps.map((name, index) => `${index + 1} ${name}`), say("done")].map((title, step) =>
       bar(
         title,
         seated.filter(({ place }) => place?.lab === lab && place.step === step),
@@ -46,7 +49,7 @@ export function showBars(link, watch) {
     update($("#bars"), [
       ...bars,
       bar(
-        "elsewhere",
+        say("elsewhere"),
         seated.filter(({ place }) => place?.lab !== lab),
       ),
     ]);

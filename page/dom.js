@@ -55,7 +55,7 @@ export function showLabs(labs) {
   if (chosen) $("#lab").value = chosen;
 }
 
-export const place = (task) => (task.step < task.steps ? `step ${task.step + 1} of ${task.steps}` : "done");
+export const place = (task) => (task.step < task.steps ? say("step {0} of {1}", task.step + 1, task.steps) : say("done"));
 
 /** A lab's sentence, in which `backticks` mark code. */
 export const sentence = (text) => text.split("`").map((part, index) => (index % 2 ? el("code", part) : part));

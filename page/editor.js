@@ -32,6 +32,8 @@ export function openEditor(link, run) {
   const known = new Set();
   /** @type {string[]} */
   let files = [];
+  /** The folder whose files are offered: empty, or a path that ends with a slash. */
+  let folder = "";
   /** @type {(() => void) | undefined} */
   let onSaved;
   /** @type {(() => void)[]} */
@@ -82,6 +84,37 @@ export function openEditor(link, run) {
     link.send("write", { name: open.name, text, replaces: known.has(open.name) });
   }
 
+  function offerFiles() {
+    if (!files.some((name) => name.startsWith(folder))) folder = "";
+    /** @param {string} path */
+    const pick = (path) => () => {
+      if (path === "" || path.endsWith("/")) {
+        folder = path;
+        offerFiles();
+        return $("#files button").focus();
+      }
+      $("#file").value = path;
+      choose(path);
+    };
+    const inside = files.filter((name) => name.startsWith(folder)).map((name) => name.slice(folder.length));
+    const names = [...new Set(inside.map((name) => name.replace(/\/.*/s, "/")))];
+    update($("#files"), [
+      !!folder &&
+        el(
+          "button.folder",
+          { title: say("Up one folder"), onclick: pick(folder.replace(/[^/]*\/$/, "")) },
+          `↑ ${folder}`,
+        ),
+      ...names.map((name) =>
+        el(
+          `button.${name.endsWith("/") ? "folder" : ""}`,
+          { value: folder + name, onclick: pick(folder + name) },
+          name,
+        ),
+      ),
+    ]);
+  }
+
   const refresh = () => (files.includes(open.name) || known.has(open.name)) && link.send("read", open.name);
   editor.on("change", showState);
   $("#file").onchange = () => choose($("#file").value.trim());
@@ -96,15 +129,7 @@ export function openEditor(link, run) {
   link.on({
     files(names) {
       files = names;
-      /** @param {string} name */
-      const pick = (name) => () => {
-        $("#file").value = name;
-        choose(name);
-      };
-      update(
-        $("#files"),
-        names.map((name) => el("button", { onclick: pick(name) }, name)),
-      );
+      offerFiles();
       showState();
     },
     // A command may have changed the file.

@@ -10,6 +10,7 @@ const HOP_MILLIS = 2200;
 
 export class FilmPlayer {
   #sheet;
+  #onHop;
   /** @type {Drawing | undefined} */
   #drawing;
   /** @type {string | null} The key of the hop that is shown; null for the present. */
@@ -30,9 +31,13 @@ export class FilmPlayer {
   /** The caption and the controls. */
   element = el("footer.film", this.#caption, this.#controls, this.#list);
 
-  /** @param {import("./sheet.js").Sheet} sheet */
-  constructor(sheet) {
+  /**
+   * @param {import("./sheet.js").Sheet} sheet
+   * @param {() => void} [onHop] Called when another hop, or the present, is shown.
+   */
+  constructor(sheet, onHop) {
     this.#sheet = sheet;
+    this.#onHop = onHop;
   }
 
   get #hops() {
@@ -72,6 +77,18 @@ export class FilmPlayer {
     else this.#draw(false);
   }
 
+  /**
+   * Stands still at one hop of `drawing`.
+   * @param {Drawing} drawing
+   * @param {string | null} key Null for the present.
+   */
+  showHop(drawing, key) {
+    this.#drawing = drawing;
+    this.#sheet.resize(drawing);
+    this.#seen.clear();
+    this.#go(key);
+  }
+
   /** Stops, because there is no drawing to show. */
   clear() {
     this.#drawing = undefined;
@@ -108,6 +125,7 @@ export class FilmPlayer {
     this.pause();
     for (const hop of this.#hops.slice(0, this.#index + 1)) this.#seen.add(hop.key);
     this.#draw(true);
+    this.#onHop?.();
   }
 
   /** @param {boolean} moves */

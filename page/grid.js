@@ -1,5 +1,6 @@
 // The teacher's grid: learners by steps, what many get wrong, the replay of a cell, and a moment for everybody.
 import { $, el, notice, update } from "./dom.js";
+import { say } from "./words.js";
 
 /** @typedef {import("./messages.js").Link} Link */
 
@@ -26,9 +27,11 @@ export function offerMoment(link, moment) {
 function drawGrid(link, { lab, steps, rows, groups }) {
   /** @type {(name: string, cell: import("./messages.js").Cell, step: number) => HTMLElement} */
   function cell(name, { standing, stumbles }, step) {
-    const label = `${name}, step ${step + 1}: ${WORDS[standing]}${stumbles ? `, errors: ${stumbles}` : ""}`;
+    const label =
+      say("{0}, step {1}: {2}", name, step + 1, say(WORDS[standing])) +
+      (stumbles ? say(", errors: {0}", stumbles) : "");
     const onclick = () => {
-      update($("#replay"), [el("p", "Replaying…")]);
+      update($("#replay"), [el("p", say("Replaying…"))]);
       link.send("replay", { name, lab, step });
     };
     return el(
@@ -52,11 +55,18 @@ function drawGrid(link, { lab, steps, rows, groups }) {
         cells.map((one, step) => cell(name, one, step)),
       ),
     );
-  update($("#grid"), [el("tr", el("th", { scope: "col" }, "Learner"), heads), ...lines]);
+  update($("#grid"), [el("tr", el("th", { scope: "col" }, say("Learner")), heads), ...lines]);
   const entries = groups.map(({ step, kind, text, learners }) =>
     el(
       "li",
-      el("strong", `${learners.length} × step ${step + 1}, ${kind === "answer" ? "wrong answer" : "error"}: `),
+      el(
+        "strong",
+        say(
+          kind === "answer" ? "{0} × step {1}, wrong answer: " : "{0} × step {1}, error: ",
+          learners.length,
+          step + 1,
+        ),
+      ),
       el("code", text),
       el("small", learners.join(", ")),
     ),
@@ -73,21 +83,26 @@ function drawReplay(link, { name, lab, step, attempt, turns }) {
       el(
         "button",
         { onclick: () => offerMoment(link, { name, lab, attempt, entries, step }) },
-        "Give everybody this moment",
+        say("Give everybody this moment"),
       ),
     ),
   );
-  const heading = el("h2", { tabIndex: -1 }, `${name}, step ${step + 1}${attempt ? `, attempt ${attempt}` : ""}`);
-  $("#replay").replaceChildren(heading, ...(parts.length ? parts : [el("p", "Nothing was typed in this step.")]));
+  const heading = el(
+    "h2",
+    { tabIndex: -1 },
+    say("{0}, step {1}", name, step + 1),
+    !!attempt && say(", attempt {0}", attempt),
+  );
+  $("#replay").replaceChildren(heading, ...(parts.length ? parts : [el("p", say("Nothing was typed in this step."))]));
   heading.focus();
 }
 
 /** @param {string} text */
 function download(text) {
-  if (!text) return notice("Nothing has been handed in yet.");
+  if (!text) return notice(say("Nothing has been handed in yet."));
   const href = URL.createObjectURL(new Blob([text], { type: "text/csv" }));
   el("a", { href, download: "gradebook.csv" }).click();
-  notice("The gradebook is in your downloads.");
+  notice(say("The gradebook is in your downloads."));
 }
 
 /** @param {Link} link */
@@ -98,7 +113,7 @@ export function showGrid(link) {
     ask();
   };
   $("#gradebook").onclick = () => {
-    notice("Grading…");
+    notice(say("Grading…"));
     link.send("gradebook", null);
   };
   link.on({
@@ -113,7 +128,7 @@ export function showGrid(link) {
     given(lab) {
       $("#lab").value = lab;
       $("#moment form").reset();
-      notice(`Everybody gets this moment now, as the lab ${lab}.`);
+      notice(say("Everybody gets this moment now, as the lab {0}.", lab));
       $("#lab").onchange();
     },
   });

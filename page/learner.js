@@ -3,12 +3,14 @@ import { Connection, keyFromAddress } from "./connection.js";
 import { score, showCourse } from "./course.js";
 import { $, el, notice, onSubmit } from "./dom.js";
 import { showDrills } from "./drills.js";
+import { showExam } from "./exam.js";
 import { showLesson } from "./lesson.js";
 import { arrangePanels } from "./panels.js";
 import { Past } from "./past.js";
+import { showPoll } from "./poll.js";
+import { Screens } from "./screens.js";
 import { isAlone, needsCode } from "./settings.js";
 import { showStage } from "./stage.js";
-import { openTerminal } from "./terminal.js";
 import { showTimeline } from "./timeline.js";
 import { forgetToken, keepToken, tokens } from "./tokens.js";
 import { Typist } from "./typist.js";
@@ -20,8 +22,7 @@ const connection = new Connection();
 /** @type {import("./messages.js").Link} */
 const link = connection;
 const [past, typist] = [new Past(link), new Typist(link)];
-/** @type {ReturnType<typeof openTerminal> | undefined} */
-let terminal;
+const screens = new Screens(link, past, true);
 /** @type {string | undefined} The token of this tab's seat, once it has one. */
 let ownToken;
 /** What brings the learner back to the seat in any browser. */
@@ -55,7 +56,7 @@ function setCourse(isShown) {
   if (isShown) $("#preview").append($("#stage"));
   else $("#timeline").before($("#stage"));
   if (isShown) $($("#start").hidden ? "#enter" : "#start").focus();
-  else terminal?.focus();
+  else screens.focus();
 }
 
 function showScore() {
@@ -74,7 +75,7 @@ function showScore() {
 function run(command, isWord) {
   past.show(null);
   typist.run(command, isWord);
-  terminal?.focus();
+  screens.focus();
 }
 
 const aboutCode = () =>
@@ -109,9 +110,6 @@ link.on({
     if (token) keepToken(token);
     delete localStorage.asksName;
     setJoined(true);
-    terminal ??= openTerminal(connection, true);
-    $("#reader").onchange();
-    terminal.focus();
   },
   refused() {
     // Another tab has left, or the seat has moved: the next person here must not see the code.
@@ -119,7 +117,10 @@ link.on({
     $("#who").textContent = "";
     setJoined(false);
   },
-  seat: (name) => $("#who").replaceChildren(name),
+  seat(name) {
+    $("#who").replaceChildren(name);
+    if ($("#course").hidden && !document.activeElement?.closest("#desk, #poll")) screens.focus();
+  },
   announcement: (text) => $("#announcement").replaceChildren(text && say("The teacher says: {0}", text)),
   lesson(value) {
     if (value ? value.lab !== lesson?.lab : lesson === undefined) setCourse(!value && !sessionStorage.hasEntered);
@@ -146,7 +147,7 @@ link.on({
       const onclick = () => {
         // Ctrl-U takes back what the learner has begun to type.
         link.send("keys", `\x15${key}\r`);
-        terminal?.focus();
+        screens.focus();
       };
       return el(kind, { onclick }, say(label));
     };
@@ -168,10 +169,12 @@ showDrills(link, (command) => {
   setCourse(false);
 });
 showLesson(link, run);
-showWork(link, past, typist);
+showWork(link, typist, screens);
+showPoll(link);
+showExam(link, run);
 showStage(link, past, { isLive: true, run });
 showTimeline(link, past, true);
-arrangePanels(link, (factor) => terminal?.scale(factor));
+arrangePanels(link, (type) => screens.setLook({ type }));
 
 /** @param {MouseEvent | KeyboardEvent} event */
 function offerCode(event) {
@@ -182,7 +185,7 @@ function offerCode(event) {
   showPane("work");
   if (code.matches(".runs")) typist.execute(code.textContent ?? "", code.matches(".interrupts"));
   else typist.offer(code.textContent ?? "", code.matches(".command"));
-  terminal?.focus();
+  screens.focus();
 }
 $("#lesson").onclick = $("#lesson").onkeydown = offerCode;
 $("#hint").onclick = () => run("hint", true);
@@ -199,8 +202,9 @@ $("#leave").onclick = leave;
 $("#reader").checked = localStorage.reader === "true";
 $("#reader").onchange = () => {
   localStorage.reader = $("#reader").checked;
-  terminal?.setOption("screenReaderMode", $("#reader").checked);
+  screens.setLook({ isForReader: $("#reader").checked });
 };
+$("#reader").onchange();
 $("#hand").hidden = $("#hand-in").hidden = $("#my-code").hidden = $("#leave").hidden = isAlone;
 if (!needsCode) $("#code").parentElement.remove();
 onSubmit("#join", () =>

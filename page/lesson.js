@@ -1,6 +1,7 @@
 // The lesson: a lab's text up to the open step, its questions, and the task with its goals.
 import { $, el, update } from "./dom.js";
 import { blocks, line, usePictures } from "./markdown.js";
+import { answerControls } from "./spread.js";
 import { say } from "./words.js";
 
 /** @typedef {import("./messages.js").Lesson} Lesson */
@@ -12,28 +13,14 @@ const place = ({ step, steps }) => (step < steps ? say("step {0} of {1}", step +
 /** @type {(question: import("./messages.js").Question, run: Run) => HTMLElement} */
 function card({ number, isPrediction, text, options, form, reply, isRight }, run) {
   /** @param {string} value */
-  const answer = (value) => value.trim() && run(`answer #${number} ${value}`, true);
-  /** @type {(label: (string | Node)[], value: string) => HTMLElement} */
-  const choice = (label, value) => el("button.choice", { disabled: !form, onclick: () => answer(value) }, label);
-  const input = el("input", { ariaLabel: say("Answer"), autocomplete: "off", maxLength: 200 });
-  /** @param {Event} event */
-  const onsubmit = (event) => {
-    event.preventDefault();
-    answer(input.value);
-  };
-  const letters = options.map((option, index) => {
-    const letter = String.fromCharCode(97 + index);
-    return choice([el("b", letter), option.replaceAll("`", "")], letter);
-  });
+  const answer = (value) => run(`answer #${number} ${value}`, true);
   return el(
     `div.question.${isRight ? "right" : ""}`,
     { key: `question ${number} ${form}` },
     el("h3", `${say(isPrediction ? "Predict" : "Question")} ${number}`, isRight && " ✓"),
     el("p", line(text)),
     !form && reply.length === 0 && el("small", say("The step began before a prediction was given.")),
-    letters,
-    form === "yesOrNo" && el("div.row", choice([say("Yes")], "yes"), choice([say("No")], "no")),
-    (form === "number" || form === "words") && el("form", { onsubmit }, input, el("button", say("Answer"))),
+    answerControls({ form, options }, answer),
     el(
       "div.reply",
       { key: "reply", role: "status" },
@@ -73,14 +60,14 @@ function task(lesson, run) {
   /** @type {(label: string, word: string) => HTMLElement} */
   const word = (label, word) => el("button", { onclick: () => run(word, true) }, say(label));
   const { kind } = lesson;
-  const examWords = kind === "exam" && [word("Next task", "next"), word("Time left", "exam")];
+  const examWords = kind === "exam" && [word("Next task", "next")];
   if (task === null) {
     const onward = examWords || [
       word(kind === "lab" ? "Next lab" : "Another drill", "next"),
       lesson.offersOptional && word("Optional steps", "optional"),
     ];
     const done = say(kind === "lab" ? "The lab is done." : "The shop works again.");
-    return [el("p.good", `✓ ${done}`), !!lesson.score && el("div.row", onward)];
+    return [el("p.good", `✓ ${done}`), el("div.row", onward)];
   }
   if (goals && judge !== "goals") {
     const label = judge === "reading" ? "Go on" : kind === "lab" ? "Check the step" : "Check the repair";
@@ -138,9 +125,9 @@ export function showLesson(link, run) {
       const { lab, kind, label, title, step, steps, sections } = lesson;
       const dashes = Array.from({ length: steps }, (_, index) => el(`i.${index < step ? "done" : ""}`));
       update($("#heading"), [
-        el("p.label", kind !== "lab" ? lab : `${say("Lab {0}", label)} · ${place(lesson)}`),
-        el("h2", title),
-        el("div.steps", { ariaHidden: true }, dashes),
+        kind === "lab" && el("p.label", `${say("Lab {0}", label)} · ${place(lesson)}`),
+        el("h2", { title: label }, title),
+        kind === "lab" && el("div.steps", { ariaHidden: true }, dashes),
       ]);
       const parts = sections.map(({ prose, question, task, solution, isDone }, index) =>
         el(

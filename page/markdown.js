@@ -31,7 +31,7 @@ function code(kind, text, behind = "") {
   const title = say(mark ? "Run it" : "Put it at the prompt");
   return el(
     `code.${kind}.${mark ? "runs" : ""}.${mark?.[1] ? "interrupts" : ""}.${isCommand ? "command" : ""}`,
-    $("#terminal") && { role: "button", title, tabIndex: mark || / /.test(text) ? 0 : -1 },
+    $("#tools") && { role: "button", title, tabIndex: mark || / /.test(text) ? 0 : -1 },
     text,
   );
 }

@@ -93,13 +93,14 @@ export type Scene = {
 
 /** One of our labs by its number; any other by its name. */
 export type LabKey = number | string;
+export type Form = "option" | "yesOrNo" | "number" | "words";
 export type Question = {
   number: number;
   isPrediction: boolean;
   text: string;
   options: string[];
   /** Null unless it takes an answer now. */
-  form: "option" | "yesOrNo" | "number" | "words" | null;
+  form: Form | null;
   reply: string[];
   isRight: boolean | null;
 };
@@ -133,8 +134,7 @@ export type Lesson = {
   steps: number;
   sections: Section[];
   offersOptional: boolean;
-  /** Null in a demonstration. */
-  score: { points: number; of: number; understood: number; questions: number } | null;
+  score: { points: number; of: number; understood: number; questions: number };
 };
 export type Lab = {
   key: LabKey;
@@ -149,6 +149,7 @@ export type Cell = { standing: "done" | "shown" | "open" | "ahead"; stumbles: nu
 export type Grid = {
   lab: LabKey;
   steps: string[];
+  questions: string[];
   rows: { name: string; cells: Cell[] }[];
   groups: { step: number; kind: "error" | "answer"; text: string; learners: string[] }[];
 };
@@ -187,6 +188,66 @@ export type Result = {
 };
 export type File = { name: string; text: string };
 
+/** A running exam. `end` is in seconds since 1970. */
+export type Sitting = { end: number; tasks: { title: string; isSolved: boolean; isOpen: boolean }[] };
+
+/** `scene` is a place in the deck's scenes, and `played` says how many items of the script have been played by then. */
+export type Cue = { step: number; played: number; scene: number } & (
+  | { kind: "prose"; text: string }
+  | { kind: "task"; text: string }
+  | { kind: "question"; question: number }
+  /** The moment at which the cluster has shown the answer. */
+  | { kind: "answer"; question: number }
+  /** Without `input`, what a program in the background has printed. */
+  | { kind: "command"; terminal: string; prompt: string; input: string; output: string }
+  /** The cluster has gone on until the step was done. */
+  | { kind: "wait" }
+);
+export type DeckQuestion = {
+  isPrediction: boolean;
+  hidesMap: boolean;
+  text: string;
+  options: string[];
+  form: Form;
+  answer: string;
+  reason: string;
+};
+/** What a teacher wants on the projector. Each click has another `id`. */
+export type Order = { lab: LabKey; question: number | null; id: number };
+/** A whole lab for the presenter's page. Only that of a class has an `order`. */
+export type Deck = {
+  lab: LabKey;
+  label: string;
+  title: string;
+  steps: number;
+  pictures: Record<string, string>;
+  cues: Cue[];
+  scenes: Scene[];
+  questions: DeckQuestion[];
+  order?: Order;
+};
+export type Move = "space" | "next" | "back" | "command" | "earlierStep" | "laterStep" | "title" | "detour" | "screen";
+export type Phase = "open" | "closed" | "revealed";
+/** The last three come when the poll is revealed. */
+export type Poll = {
+  phase: Phase;
+  text: string;
+  options: string[];
+  form: Form;
+  given?: string;
+  answer?: string;
+  reason?: string;
+  isRight?: boolean;
+};
+/** An empty `choice` stands for all answers that the question does not foresee. */
+export type Spread = {
+  phase: Phase;
+  text: string;
+  answered: number;
+  present: number;
+  rows: { choice: string; count: number; isRight: boolean }[];
+};
+
 export type Size = { columns: number; rows: number };
 export type Learner = {
   name: string;
@@ -204,7 +265,24 @@ export type Learner = {
 };
 
 export type Incoming = {
-  welcome: { labs: Lab[]; topics: string[]; token?: string; personalCode?: string; isCodeNew?: boolean };
+  /** `now` is the server's time in seconds since 1970, and `code` the join code. */
+  welcome: {
+    labs: Lab[];
+    topics: string[];
+    now: number;
+    code?: string;
+    token?: string;
+    personalCode?: string;
+    isCodeNew?: boolean;
+  };
+  deck: Deck;
+  /** A key at the terminal of `demo --page`, or a button of the teacher's page. */
+  demo: Move;
+  /** Whether the session has lent its prompt to the presenter. */
+  detour: boolean;
+  poll: Poll | null;
+  spread: Spread | null;
+  sitting: Sitting | null;
   /** The labs again, after the class has got one more. */
   labs: Lab[];
   /** The open lab's pictures as data: URLs, by the addresses in its text. */
@@ -239,7 +317,7 @@ export type Incoming = {
   question: string | null;
   points: HandIn[];
   hand: boolean;
-  /** Whether an editor or a question has the terminal in front. The session takes no request then. */
+  /** Whether an editor, the pager or a question has the terminal in front. The session takes no request then. */
   held: boolean;
   /** The steps that are done, by the lab's name. */
   progress: Record<string, number>;
@@ -287,24 +365,33 @@ export type Outgoing = {
   step: null;
   rewind: number;
   line: { terminal: string; text: string };
-  open: { terminal: string };
+  /** Gives a terminal the keyboard, and opens it if it is new. */
+  front: { terminal: string };
   interrupt: { terminal: string };
   end: { terminal: string };
   read: string;
   write: File & { replaces: boolean };
   check: string;
   visit: { site: string; path: string };
-  demo: "space" | "next" | "back";
+  demo: Move;
+  /** How many items of the script have been played; null returns to the script. */
+  detour: number | null;
+  present: Order;
+  /** Where the projector is in a poll. */
+  ask: { question: number; phase: Phase } | null;
+  vote: string;
 };
 
-export type Handlers = { [Type in keyof Incoming]?: (value: Incoming[Type], at: number) => void };
+/** `output` takes what a seat's terminals show. */
+export type Handlers = { [Type in keyof Incoming]?: (value: Incoming[Type], at: number) => void } & {
+  output?: (bytes: ArrayBuffer) => void;
+};
 
-/** A connection to a session, or the player of a recording. */
+/** A connection to a session or a class. */
 export type Link = {
   on(handlers: Handlers): void;
   send<Type extends keyof Outgoing>(type: Type, value: Outgoing[Type]): void;
 };
-export type Recorded = { type: keyof Incoming; value: unknown; at?: number };
 
 /** Types a command for the learner. With `isWord` a shell in a container may read it, too. */
 export type Run = (command: string, isWord?: boolean) => void;

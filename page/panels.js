@@ -97,8 +97,6 @@ export function arrangePanels(link, onType) {
       [lab, hidesMapHere] = [lesson?.lab, lesson && lesson.kind !== "lab" ? true : undefined];
       apply();
     },
-    // A new terminal needs the size, too.
-    seat: () => apply(),
   });
   apply();
 }

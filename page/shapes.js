@@ -21,6 +21,19 @@ const TYPE = {
 const FAMILIES = { sans: "system-ui, sans-serif", mono: '"DejaVu Sans Mono", Menlo, Consolas, monospace' };
 /** A text is set smaller before it is shortened, down to this size. */
 const SMALLEST = 10;
+/** No text is lower than this; one that lacks the room is set narrower. */
+let lowest = 0;
+/** The least distance between two lines of a shape. */
+let leading = 0;
+
+/**
+ * @param {number} size
+ * @param {number} pitch
+ */
+export function enlargeTexts(size, pitch) {
+  [lowest, leading] = [size, pitch];
+}
+
 const ruler = /** @type {CanvasRenderingContext2D} */ (document.createElement("canvas").getContext("2d"));
 
 /** @type {(words: string, kind: keyof typeof TYPE) => number} */
@@ -44,8 +57,11 @@ export function text(words, kind, x, y, room, anchor = "middle") {
     const tail = Math.min(5, kept >> 1);
     shown = `${letters.slice(0, kept - tail).join("")}…${letters.slice(-tail).join("")}`;
   }
-  const look = { "font-size": size.toFixed(1), "font-weight": weight, "text-anchor": anchor };
-  return svg("text", { class: `type-${kind} ${family}`, x, y, ...look }, shown);
+  const look = { "font-size": Math.max(size, lowest).toFixed(1), "font-weight": weight, "text-anchor": anchor };
+  const isNarrowed = size < lowest && (widthOf(shown, kind) * lowest) / usual > room;
+  /** @type {Record<string, string | number>} */
+  const length = isNarrowed ? { textLength: room, lengthAdjust: "spacingAndGlyphs" } : {};
+  return svg("text", { class: `type-${kind} ${family}`, x, y, ...look, ...length }, shown);
 }
 
 /** The signs by which a state shows without its colour, around the origin. */
@@ -70,7 +86,7 @@ const plate = (width, height, radius) => svg("rect", { class: "body", width, hei
  */
 function stack({ label, note, remark }, x, y, room, kind = "label") {
   const lines = [label, note, remark].filter(Boolean);
-  const pitch = lines.length > 2 ? 14 : 17;
+  const pitch = Math.max(leading, lines.length > 2 ? 14 : 17);
   return lines.map((words, index) =>
     text(words, index ? "note" : kind, x, y + pitch * (index - (lines.length - 1) / 2), room),
   );
@@ -137,8 +153,9 @@ const FORMS = {
   ],
   cell: ({ label, note }, w, h) => [
     plate(w, h, 6),
-    text(label, "label", w / 2, note ? h / 2 - 6 : h / 2, w - 8),
-    text(note, "name", w / 2, h / 2 + 8, w - 8),
+    text(label, "label", w / 2, note && !lowest ? h / 2 - 6 : h / 2, w - 8),
+    // A cell has room for only one enlarged line.
+    !lowest && text(note, "name", w / 2, h / 2 + 8, w - 8),
   ],
   stamp: ({ label }, w, h) => [plate(w, h, 5), text(label, "name", w / 2, h / 2, w - 6)],
   gauge: ({ label, note, share = 0, state }, w, h) => [
@@ -175,7 +192,7 @@ const FORMS = {
           : !!sign && svg("g", { transform: `scale(${h / 38})` }, svg("path", { class: "sign", d: sign })),
       ),
       text(label, "name", w / 2, h + 8, w),
-      text(note, "name", w / 2, h + 20, w),
+      text(note, "name", w / 2, h + 8 + Math.max(12, leading), w),
     ];
   },
 };

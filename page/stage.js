@@ -8,7 +8,7 @@ import { Sheet } from "./sheet.js";
 import { say } from "./words.js";
 
 /** @type {Record<string, string>} The scenes that the learner can choose, with their titles. */
-const ZOOMS = {
+export const ZOOMS = {
   cluster: "The cluster",
   pod: "Inside a pod",
   access: "API access",
@@ -76,8 +76,9 @@ export function showStage(link, past, { isLive, run }) {
     title.textContent = say(ZOOMS[scene?.zoom ?? ""] ?? "Scene");
     chooser.value = scene?.isChosen && scene.zoom in ZOOMS ? scene.zoom : "";
     stage.classList.toggle("drawn", !!scene?.drawing);
-    sheet.element.classList.toggle("cuttable", !!run && !!scene?.drawing?.cutCommand);
-    if (scene?.drawing) player.show(scene.drawing, plays);
+    const canCut = sheet.element.classList.toggle("cuttable", !!run && !!scene?.drawing?.cutCommand);
+    const advice = canCut ? ` ${say("Drag a line to cut the network.")}` : "";
+    if (scene?.drawing) player.show({ ...scene.drawing, caption: scene.drawing.caption + advice }, plays);
     else player.clear();
     update(other, scene?.refusal ? [el("p.empty", scene.refusal)] : draw(scene?.figures ?? []));
     update(

@@ -4,21 +4,23 @@ import { Connection, keyFromAddress } from "./connection.js";
 import { score } from "./course.js";
 import { $, el, notice, onSubmit, place as stepText, sentence, showLabs, update } from "./dom.js";
 import { chosenLab, offerMoment, showGrid } from "./grid.js";
-import { fill } from "./panes.js";
 import { Past } from "./past.js";
+import { showProjector } from "./remote.js";
+import { Screens } from "./screens.js";
 import { showStage } from "./stage.js";
-import { openTerminal } from "./terminal.js";
 import { showTimeline } from "./timeline.js";
+import { language } from "./settings.js";
+import { say, translate } from "./words.js";
 
+translate();
 const connection = new Connection();
 /** A reload keeps the chosen lab and the watched learner. */
-let terminal, watched = sessionStorage.watched;
+let watched = sessionStorage.watched;
 
 function watch(name) {
   $("#watched").hidden = false;
-  terminal ??= openTerminal(connection, false);
   connection.send("watch", (watched = sessionStorage.watched = name));
-  $("#watched h2").textContent = `Screen of ${name}`;
+  $("#watched h2").textContent = say("Screen of {0}", name);
   $("#watched h2").focus();
 }
 
@@ -27,43 +29,43 @@ const examTask = (lab) => /^exam-(\w+)-(\d+)of(\d+)/.exec(lab)?.slice(1) ?? null
 
 function labText(lab) {
   const task = examTask(lab);
-  return task ? `Exam, task ${task[1]} of ${task[2]}` : typeof lab === "number" || lab.includes(".") ? `Lab ${lab}` : "Drill";
+  return task ? say("Exam, task {0} of {1}", task[1], task[2]) : typeof lab === "number" || lab.includes(".") ? say("Lab {0}", lab) : say("Drill");
 }
 
 /** An entry for each lab, and one for all tasks of an exam. */
 function handInsText(points) {
   const tasks = points.map(({ lab }) => examTask(lab)).filter(Boolean);
-  const exams = tasks.map(([paper, , count]) => `✓ exam ${paper}: ${tasks.filter(([other]) => other === paper).length}/${count}`);
-  const labs = points.filter(({ lab }) => !examTask(lab)).map((entry) => `✓ lab ${entry.lab}: ${score(entry)}`);
+  const exams = tasks.map(([paper, , count]) => say("✓ exam {0}: {1}/{2}", paper, tasks.filter(([other]) => other === paper).length, count));
+  const labs = points.filter(({ lab }) => !examTask(lab)).map((entry) => say("✓ lab {0}: {1}", entry.lab, score(entry)));
   return [...labs, ...new Set(exams)].join(", ");
 }
 
 let examTimer;
 
 function showExam({ tasks, seconds }) {
-  const end = new Date(Date.now() + seconds * 1000).toLocaleTimeString([], { timeStyle: "short" });
+  const end = new Date(Date.now() + seconds * 1000).toLocaleTimeString(language === "zh" ? language : [], { timeStyle: "short" });
   $("#end-exam").hidden = seconds <= 0;
-  $("#exam-state").textContent = seconds > 0 ? `${tasks} tasks, until ${end}` : "The exam is over.";
+  $("#exam-state").textContent = seconds > 0 ? say("{0} tasks, until {1}", tasks, end) : say("The exam is over.");
   clearTimeout(examTimer);
   if (seconds > 0) examTimer = setTimeout(() => showExam({ tasks, seconds: 0 }), seconds * 1000);
 }
 
 function row({ name, place, presence, activity, points }) {
   const { task, command, minutes, failures, isStuck, hasHandUp } = activity;
-  const button = (label, onclick) => el("button", { onclick, ariaLabel: `${label}: ${name}` }, label);
+  const button = (label, onclick) => el("button", { onclick, ariaLabel: `${say(label)}: ${name}` }, say(label));
   const confirmed = (type, question) => () => confirm(question) && connection.send(type, name);
   const stuck = isStuck && el("div",
-    el("strong.bad", `⚠ stuck: ${minutes} min, ${failures} failed commands`), el("p", sentence(task)));
+    el("strong.bad", say("⚠ stuck: {0} min, {1} failed commands", minutes, failures)), el("p", sentence(task)));
   return el("tr", { key: name },
     el("th", { scope: "row" }, name),
-    el("td", place ? `${labText(place.lab)}, ${stepText(place)}` : "no lab"),
-    el("td", hasHandUp && el("p", el("strong", "✋ hand raised")), stuck || (presence === "free" ? "name is free" : presence)),
+    el("td", place ? `${labText(place.lab)}, ${stepText(place)}` : say("no lab")),
+    el("td", hasHandUp && el("p", el("strong", say("✋ hand raised"))), stuck || say(presence === "free" ? "name is free" : presence)),
     el("td", el("code", command)),
     el("td", handInsText(points)),
     el("td.actions",
       button("Watch", () => watch(name)),
-      presence !== "free" && button("Free name", confirmed("free", `Sign ${name} out? The next to join with that name gets the seat and its work.`)),
-      presence !== "removed" && button("Remove", confirmed("remove", `End the session of ${name}? All work stays, and the name is taken until you free it.`))));
+      presence !== "free" && button("Free name", confirmed("free", say("Sign {0} out? The next to join with that name gets the seat and its work.", name))),
+      presence !== "removed" && button("Remove", confirmed("remove", say("End the session of {0}? All work stays, and the name is taken until you free it.", name)))));
 }
 
 function showGrades(text) {
@@ -74,14 +76,14 @@ function showGrades(text) {
 connection.on({
   welcome({ labs, code }) {
     $("main").hidden = false;
-    $("#who").textContent = `Join at ${location.origin}` + (code && ` with code ${code}`);
+    $("#who").textContent = code ? say("Join at {0} with code {1}", location.origin, code) : say("Join at {0}", location.origin);
     showLabs(labs);
     if (labs.some(({ key }) => String(key) === sessionStorage.lab)) $("#lab").value = sessionStorage.lab;
     if (watched) watch(watched);
   },
   labs: showLabs,
   opened(lab) {
-    $("#opened").textContent = `Open for all: lab ${lab}`;
+    $("#opened").textContent = say("Open for all: lab {0}", lab);
     if (sessionStorage.lab) return;
     $("#lab").value = lab;
     $("#lab").onchange();
@@ -92,7 +94,7 @@ connection.on({
     const seated = all.filter((learner) => !removed.includes(learner));
     const here = seated.filter(({ presence }) => presence === "here" || presence === "ended").length;
     const stuck = seated.filter(({ activity }) => activity.isStuck).length;
-    $("#summary").textContent = `${here} of ${seated.length} here, ${stuck} stuck`;
+    $("#summary").textContent = say("{0} of {1} here, {2} stuck", here, seated.length, stuck);
     update($("#learners"), seated.map(row));
     update($("#removed"), removed.map(row));
     $("details").hidden = removed.length === 0;
@@ -106,18 +108,18 @@ connection.on({
 onSubmit("#labs", () => connection.send("lab", chosenLab()));
 onSubmit("#exam", () => {
   const [tasks, minutes, level] = ["#tasks", "#minutes", "#level"].map((input) => Number($(input).value));
-  if (confirm("Start the exam now, for everybody?")) connection.send("exam", { tasks, minutes, level });
+  if (confirm(say("Start the exam now, for everybody?"))) connection.send("exam", { tasks, minutes, level });
 });
-$("#end-exam").onclick = () => confirm("End the exam now, for everybody?") && connection.send("end-exam");
+$("#end-exam").onclick = () => confirm(say("End the exam now, for everybody?")) && connection.send("end-exam");
 onSubmit("#announce", () => {
   connection.send("announce", $("#message").value);
-  notice($("#message").value ? "Sent. An empty message takes it away." : "");
+  notice($("#message").value ? say("Sent. An empty message takes it away.") : "");
 });
 $("#free-absent").onclick = () =>
-  confirm("Free the names of all who are away? The next to join with such a name gets the seat and its work.") &&
+  confirm(say("Free the names of all who are away? The next to join with such a name gets the seat and its work.")) &&
   connection.send("free-absent");
 $("#grade").onclick = () => {
-  showGrades("Grading…");
+  showGrades(say("Grading…"));
   connection.send("grade");
 };
 $("#give").onclick = () => offerMoment(connection, { name: watched });
@@ -127,14 +129,15 @@ $("#unwatch").onclick = () => {
   delete sessionStorage.watched;
 };
 onSubmit("#tell", () => {
-  notice(`Sent to ${watched}.`);
+  notice(say("Sent to {0}.", watched));
   connection.send("tell", { name: watched, text: $("#remark").value });
   $("#remark").value = "";
 });
 showGrid(connection);
 showBars(connection, watch);
 const past = new Past(connection);
-past.onChange(() => past.moment !== null && fill($("#earlier"), past, ""));
+new Screens(connection, past, false);
+showProjector(connection);
 showStage(connection, past, { isLive: false });
 showTimeline(connection, past, false);
 connection.open(keyFromAddress);

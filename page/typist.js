@@ -35,12 +35,8 @@ export class Typist {
 
   /** Whether an editor or a question would get what is typed. If so, the learner is told. */
   refuses() {
-    if (this.#isHeld) notice(say("The first terminal waits for you. Answer its question, or close its editor."));
+    if (this.#isHeld) notice(say("A terminal waits for you. Answer its question, or close its editor."));
     return this.#isHeld;
-  }
-
-  get front() {
-    return this.#terminals.find(({ isFront }) => isFront)?.name ?? "";
   }
 
   get #isBusy() {

@@ -1,7 +1,6 @@
 // The work pane: the terminals, the editor, the web tab, and the keys that a phone lacks.
 import { $, el } from "./dom.js";
 import { openEditor } from "./editor.js";
-import { fill, showPanes } from "./panes.js";
 import { showSites } from "./sites.js";
 
 const KEYS = {
@@ -37,18 +36,16 @@ export function tabs(bar, owner, onChoice) {
 
 /**
  * @param {import("./messages.js").Link} link
- * @param {import("./past.js").Past} past
  * @param {import("./typist.js").Typist} typist
+ * @param {import("./screens.js").Screens} screens
  */
-export function showWork(link, past, typist) {
+export function showWork(link, typist, screens) {
   const showEditor = openEditor(link, typist.run);
   const choose = tabs($("#tools"), $("#work"), (tool) => tool === "editor" && showEditor());
   showSites(link);
-  showPanes($("#terminals"), link, past, true);
-  past.onChange(() => past.moment !== null && fill($("#earlier"), past, typist.front));
   $("#add").onclick = () => {
     choose("terminal");
-    link.send("open", { terminal: typist.freeName });
+    screens.add(typist.freeName);
   };
   // A key that took the focus would close the phone's keyboard.
   const onpointerdown = (/** @type {Event} */ event) => event.preventDefault();

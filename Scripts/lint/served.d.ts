@@ -6,7 +6,7 @@ declare module "*/settings.js" {
   export const isAlone: boolean;
   /** The largest file of the editor. */
   export const fileBytes: number;
-  export const recording: import("../../page/messages.js").Recorded[] | null;
+  export const deck: import("../../page/messages.js").Deck | null;
 }
 
 // What the page uses of the libraries that it loads as plain scripts; see PageLibraries.swift.

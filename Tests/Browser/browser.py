@@ -1,15 +1,18 @@
-"""Headless Chromium, used as a person would. With SCREENSHOTS=FOLDER it also leaves pictures."""
+"""Headless Chromium and Firefox, used as a person would. With SCREENSHOTS=FOLDER it also leaves pictures."""
 
 import os
 import re
+import shutil
 import time
 
 from selenium import webdriver
 from selenium.webdriver import ActionChains, Keys
 from selenium.webdriver.chrome.service import Service
+from selenium.webdriver.firefox.service import Service as FirefoxService
 from support import PATIENCE, PROMPT
 
 LAPTOP = (1366, 680)
+GECKODRIVER = shutil.which("geckodriver")
 SETTLE = """
 for (const animation of document.getAnimations()) {
   if (animation.effect.getComputedTiming().endTime < Infinity) animation.finish();
@@ -35,37 +38,18 @@ while (walker.nextNode()) {
   }
 }
 return faults;"""
+# The panes that lie on top of each other.
+COVERED = """
+const panes = [...document.querySelectorAll("main > section:not(.large), .presenter > section")]
+  .filter((pane) => pane.offsetHeight && getComputedStyle(pane).visibility === "visible");
+const meet = (a, b) => a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - 1 && b.top < a.bottom - 1;
+return panes.flatMap((one, index) => panes.slice(0, index)
+  .filter((other) => meet(one.getBoundingClientRect(), other.getBoundingClientRect()))
+  .map((other) => `${other.id} / ${one.id}`));"""
 
 
-class Browser(webdriver.Chrome):
-    def __init__(self, url: str):
-        options = webdriver.ChromeOptions()
-        options.accept_insecure_certs = True
-        # No name resolves, so the page cannot need the Internet.
-        for flag in [
-            "--headless",
-            "--no-sandbox",
-            "--no-proxy-server",
-            "--disable-gpu",
-            "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
-        ]:
-            options.add_argument(flag)
-        super().__init__(service=Service("/usr/bin/chromedriver"), options=options)
-        self.execute_cdp_cmd(
-            "Page.addScriptToEvaluateOnNewDocument",
-            {
-                "source": """
-            window.WebSocket = class extends WebSocket {
-              constructor(url) { super(url); window.lastSocket = this; }
-            }"""
-            },
-        )
-        self.resize(*LAPTOP)
-        self.get(url)
-
-    def resize(self, width: int, height: int):
-        metrics = {"width": width, "height": height, "deviceScaleFactor": 1, "mobile": False}
-        self.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", metrics)
+class Hands:
+    """What a person does with a page, in either browser."""
 
     def text(self, selector: str) -> str:
         script = "return document.querySelector(arguments[0])?.innerText ?? ''"
@@ -74,7 +58,7 @@ class Browser(webdriver.Chrome):
     def sees(self, selector: str, pattern: str, present: bool = True):
         end = time.monotonic() + PATIENCE
         while bool(re.search(pattern, self.text(selector))) != present:
-            assert time.monotonic() < end, (pattern, self.text(selector), self.get_log("browser"))
+            assert time.monotonic() < end, (pattern, self.text(selector), self.errors())
             time.sleep(0.1)
 
     def shows(self, shape: str, state: str = "", present: bool = True):
@@ -84,7 +68,7 @@ class Browser(webdriver.Chrome):
         selector = f".drawn .shape[data-id^='{shape}']" + (state and f".is-{state}")
         end = time.monotonic() + PATIENCE
         while self.execute_script(script, selector) != present:
-            assert time.monotonic() < end, (selector, self.text(".canvas"), self.get_log("browser"))
+            assert time.monotonic() < end, (selector, self.text(".canvas"), self.errors())
             time.sleep(0.1)
 
     def click_shape(self, shape: str):
@@ -120,7 +104,8 @@ class Browser(webdriver.Chrome):
             if folder := os.environ.get("SCREENSHOTS"):
                 time.sleep(1.5)
                 self.save_screenshot(f"{folder}/{name}-{width}.png")
-            assert self.execute_script("return document.documentElement.scrollWidth") <= width, name
+            assert self.execute_script("return document.documentElement.scrollWidth <= innerWidth"), name
+            assert not (covered := self.execute_script(COVERED)), (name, width, covered)
             assert not (faults := self.execute_script(SETTLE + FAULTS)), (name, width, faults)
         self.resize(*LAPTOP)
 
@@ -144,7 +129,7 @@ class Browser(webdriver.Chrome):
 
     def type(self, line: str):
         """Types a line into the terminal in front, and waits for nothing."""
-        self.execute_script("document.querySelector('#terminal textarea').focus()")
+        self.execute_script("document.querySelector('.pane.front textarea').focus()")
         self.keys(line, Keys.ENTER)
 
     def open_lab(self, number: int, step: int = 1):
@@ -161,5 +146,58 @@ class Browser(webdriver.Chrome):
             self.type("skip")
             self.sees("#heading", f"step {now} ", present=False)
 
+
+class Browser(Hands, webdriver.Chrome):
+    def __init__(self, url: str):
+        options = webdriver.ChromeOptions()
+        options.accept_insecure_certs = True
+        # No name resolves, so the page cannot need the Internet.
+        for flag in [
+            "--headless",
+            "--no-sandbox",
+            "--no-proxy-server",
+            "--disable-gpu",
+            "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
+        ]:
+            options.add_argument(flag)
+        super().__init__(service=Service("/usr/bin/chromedriver"), options=options)
+        self.execute_cdp_cmd(
+            "Page.addScriptToEvaluateOnNewDocument",
+            {
+                "source": """
+            window.WebSocket = class extends WebSocket {
+              constructor(url) { super(url); window.lastSocket = this; }
+            }"""
+            },
+        )
+        self.resize(*LAPTOP)
+        self.get(url)
+
+    def resize(self, width: int, height: int):
+        metrics = {"width": width, "height": height, "deviceScaleFactor": 1, "mobile": False}
+        self.execute_cdp_cmd("Emulation.setDeviceMetricsOverride", metrics)
+
     def errors(self) -> list[str]:
         return [entry["message"] for entry in self.get_log("browser") if entry["level"] == "SEVERE"]
+
+
+class Firefox(Hands, webdriver.Firefox):
+    def __init__(self, url: str):
+        options = webdriver.FirefoxOptions()
+        options.add_argument("--headless")
+        options.binary_location = "/usr/bin/firefox-esr"
+        # No name resolves, so the page cannot need the Internet.
+        options.set_preference("network.dns.disabled", True)
+        options.set_preference("network.proxy.type", 0)
+        super().__init__(service=FirefoxService(GECKODRIVER, log_path=os.devnull), options=options)
+        self.resize(*LAPTOP)
+        self.get(url)
+
+    def resize(self, width: int, height: int):
+        """Firefox has no window narrower than 500 pixels."""
+        frame = self.execute_script("return [outerWidth - innerWidth, outerHeight - innerHeight]")
+        self.set_window_size(width + frame[0], height + frame[1])
+
+    def errors(self) -> list[str]:
+        """geckodriver has no log of the console, but the page shows its own failures."""
+        return [failure] if (failure := self.text("#failure")) else []

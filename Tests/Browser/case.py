@@ -15,13 +15,13 @@ class PageCase(unittest.TestCase):
     def setUp(self):
         self.state = self.enterContext(tempfile.TemporaryDirectory())
 
-    def web(self, language="en") -> Browser:
+    def web(self, language="en", browser=Browser) -> Browser:
         words = [KUBARIUM, "web", "--port", "0", "--lang", language]
         environment = {**os.environ, "KUBARIUM_STATE": self.state}
         self.server = subprocess.Popen(words, cwd=ROOT, env=environment, stdout=subprocess.PIPE, text=True)
         self.addCleanup(self.server.communicate)
         self.addCleanup(self.server.terminate)
-        page = self.enterContext(Browser(re.search(r"http\S+", self.server.stdout.readline())[0]))
+        page = self.enterContext(browser(re.search(r"http\S+", self.server.stdout.readline())[0]))
         page.sees(".xterm-rows", re.escape(PROMPT))
         return page
 

@@ -74,14 +74,11 @@ class Pictures(PageCase):
 
     def test_the_projector(self):
         file = Path(self.state) / "lab.html"
-        subprocess.run([KUBARIUM, "demo", "7", "--lang", "en", "--html", file], cwd=ROOT, check=True)
+        subprocess.run([KUBARIUM, "demo", "23", "--lang", "en", "--html", file], cwd=ROOT, check=True)
         with Browser(file.as_uri()) as page:
             page.resize(1280, 720)
-            while "localhost:8001" not in page.text("#terminals"):
+            while "begins term 4" not in page.text("#card"):
                 page.keys(Keys.SPACE)
-                time.sleep(0.2)
-            page.shows("token", "good")
-            step(page, "Previous hop", 2)
             save(page, "projector.png")
 
     def test_the_teachers_page(self):

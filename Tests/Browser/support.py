@@ -18,9 +18,9 @@ PATIENCE = int(os.environ.get("PATIENCE", 120))
 
 
 class Class:
-    def __init__(self, *options: str, home: Path = ROOT):
+    def __init__(self, *options: str, home: Path = ROOT, language: str = "en"):
         self.folder = tempfile.TemporaryDirectory()
-        self.options, self.home = options, home
+        self.options, self.home, self.language = options, home, language
         self.start("0")
 
     def restart(self, *options: str):
@@ -30,7 +30,7 @@ class Class:
         self.start(self.url.rstrip("/").split(":")[-1], *options)
 
     def start(self, port: str, *options: str):
-        words = [KUBARIUM, "class", "--port", port, "--lang", "en", "--folder", self.folder.name]
+        words = [KUBARIUM, "class", "--port", port, "--lang", self.language, "--folder", self.folder.name]
         self.process = subprocess.Popen(
             [*words, *self.options, *options], cwd=self.home, stdout=subprocess.PIPE, text=True)
         printed = ""

@@ -70,7 +70,7 @@ class DeskTests(PageCase):
             teacher.sees("#opened", "Open for all: lab 3")
             teacher.sees("#bars", r"2 \S+ 1 Ann ")
             teacher.sees(".xterm-rows", "nothing2")
-            screen, scene = (teacher.find_element("id", name).rect for name in ["front", "stage"])
+            screen, scene = (teacher.find_element("id", name).rect for name in ["terminals", "stage"])
             self.assertEqual(screen["y"], scene["y"])
             teacher.click("#remark")
             teacher.keys("<i>Try hint", Keys.ENTER)

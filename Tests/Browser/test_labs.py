@@ -7,7 +7,7 @@ from pathlib import Path
 
 from browser import Browser
 from case import PageCase
-from selenium.webdriver import ActionChains, Keys
+from selenium.webdriver import Keys
 from support import KUBARIUM, PROMPT, ROOT, Class, Client
 
 
@@ -54,8 +54,8 @@ class LabTests(PageCase):
         page.sees(".xterm-rows", re.escape(PROMPT) + "$")
         page.click(".marks button[title*='kubectl get']")
         page.shows("pod/hello", "good")
-        page.sees("#earlier", "pod/hello created")
-        self.assertNotIn("delete", page.text("#earlier"))
+        page.sees(".screen.earlier", "pod/hello created")
+        self.assertNotIn("delete", page.text(".screen.earlier"))
         page.click("#undo")
         page.sees(".xterm-rows", "taken back")
         page.shows("pod/hello", "good")
@@ -90,9 +90,9 @@ class LabTests(PageCase):
         page.open_lab(11, step=2)
         page.type("kubectl get pods -w")
         page.click("#add")
-        page.click(".pane input")
+        page.sees(".pane.front", r"terminal two.*\$$")
         page.keys("kubectl set image deployment web main=ngimx:1.29", Keys.ENTER)
-        page.sees(".pane", "image updated")
+        page.sees(".pane.front", "image updated")
         page.sees(".xterm-rows", "ContainerCreating|ErrImagePull")
         page.shows("pod/web-", "bad")
         page.shows("surge web")
@@ -174,15 +174,15 @@ spec:
         page = self.web()
         page.click("#enter")
         page.run("grep image 'a b.yaml'", "image: busybox")
-        page.run("mkdir sub; echo precious > sub/notes; echo made$?", "made0")
+        page.run("echo precious > .notes; echo made$?", "made0")
         page.click("#tools button", "Editor")
         page.execute_script(write, "other")
         page.click("#file")
-        page.keys("sub/notes", Keys.ENTER)
+        page.keys(".notes", Keys.ENTER)
         page.click("#save")
-        page.sees("#notice", "sub/notes exists, and the editor has not opened it")
+        page.sees("#notice", ".notes exists, and the editor has not opened it")
         page.click("#tools button", "Terminal")
-        page.type("rev sub/notes")
+        page.type("rev .notes")
         page.sees(".xterm-rows", "suoicerp")
 
     def test_no_scene_overlaps_with_30_pods_and_long_names(self):
@@ -225,21 +225,15 @@ spec:
         with Browser((Path(self.state) / "index.html").as_uri()) as page:
             page.look("site")
             page.click(".lab", "Optimistic")
-            page.sees("#heading", "Lab 21 · step 1 ")
-            self.assertEqual(page.text("#terminals pre"), "")
-            for _ in range(60):
-                if "step 7 " in page.text("#heading"):
-                    break
-                page.keys(Keys.SPACE)
+            page.sees("#card h1", "Optimistic")
+            page.click("#steps button:nth-child(7)")
             page.sees(".lanes .bounce", "nothing is written")
             page.look("html")
-            ActionChains(page).send_keys(*[Keys.LEFT] * 60).perform()
-            page.sees("#terminals", "kubectl", present=False)
             script = """import("markdown.js").then(({ blocks }) => {
-                document.querySelector("#text").replaceChildren(...blocks(arguments[0]));
-                arguments[1](document.querySelectorAll("#text :is(img, script, a, b)").length);
+                document.querySelector("#card").replaceChildren(...blocks(arguments[0]));
+                arguments[1](document.querySelectorAll("#card :is(img, script, a, b)").length);
             })"""
             text = "<img src=x onerror=alert(1)>\n\n[a](javascript:alert(1)) <b>b</b> ![c](x.png) `<script>`"
             self.assertEqual(page.execute_async_script(script, text), 0)
-            page.sees("#text", "<img src=x.*<b>b</b>.*<script>")
+            page.sees("#card", "<img src=x.*<b>b</b>.*<script>")
             self.assertEqual(page.errors(), [])

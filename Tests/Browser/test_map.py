@@ -2,14 +2,11 @@
 
 import os
 import re
-import subprocess
 import time
-from pathlib import Path
 
 from browser import SETTLE, Browser
 from case import PageCase
 from selenium.webdriver import ActionChains, Keys
-from support import KUBARIUM, ROOT
 
 
 def collect_captions(page: Browser):
@@ -104,14 +101,3 @@ class MapTests(PageCase):
                 page.shows("group", "busy", present=False)
                 page.sees(".caption", "60.*60")
                 page.look(f"crowd-{language}", "scene")
-
-    def test_a_demos_file_plays_the_film_of_each_command(self):
-        file = Path(self.state) / "lab.html"
-        subprocess.run(
-            [KUBARIUM, "demo", "0", "--lang", "en", "--html", file], cwd=ROOT, check=True, capture_output=True
-        )
-        with Browser(file.as_uri()) as page:
-            page.shows("component/etcd")
-            collect_captions(page)
-            page.keys(Keys.SPACE)
-            page.sees("#captions", "etcd stores pod hello.The scheduler's watch reports pod hello")

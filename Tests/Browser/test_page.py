@@ -175,17 +175,3 @@ class PageTests(PageCase):
             page.sees("#timeline [aria-pressed=true]", "Run")
             os.write(terminal, b"kubectl get pod hello\r")
             page.sees("#terminals", "get pod hello.*NotFound")
-
-    def test_the_space_bar_in_the_page_drives_a_demo(self):
-        terminal, address = self.start("demo", "23", "--speed", "1000")
-        with Browser(address) as page:
-            os.write(terminal, b"\r")
-            page.sees("#heading", "Lab 23 · step 1 ")
-            page.sees("#terminals", "member list.*etcd5")
-            page.sees(".canvas", r"etcd\d: LEADER, term \d")
-            while "step 2 " not in page.text("#heading"):
-                page.keys(Keys.SPACE)
-                time.sleep(1)
-            page.sees("#terminals", "move-leader")
-            page.press("Light / dark")
-            page.look("demo")

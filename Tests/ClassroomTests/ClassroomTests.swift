@@ -40,6 +40,14 @@ struct ClassroomTests {
         #expect(verdicts(share: 1).prefix(2).map { "\($0)".prefix(3) } == ["int", "end"])
     }
 
+    @Test("when old output is dropped, the rest still belongs to its terminal")
+    func keptMark() {
+        var memory = SeatMemory()
+        memory.add(output: "a\n\u{1B}]7770;one\u{7}b\n\u{1B}]7770;two\u{7}".utf8)
+        for _ in 0..<5 { memory.add(output: String(repeating: "y\n", count: 100_000).utf8) }
+        #expect(memory.screen.starts(with: "\u{1B}]7770;two\u{7}\ny\n".utf8))
+    }
+
     @Test("a long session's picture is thinned and keeps each part's present state")
     func thinning() {
         var memory = SeatMemory()

@@ -1,4 +1,5 @@
 import API
+import Phrases
 import TestSupport
 import Testing
 
@@ -19,7 +20,7 @@ struct HandInTests {
         desk = HandInDesk(classFolder: lesson.path, learners: ["Ann"])
         let notice = desk.receive(Lesson.proof("d", points: 2, steps: 5), from: "Ann")
         #expect(
-            notice
+            notice?.text(in: .english)
                 == "Lab 7 is handed in: 2 of 15 points. Your earlier hand-in with 9 of 15 points counts."
         )
         #expect(lesson.text("hand-ins/Ann/07.txt") == "c")
@@ -36,7 +37,8 @@ struct HandInTests {
             desk.receive(["lab": .null], from: "Ann"),
             desk.receive(["lab": 7, "value": .null], from: "Ann"),
         ]
-        #expect(notices.map { $0?.prefix(13) } == ["Open a lab fi", "Finish a step"])
+        #expect(
+            notices.map { $0?.text(in: .english).prefix(13) } == ["Open a lab fi", "Finish a step"])
         #expect(lesson.names("hand-ins") == [])
     }
 

@@ -41,8 +41,11 @@ extension Drill {
         ]
     }
 
+    /// What the user in the task reports.
+    package func report(in language: Language) -> String { symptoms[0].report.text(in: language) }
+
     private func task(_ language: Language) -> String {
-        let report = Phrase(symptoms[0].report.text(in: language))
+        let report = Phrase(report(in: language))
         let warnings = [
             Phrase(" Not all that looks odd does harm.", "看起来奇怪的东西不一定有害。"),
             Phrase(" More than one thing is broken.", "坏掉的不止一处。"),

@@ -19,6 +19,12 @@ static inline void creadline_abandon_line(void) {
     rl_done = 1;
 }
 
+/* Whether an empty line that ends leaves neither its prompt nor a new line on the screen. */
+static inline void creadline_erase_empty_line(int erases) { rl_erase_empty_line = erases; }
+
+/* Calls `hook` before each line is read; it may insert text. */
+static inline void creadline_begin_with(int (*hook)(void)) { rl_startup_hook = hook; }
+
 /* Takes the keyboard again after another program had it: a stopped process loses its settings. */
 static inline void creadline_resume(void) {
     rl_deprep_terminal();

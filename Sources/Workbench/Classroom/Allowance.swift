@@ -1,9 +1,11 @@
+import Phrases
+
 /// Judges what a learner's process uses.
 ///
 /// Processor time beyond `Defaults.processorShare` is a debt, which resting pays off. At the limit the
 /// running command is interrupted; at twice the limit the session ends.
 struct Allowance {
-    enum Verdict: Equatable { case interrupt(String), end(String) }
+    enum Verdict: Equatable { case interrupt(Phrase), end(Phrase) }
 
     private let limits: ClassSettings.Limits
     /// **Unit**: seconds.
@@ -16,7 +18,9 @@ struct Allowance {
     mutating func judge(seconds: Double, megabytes: Int) -> Verdict? {
         if megabytes > limits.megabytes {
             return .end(
-                "Your session used more than its \(limits.megabytes) MB of memory and was ended.")
+                Phrase(
+                    "Your session used more than its \(limits.megabytes) MB of memory and was ended.",
+                    "你的会话使用的内存超过了 \(limits.megabytes) MB，已被结束。"))
         }
         let (before, limit) = (debt, Double(limits.seconds))
         (debt, used) = (
@@ -26,11 +30,16 @@ struct Allowance {
             ), seconds
         )
         if debt > 2 * limit {
-            return .end("Your cluster kept the processor busy, so your session was ended.")
+            return .end(
+                Phrase(
+                    "Your cluster kept the processor busy, so your session was ended.",
+                    "你的集群一直占用处理器，所以会话已被结束。"))
         }
         return before <= limit && debt > limit
             ? .interrupt(
-                "You have used your \(limits.seconds) seconds of processor time, so the command was stopped. Delete pods that keep the cluster busy."
+                Phrase(
+                    "You have used your \(limits.seconds) seconds of processor time, so the command was stopped. Delete pods that keep the cluster busy.",
+                    "你已用完 \(limits.seconds) 秒的处理器时间，所以命令被停止了。请删除让集群一直忙碌的 pod。")
             ) : nil
     }
 }

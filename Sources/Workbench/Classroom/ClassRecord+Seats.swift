@@ -38,7 +38,8 @@ extension ClassRecord {
         case .browser where tokens.contains(where: seat.opens): break
         case .browser, .removed:
             throw Refusal(
-                "That name is taken. If it is yours, type your personal code, or ask your teacher to free it."
+                "That name is taken. If it is yours, type your personal code, or ask your teacher to free it.",
+                "这个名字已被使用。如果它是你的，请输入个人码，或请老师释放这个名字。"
             )
         }
         if known == nil { seats.append(seat) } else { change(seat.name) { $0 = seat } }

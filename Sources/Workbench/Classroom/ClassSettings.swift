@@ -44,6 +44,8 @@ package struct ClassSettings: Sendable {
         )
     }
 
+    var language: Language { library.language }
+
     /// This program with `words`, in the class's language.
     func command(_ words: String...) -> [String] {
         [program] + words + ["--lang", library.language.rawValue]
@@ -64,6 +66,12 @@ package struct ClassSettings: Sendable {
 /// A sentence for the teacher or a learner.
 struct Refusal: Error, CustomStringConvertible {
     let description: String
+    /// The same for a page.
+    let phrase: Phrase
 
-    init(_ description: String) { self.description = description }
+    init(_ description: String) { self.init(description, description) }
+
+    init(_ english: String, _ chinese: String) {
+        (description, phrase) = (english, Phrase(english, chinese))
+    }
 }

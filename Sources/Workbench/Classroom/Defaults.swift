@@ -12,6 +12,8 @@ enum Defaults {
     static let backlogBytes = 8 << 20
     /// The largest message from a browser. **Unit**: bytes.
     static let messageBytes = 64 << 10
+    /// The longest answer in a poll. **Unit**: bytes.
+    static let voteBytes = 600
     /// The largest paste. **Unit**: bytes.
     static let pasteBytes = 250_000
     /// How often waiting keys are offered to a terminal. **Unit**: milliseconds.

@@ -43,22 +43,30 @@ struct Door {
     ) throws(Refusal) {
         if windowStart.duration(to: now) > .seconds(60) { (tries, windowStart) = ([:], now) }
         guard tries[address, default: 0] < Defaults.wrongTries else {
-            throw Refusal("Too many wrong tries. Wait a minute.")
+            throw Refusal("Too many wrong tries. Wait a minute.", "错误次数太多。请等一分钟。")
         }
         let (wanted, refusal) =
             switch secret {
-            case .code(let code): (code, "That is not the code of this class.")
+            case .code(let code):
+                (code, Refusal("That is not the code of this class.", "这不是本课堂的加入码。"))
             case .personalCode(let code):
                 (
                     code,
-                    "That is not the personal code of this name. If you have lost yours, ask your teacher to free the name."
+                    Refusal(
+                        "That is not the personal code of this name. If you have lost yours, ask your teacher to free the name.",
+                        "这不是该名字的个人码。如果你忘了个人码，请老师释放这个名字。")
                 )
             case .key(let key):
-                (key, "This address is not valid. Use the one that Kubarium has printed.")
+                (
+                    key,
+                    Refusal(
+                        "This address is not valid. Use the one that Kubarium has printed.",
+                        "这个地址无效。请使用 Kubarium 打印的地址。")
+                )
             }
         if Self.matches(given, wanted) { return }
         tries[address, default: 0] += 1
-        throw Refusal(refusal)
+        throw refusal
     }
 
     /// A learner's name, which also names a folder.
@@ -67,7 +75,9 @@ struct Door {
         guard (1...40).contains(name.unicodeScalars.count), name.utf8.first != UInt8(ascii: "."),
             name.unicodeScalars.allSatisfy({ $0 != "/" && GoText.isPrintable($0) })
         else {
-            throw Refusal("A name has 1 to 40 characters, no slash, and no dot at its start.")
+            throw Refusal(
+                "A name has 1 to 40 characters, no slash, and no dot at its start.",
+                "名字应有 1 到 40 个字符，不能含有斜杠，也不能以点开头。")
         }
         return name
     }

@@ -13,7 +13,9 @@ struct GradeProgram: Sendable {
     /// The table of all hand-ins.
     func table() -> String {
         let folder = settings.path("hand-ins")
-        guard hasHandIns else { return "Nothing has been handed in yet." }
+        guard hasHandIns else {
+            return Texts(settings.language).pick("Nothing has been handed in yet.", "还没有人提交。")
+        }
         do { return String(decoding: try run([folder], showsErrors: true), as: UTF8.self) } catch {
             return "kubarium grade did not start: \(error.localizedDescription)"
         }

@@ -1,5 +1,6 @@
 import Session
 import API
+import Phrases
 import UserFiles
 
 /// Takes the proofs that sessions send, and knows each learner's points.
@@ -40,12 +41,14 @@ struct HandInDesk {
     /// Takes a `proof` message of `PageFeed`; returns what to tell the learner, if anything.
     ///
     /// A hand-in that the learner has not asked for is told only if it fails or has all points.
-    mutating func receive(_ message: Value, from learner: String) -> String? {
+    mutating func receive(_ message: Value, from learner: String) -> Phrase? {
         guard let lab = LabKey(message["lab"]) else {
-            return "Open a lab first; then you can hand it in."
+            return Phrase("Open a lab first; then you can hand it in.", "请先打开一个实验，然后才能提交。")
         }
         guard let proof = message["value"].string else {
-            return "Finish a step of lab \(lab) first; then you can hand it in."
+            return Phrase(
+                "Finish a step of lab \(lab) first; then you can hand it in.",
+                "请先完成实验 \(lab) 的一个步骤，然后才能提交。")
         }
         let handIns = HandIns(classFolder: folder, learner: learner, lab: lab)
         let score = Score(
@@ -56,16 +59,25 @@ struct HandInDesk {
             try handIns.add(Array(RecordingText.naming(learner, in: proof).utf8), score: score)
             standing = try settle(handIns)
         } catch {
-            return "Lab \(lab) could not be saved on the teacher's machine: \(error). "
-                + "Tell your teacher, then hand it in again."
+            return Phrase(
+                "Lab \(lab) could not be saved on the teacher's machine: \(error). "
+                    + "Tell your teacher, then hand it in again.",
+                "实验 \(lab) 无法保存到老师的电脑上：\(error)。请告诉老师，然后重新提交。")
         }
         guard message["isAsked"].bool == true || score.points == score.most else { return nil }
-        let receipt = "Lab \(lab) is handed in: \(score)."
+        let receipt = Phrase(
+            "Lab \(lab) is handed in: \(score).", "实验 \(lab) 已提交：\(score.points)/\(score.most) 分。")
         guard case .best(let best) = standing else {
-            return receipt + " An earlier hand-in is not judged yet; the better one will count."
+            return receipt
+                + Phrase(
+                    " An earlier hand-in is not judged yet; the better one will count.",
+                    "之前的一次提交还没有评分；以较好的一次为准。")
         }
         return best.points > score.points
-            ? receipt + " Your earlier hand-in with \(best) counts." : receipt
+            ? receipt
+                + Phrase(
+                    " Your earlier hand-in with \(best) counts.",
+                    "以你之前 \(best.points)/\(best.most) 分的那次提交为准。") : receipt
     }
 
     /// The next file to judge.

@@ -31,12 +31,14 @@ struct Keyboard {
         if keys == Self.interrupt { return interrupt() }
         guard keys.count <= Defaults.pasteBytes else {
             throw Refusal(
-                "Nothing was pasted: a paste may have \(Defaults.pasteBytes / 1000) kB. Paste smaller parts."
+                "Nothing was pasted: a paste may have \(Defaults.pasteBytes / 1000) kB. Paste smaller parts.",
+                "没有粘贴任何内容：一次最多粘贴 \(Defaults.pasteBytes / 1000) kB。请分段粘贴。"
             )
         }
         guard waiting.count + keys.count <= 2 * Defaults.pasteBytes else {
             throw Refusal(
-                "Nothing was typed: earlier input is still waiting. Wait, or press Ctrl-C to discard it."
+                "Nothing was typed: earlier input is still waiting. Wait, or press Ctrl-C to discard it.",
+                "没有输入任何内容：之前的输入还在等待。请稍候，或按 Ctrl-C 丢弃它。"
             )
         }
         waiting += keys

@@ -17,6 +17,7 @@ struct LabMenu {
         let name: String
         let title: String
         let steps: [String]
+        var questions: [LabQuestion] = []
     }
 
     private let entries: [Entry]
@@ -38,7 +39,7 @@ struct LabMenu {
         entries = labs.map {
             Entry(
                 key: $0.course == nil ? .number($0.number) : .name($0.name), name: $0.name,
-                title: $0.title, steps: $0.steps.map(\.name))
+                title: $0.title, steps: $0.steps.map(\.name), questions: $0.questions)
         }
         topics = Value(texts: (try? library.faultCatalog())?.topics ?? [])
         value = .array(

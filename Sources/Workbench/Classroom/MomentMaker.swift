@@ -33,7 +33,7 @@ struct MomentMaker {
             throw Refusal(error.description)
         }
         guard lab?.isExam != true else {
-            throw Refusal("A task of an exam cannot be given to everybody.")
+            throw Refusal("A task of an exam cannot be given to everybody.", "考试题不能发给所有人。")
         }
         let course = PrivateFolder(settings.path(Moment.courseFolder))
         let number =
@@ -55,7 +55,11 @@ struct MomentMaker {
             try course.folder("labs").folder(name).write(Array(text.utf8), to: Moment.sessionFile)
             try course.folder("labs").folder(name).write(
                 Array(encoder.encode(moment)), to: Moment.file)
-        } catch { throw Refusal("The moment cannot be saved in \(course.path): \(error).") }
+        } catch {
+            throw Refusal(
+                "The moment cannot be saved in \(course.path): \(error).",
+                "无法把这个时刻保存到 \(course.path)：\(error)。")
+        }
         let whole = Moment.courseFolder + "." + name
         let verdict = String(
             decoding: (try? settings.output(of: settings.command("try-moment", whole))) ?? [],
@@ -63,7 +67,8 @@ struct MomentMaker {
         ).trimmed
         guard verdict == "good" else {
             course.folder("labs").folder(name).removeWhole()
-            throw Refusal(verdict.isEmpty ? "This moment cannot be replayed." : verdict)
+            throw verdict.isEmpty
+                ? Refusal("This moment cannot be replayed.", "这个时刻无法重放。") : Refusal(verdict)
         }
         return .name(whole)
     }
@@ -78,7 +83,8 @@ struct MomentMaker {
             let open = lab.step(at: step)
         else {
             throw Refusal(
-                "This moment needs a task, and a command that succeeds when the task is done.")
+                "This moment needs a task, and a command that succeeds when the task is done.",
+                "这个时刻需要一个任务，以及一条在任务完成时会成功的命令。")
         }
         return .step(lab: lab.name, name: open.name)
     }
@@ -92,10 +98,14 @@ struct MomentMaker {
             let last = recording.entries.prefix(max(0, source.entries ?? .max)).lastIndex(where: {
                 $0.input == .told
             })
-        else { throw Refusal("\(source.learner) has typed nothing here yet.") }
+        else {
+            throw Refusal(
+                "\(source.learner) has typed nothing here yet.", "\(source.learner) 在这里还没有输入过任何内容。")
+        }
         guard !recording.hasEarlierCluster else {
             throw Refusal(
-                "This attempt began in an earlier release of Kubarium, and cannot become an exercise."
+                "This attempt began in an earlier release of Kubarium, and cannot become an exercise.",
+                "这次尝试开始于 Kubarium 的早期版本，不能变成练习。"
             )
         }
         (recording.entries, recording.spent) = (Array(recording.entries[...last]), [])

@@ -3,6 +3,7 @@ import Drills
 import Foundation
 import Grading
 import Labs
+import Phrases
 import REPL
 
 /// An exam that a teacher has set. It ends for all at once, so a learner who comes late has less time.
@@ -25,7 +26,7 @@ extension Room {
                 return paper
             }
             change(exam: ClassExam(paper: paper, end: time(nil) + paper.minutes * 60))
-        } catch { teacher.send(.notice, .string(error.description)) }
+        } catch { teacher.tell(Phrase(error.description)) }
     }
 
     func endExam() {

@@ -2,6 +2,7 @@ import API
 import Dispatch
 import Encoding
 import NIOCore
+import Phrases
 import REPL
 
 /// The teacher's grid, the replay of one of its cells, and "give everybody this moment".
@@ -22,10 +23,11 @@ extension Room {
         guard let name = record[request["name"].string ?? ""]?.name,
             let lab = LabKey(request["lab"]).flatMap({ menu[$0] }),
             let step = request["step"].int, lab.steps.indices.contains(step)
-        else { return teacher.send(.notice, "There is no such cell. Reload the page.") }
+        else {
+            return teacher.tell(Phrase("There is no such cell. Reload the page.", "没有这个格子。请刷新页面。"))
+        }
         guard !exchange(&isReplaying, with: true) else {
-            return teacher.send(
-                .notice, Self.isBusy)
+            return teacher.tell(Self.isBusy)
         }
         let (settings, words) = (
             settings, settings.command("replay", lab.name, "--step", String(step))
@@ -35,7 +37,8 @@ extension Room {
         }.assumeIsolated().whenSuccess { [self] output in
             isReplaying = false
             guard var replay = try? JSONParser.parse(output) else {
-                return teacher.send(.notice, .string("The attempt of \(name) cannot be replayed."))
+                return teacher.tell(
+                    Phrase("The attempt of \(name) cannot be replayed.", "无法重放 \(name) 的尝试。"))
             }
             (replay["name"], replay["lab"], replay["step"]) = (
                 .string(name), lab.key.value, Value(count: step)
@@ -50,7 +53,7 @@ extension Room {
     /// `{task, check}` say what to do, in place of the step that is open there.
     func giveMoment(_ request: Value?, by teacher: Visitor) {
         guard let seat = record[request["name"].string ?? ""] else {
-            return teacher.send(.notice, "There is no such learner.")
+            return teacher.tell(Phrase("There is no such learner.", "没有这位学员。"))
         }
         let isPast = request["attempt"] != nil
         let source = MomentMaker.Source(
@@ -61,9 +64,9 @@ extension Room {
             (request["task"].string ?? "").trimmed, (request["check"].string ?? "").trimmed
         )
         guard !exchange(&isReplaying, with: true) else {
-            return teacher.send(.notice, Self.isBusy)
+            return teacher.tell(Self.isBusy)
         }
-        teacher.send(.notice, "Trying the moment…")
+        teacher.tell(Phrase("Trying the moment…", "正在试运行这个时刻…"))
         DispatchQueue.global().asyncWithFuture(eventLoop: loop) { [settings] in
             Result { () throws(Refusal) in
                 (
@@ -74,7 +77,7 @@ extension Room {
         }.assumeIsolated().whenSuccess { [self] result in
             isReplaying = false
             switch result {
-            case .failure(let refusal): teacher.send(.notice, .string(refusal.description))
+            case .failure(let refusal): teacher.tell(refusal.phrase)
             case .success(let (lab, labs)):
                 menu = labs
                 for visitor in teachers + seats.values.flatMap(\.visitors) {
@@ -86,5 +89,6 @@ extension Room {
         }
     }
 
-    private static let isBusy: Value = "Another attempt is being replayed. Try again in a moment."
+    private static let isBusy = Phrase(
+        "Another attempt is being replayed. Try again in a moment.", "正在重放另一次尝试。请稍后再试。")
 }

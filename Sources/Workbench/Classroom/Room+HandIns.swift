@@ -1,6 +1,7 @@
 import API
 import Dispatch
 import NIOCore
+import Phrases
 import REPL
 
 /// Connects the `HandInDesk` with sessions, pages and `kubarium grade`.
@@ -28,8 +29,10 @@ extension Room {
                 return showPoints(of: name)
             }
             tellTeachers(
-                "The hand-in of \(name) for lab \(lab) could not be judged, so no later one replaces it. "
-                    + "Check that the class has this lab and can write to its folder, then start it again."
+                Phrase(
+                    "The hand-in of \(name) for lab \(lab) could not be judged, so no later one replaces it. "
+                        + "Check that the class has this lab and can write to its folder, then start it again.",
+                    "\(name) 提交的实验 \(lab) 无法评分，所以之后的提交不会替换它。请确认课堂有这个实验，并且能写入课堂文件夹，然后重新启动课堂。")
             )
         }
     }

@@ -2,6 +2,7 @@ import API
 import Dispatch
 import Foundation
 import NIOCore
+import Phrases
 import REPL
 
 /// What the teacher sees and can do.
@@ -26,7 +27,10 @@ extension Room {
         case .tell:
             let learner = record[message["value"]["name"].string ?? ""]?.name
             guard let seat = learner.flatMap({ seats[$0] }), seat.hasLearner else {
-                return teacher.send(.notice, "That learner is away, so the line was not delivered.")
+                return teacher.tell(
+                    Phrase(
+                        "That learner is away, so the line was not delivered.", "这位学员不在线，所以留言没有送达。")
+                )
             }
             let text = String((message["value"]["text"].string ?? "").prefix(500))
             for visitor in seat.visitors where !visitor.isTeacher {
@@ -35,6 +39,8 @@ extension Room {
         case .lab:
             guard let lab = lab(in: message, from: teacher) else { return }
             openForAll(lab)
+        case .present: present(message["value"], by: teacher)
+        case .demo: for projector in projectors { projector.send(.demo, message["value"] ?? .null) }
         case .grid: (teacher.gridLab, teacher.grid) = (LabKey(message["value"]), .null)
         case .replay: replay(message["value"], for: teacher)
         case .moment: giveMoment(message["value"], by: teacher)
@@ -48,7 +54,7 @@ extension Room {
         case .remove:
             guard let name else { return }
             signOut(name, leaving: .removed)
-            seats[name]?.end("The teacher has ended this session.")
+            seats[name]?.end(Phrase("The teacher has ended this session.", "老师结束了这个会话。"))
         case .grade: grade(as: .grades) { $0.table() }
         case .gradebook: grade(as: .gradebook) { $0.gradebook() }
         default: break
@@ -70,22 +76,25 @@ extension Room {
     }
 
     /// Shows a problem on the teacher's pages and in the teacher's terminal.
-    func tellTeachers(_ text: String) {
-        for teacher in teachers { teacher.send(.notice, .string(text)) }
+    func tellTeachers(_ problem: Phrase) {
+        for teacher in teachers { teacher.tell(problem) }
+        let text = problem.text(in: settings.language)
         try? FileHandle.standardError.write(contentsOf: Data("kubarium: \(text)\n".utf8))
     }
 
     private func signOut(_ name: String, leaving owner: SeatRecord.Owner) {
         record.change(name) { ($0.owner, $0.personalCode) = (owner, nil) }
-        signOutBrowsers(of: name, saying: "Your teacher has signed you out.")
+        signOutBrowsers(of: name, saying: Phrase("Your teacher has signed you out.", "老师已将你登出。"))
     }
 
     /// Runs `kubarium grade`, and sends the teachers its text as a message of `type`.
     private func grade(as type: ToPage, _ run: @escaping @Sendable (GradeProgram) -> String) {
         guard !exchange(&isGrading, with: true) else {
             for teacher in teachers {
-                teacher.send(
-                    .notice, "The hand-ins are being graded. Try again when that is done.")
+                teacher.tell(
+                    Phrase(
+                        "The hand-ins are being graded. Try again when that is done.",
+                        "正在给提交评分。请等评分结束后再试。"))
             }
             return
         }

@@ -1,5 +1,7 @@
 import API
+import Foundation
 import Labs
+import Phrases
 import NIOCore
 import Encoding
 import REPL
@@ -7,7 +9,7 @@ import REPL
 /// The class: its seats, and who may come in. `Room+Teacher.swift` has what the teacher can do.
 ///
 /// **Invariants**
-/// 1. A connection becomes a learner's or the teacher's by one message, and stays so.
+/// 1. A connection becomes a learner's, the teacher's or a projector's by one message, and stays so.
 /// 2. A learner's messages go to that learner's seat; none of them can name another.
 /// 3. The teacher can watch a seat but cannot type into it.
 /// 4. Every change of `record` is saved before a browser learns of it, so the process may be
@@ -24,6 +26,10 @@ final class Room {
     /// **Shape**: name to seat, for those that were used since the start.
     var seats: [String: Seat] = [:]
     var teachers: [Visitor] = []
+    var projectors: [Visitor] = []
+    var presentation: Presentation?
+    /// The order for whose deck the projectors wait.
+    var wantedOrder: Value?
     /// The table that the teachers have got last.
     var table: Value = []
     var (isGrading, isJudging, isReplaying) = (false, false, false)
@@ -50,12 +56,14 @@ final class Room {
         judgeNext()
         showTable()
         showGrids()
+        showSpread()
     }
 
     func receive(_ message: Value, from visitor: Visitor) {
         if visitor.isTeacher { return obey(message, of: visitor) }
+        if visitor.isProjector { return FromPage(of: message) == .ask ? ask(message["value"]) : () }
         guard let seat = visitor.seat else {
-            do { try admit(visitor, message) } catch { visitor.refuse(error.description) }
+            do { try admit(visitor, message) } catch { visitor.refuse(error.phrase) }
             return
         }
         switch FromPage(of: message) {
@@ -65,7 +73,8 @@ final class Room {
             open(lab, at: seat)
         case .leave where ownSeat == nil:
             record.renewToken(of: seat.name)
-            signOutBrowsers(of: seat.name, saying: "You have left your seat.")
+            signOutBrowsers(of: seat.name, saying: Phrase("You have left your seat.", "你已离开座位。"))
+        case .vote: vote(message.text("value"), at: seat)
         case .part: visitor.paste.add(message.text("value"))
         case .keys:
             let keys = visitor.paste.finish(with: message.text("value"))
@@ -78,20 +87,26 @@ final class Room {
     func leave(_ visitor: Visitor) {
         visitor.seat?.remove(visitor)
         teachers.removeAll { $0 === visitor }
+        if visitor.isProjector { removeProjector(visitor) }
     }
 
     // MARK: - Coming in
 
     private func admit(_ visitor: Visitor, _ message: Value) throws(Refusal) {
         let code = settings.address == nil ? nil : record.code
-        let labs = menu.value
+        var welcome: Value = [
+            "labs": menu.value, "topics": menu.topics, "now": Value(count: time(nil)),
+        ]
         guard ownSeat == nil, message["key"] == nil else {
             try door.check(message.text("key"), is: .key(record.key), from: visitor.address)
-            visitor.send(
-                .welcome, ["labs": labs, "topics": menu.topics, "code": .string(code ?? "")])
+            welcome["code"] = .string(code ?? "")
+            visitor.send(.welcome, welcome)
             if let ownSeat {
                 ownSeat.add(visitor)
                 return startsSessions ? start(ownSeat) : ()
+            }
+            if message["isProjector"] == true {
+                return addProjector(visitor, order: message["order"])
             }
             visitor.isTeacher = true
             teachers.append(visitor)
@@ -115,7 +130,8 @@ final class Room {
                     let own = known.personalCode
                 else {
                     throw Refusal(
-                        "No seat has that name and a personal code. Check the name, or leave the code out."
+                        "No seat has that name and a personal code. Check the name, or leave the code out.",
+                        "没有哪个座位使用这个名字并且有个人码。请检查名字，或不填个人码。"
                     )
                 }
                 try door.check(given, is: .personalCode(own), from: visitor.address)
@@ -123,7 +139,9 @@ final class Room {
             }
             entry = try changed.claim(name, tokens: tokens)
         } else {
-            guard let known = record.seat(for: tokens) else { throw Refusal("Please join again.") }
+            guard let known = record.seat(for: tokens) else {
+                throw Refusal("Please join again.", "请重新加入。")
+            }
             entry = known
         }
         try checkRoom(for: entry.name)
@@ -132,25 +150,26 @@ final class Room {
         let hasMoved = entry.token != record[entry.name]?.token
         record = changed
         if hasMoved {
-            signOutBrowsers(of: entry.name, saying: "Your seat was opened in another browser.")
+            signOutBrowsers(
+                of: entry.name,
+                saying: Phrase("Your seat was opened in another browser.", "你的座位已在另一个浏览器中打开。"))
         }
         folder?.prepareHandIns(for: record)
         let seat = seat(entry.name)
-        visitor.send(
-            .welcome,
-            [
-                "labs": labs, "topics": menu.topics, "token": .string(entry.token ?? ""),
-                "personalCode": .string(personalCode),
-                "isCodeNew": .bool(entry.personalCode == nil),
-            ])
+        (welcome["token"], welcome["personalCode"]) = (
+            .string(entry.token ?? ""), .string(personalCode)
+        )
+        welcome["isCodeNew"] = .bool(entry.personalCode == nil)
+        visitor.send(.welcome, welcome)
         seat.add(visitor)
+        showPoll(at: seat)
         visitor.send(.announcement, .string(record.announcement))
         visitor.send(.points, desk.points(of: entry.name))
         start(seat)
     }
 
     /// Disconnects the learner's browsers from a seat whose token has changed.
-    func signOutBrowsers(of name: String, saying reason: String) {
+    func signOutBrowsers(of name: String, saying reason: Phrase) {
         for visitor in seats[name]?.visitors ?? [] where !visitor.isTeacher {
             visitor.refuse(reason)
         }
@@ -161,7 +180,8 @@ final class Room {
         let others = seats.values.count { $0.name != name && ($0.isRunning || $0.hasLearner) }
         guard others < settings.limits.learners else {
             throw Refusal(
-                "The class is full: it has room for \(settings.limits.learners). Ask your teacher to make room."
+                "The class is full: it has room for \(settings.limits.learners). Ask your teacher to make room.",
+                "课堂已满，最多容纳 \(settings.limits.learners) 人。请老师腾出位置。"
             )
         }
     }
@@ -188,9 +208,12 @@ final class Room {
     /// The lab that `message` names. If there is no such lab, `visitor` is told so.
     func lab(in message: Value, from visitor: Visitor) -> LabKey? {
         if let lab = LabKey(message["value"]), menu[lab] != nil { return lab }
-        visitor.send(.notice, "This class has no such lab. Reload the page, and choose again.")
+        visitor.tell(Self.noSuchLab)
         return nil
     }
+
+    static let noSuchLab = Phrase(
+        "This class has no such lab. Reload the page, and choose again.", "这个课堂没有该实验。请刷新页面后重新选择。")
 
     /// Opens the lab that has just become due, or leaves it due if the learner is away.
     func open(_ lab: LabKey, at seat: Seat, isForAll: Bool = false) {
@@ -218,6 +241,9 @@ final class Room {
     }
 
     private func warn(_ problem: Refusal) {
-        tellTeachers("A restart would lose the latest seats and settings: \(problem).")
+        tellTeachers(
+            Phrase(
+                "A restart would lose the latest seats and settings: \(problem).",
+                "重启会丢失最新的座位和设置：\(problem)。"))
     }
 }

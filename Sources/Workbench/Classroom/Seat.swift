@@ -1,5 +1,6 @@
 import API
 import NIOCore
+import Phrases
 import REPL
 
 /// One learner: a process, what it has shown, and the browsers that look at it.
@@ -45,7 +46,7 @@ final class Seat {
             connect(process.child.link)
             let onEnd = { [weak self] in
                 if self?.running?.process.child.id == process.child.id {
-                    self?.end("Your session has ended.")
+                    self?.end(Phrase("Your session has ended.", "你的会话已结束。"))
                 }
             }
             running = (
@@ -54,7 +55,7 @@ final class Seat {
                     self?.show($0)
                 }
             )
-        } catch { tell(error.description) }
+        } catch { tell(error.phrase) }
     }
 
     /// Listens to the `PageFeed` at the other end of `descriptor`.
@@ -63,17 +64,17 @@ final class Seat {
         link = Conduit(descriptor, on: loop, onEnd: onEnd) { [weak self] in self?.receive($0) }
     }
 
-    func end(_ reason: String) {
+    func end(_ reason: Phrase) {
         guard let (process, terminal) = running.take() else { return }
         keyboard = nil
         process.end()
         terminal.close()
         link.take()?.close()
         // Leaves a full-screen program's screen first.
-        show(
-            ByteBuffer(
-                string: "\u{1B}[?47l\u{1B}[0m\r\n## \(reason)\r\n## Press Enter to start again.\r\n"
-            ))
+        let lines = [reason, Phrase("Press Enter to start again.", "按回车重新开始。")].map {
+            "## \($0.text(in: settings.language))\r\n"
+        }
+        show(ByteBuffer(string: "\u{1B}[?47l\u{1B}[0m\r\n" + lines.joined()))
     }
 
     func tick() {
@@ -129,7 +130,7 @@ final class Seat {
 
     /// Types a key or a whole paste, or says why not.
     func type(_ keys: [UInt8]) {
-        do { try keyboard?.type(keys) } catch { tell(error.description) }
+        do { try keyboard?.type(keys) } catch { tell(error.phrase) }
         pumpLater()
     }
 
@@ -142,8 +143,8 @@ final class Seat {
         }
     }
 
-    func tell(_ text: String) {
-        for visitor in visitors { visitor.send(.notice, .string(text)) }
+    func tell(_ text: Phrase) {
+        for visitor in visitors { visitor.tell(text) }
     }
 
     // MARK: - Browsers
@@ -154,7 +155,10 @@ final class Seat {
         visitor.seat = self
         visitors.append(visitor)
         for old in visitors.filter({ !$0.isTeacher }).dropLast(Defaults.tabs) {
-            old.refuse("This session is open in \(Defaults.tabs) other tabs.", isReplaced: true)
+            old.refuse(
+                Phrase(
+                    "This session is open in \(Defaults.tabs) other tabs.",
+                    "这个会话已在另外 \(Defaults.tabs) 个标签页中打开。"), isReplaced: true)
         }
         visitor.send(.seat, .string(name))
         for line in memory.lines { visitor.send(line: line) }

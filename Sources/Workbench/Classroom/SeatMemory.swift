@@ -23,7 +23,8 @@ struct SeatMemory {
     mutating func add(output: some Sequence<UInt8>) {
         screen += output
         if screen.count > 2 * Defaults.screenBytes {
-            screen = Array(screen.suffix(Defaults.screenBytes).drop { $0 != 10 })
+            let kept = screen.suffix(Defaults.screenBytes).drop { $0 != 10 }
+            screen = Array(PaneMark.last(in: screen[..<kept.startIndex]) + kept)
         }
     }
 

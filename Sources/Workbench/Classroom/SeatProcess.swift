@@ -18,7 +18,8 @@ struct SeatProcess {
             lab.map { settings.command("run", $0.description, "--seat") }
             ?? settings.command("prompt", "--seat")
         let refusal = Refusal(
-            "The teacher's machine cannot start another session. Tell your teacher.")
+            "The teacher's machine cannot start another session. Tell your teacher.",
+            "老师的电脑无法再启动会话。请告诉老师。")
         guard let terminal = PseudoTerminal() else { throw refusal }
         guard
             let child = ChildProcess(

@@ -1,5 +1,6 @@
 import API
 import Encoding
+import Labs
 import Foundation
 import Tutor
 import UserFiles
@@ -88,6 +89,7 @@ struct StepGrid {
         }.prefix(Self.mostGroups)
         return [
             "lab": lab.key.value, "steps": Value(texts: lab.steps), "rows": .array(rows),
+            "questions": Value(texts: lab.questions.map(\.text)),
             "groups": .array(
                 commonest.map {
                     [

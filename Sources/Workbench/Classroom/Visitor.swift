@@ -1,6 +1,7 @@
 import API
 import NIOCore
 import NIOWebSocket
+import Phrases
 import REPL
 
 /// One browser's WebSocket. Text frames are JSON; binary frames are a terminal's output.
@@ -10,6 +11,9 @@ final class Visitor: ChannelInboundHandler {
     /// The seat that it shows.
     var seat: Seat?
     var isTeacher = false
+    var isProjector = false
+    /// The spread of a poll as it was sent last.
+    var spread: Value?
     /// The lab whose grid a teacher looks at, and the grid as it was sent last.
     var gridLab: LabKey?
     var grid = Value.null
@@ -21,17 +25,18 @@ final class Visitor: ChannelInboundHandler {
     init(_ channel: any Channel, in room: Room) { (self.channel, self.room) = (channel, room) }
 
     var address: String { channel.remoteAddress?.ipAddress ?? "" }
-    var hasJoined: Bool { isTeacher || seat != nil }
+    var hasJoined: Bool { isTeacher || isProjector || seat != nil }
 
     func send(_ type: ToPage, _ value: Value) {
         send(line: JSONWriter.text(type.message(value)))
     }
+    func tell(_ text: Phrase) { send(.notice, .string(text.text(in: room.settings.language))) }
     func send(line: String) { write(.text, ByteBuffer(string: line)) }
     func send(output: ByteBuffer) { write(.binary, output) }
 
     /// Says why, and obeys nothing more. With `isReplaced` the page does not offer to join again.
-    func refuse(_ reason: String, isReplaced: Bool = false) {
-        send(isReplaced ? .replaced : .refused, .string(reason))
+    func refuse(_ reason: Phrase, isReplaced: Bool = false) {
+        send(isReplaced ? .replaced : .refused, .string(reason.text(in: room.settings.language)))
         isRefused = true
         room.leave(self)
         channel.close(promise: nil)

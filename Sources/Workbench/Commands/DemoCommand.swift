@@ -1,3 +1,5 @@
+import API
+import Encoding
 import Tutor
 import Authoring
 import ArgumentParser
@@ -14,7 +16,8 @@ struct DemoCommand: ParsableCommand {
         commandName: "demo", abstract: "Play lab N: prompts, commands, outputs.",
         discussion: """
             On a terminal it waits for you after each step; space pauses and goes on, enter or n goes to the next command, b back a \
-            step, t takes over the prompt (resume or Ctrl-D gives it back), q ends.
+            step, t takes over the prompt (resume or Ctrl-D gives it back), q ends. With --page or --html, a page for the \
+            projector shows one sentence, command or hop of the map for each key.
             """)
 
     @Argument(help: "The lab's number, or a file that `record` wrote.")
@@ -29,6 +32,9 @@ struct DemoCommand: ParsableCommand {
     var speed: Double = 1
     @Option(help: "Play with this seed rather than the lab's own.")
     var seed: UInt64?
+    /// `kubarium class` gets the slides for its projector with this.
+    @Flag(help: .private)
+    var deck = false
     @OptionGroup var picture: PageOptions
     @OptionGroup var language: LanguageOptions
 
@@ -38,6 +44,10 @@ struct DemoCommand: ParsableCommand {
         }
         if picture.page, plain || cast != nil || isatty(STDIN_FILENO) != 1 {
             throw ValidationError("--page needs a terminal, without --plain or --cast")
+        }
+        if speed != 1, picture.page || html != nil {
+            StandardError.write(
+                "kubarium: --speed has no effect in a page, which waits for a key each time\n")
         }
         if plain, cast != nil { throw ValidationError("say --plain or --cast, not both") }
         if html != nil, plain || cast != nil || picture.page {
@@ -52,6 +62,7 @@ struct DemoCommand: ParsableCommand {
         if let seed { found.seed = seed }
         if let cast { return try record(found, workbench, to: cast) }
         if let html { return try publish(found, workbench, from: named.library, to: html) }
+        if deck { return print(JSONWriter.text(try Deck(found, workbench).value)) }
         let isTerminal = isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1
         guard isTerminal, !plain else { return try playAtOnce(found, workbench) }
         let (lab, speed, picture) = (found, self.speed, self.picture)
@@ -100,18 +111,11 @@ struct DemoCommand: ParsableCommand {
         let output = OutputFile(path: path, kind: .page, texts: texts)
         try output.checkPlace()
         let home = (try? language.library())?.home ?? library.home
-        let (code, text): (Int32, String) = try MainActor.assumeIsolated {
-            let file = try PageFile(home: home)
-            let screen = ScrollingScreen(
-                texts, hasTerminals: false, canErase: false, hasKeys: false,
-                columns: { CastFile.columns }, output: { _ in })
-            let stage = try DemoStage(lab, workbench, screen: screen, keyboard: nil, speed: 1)
-            stage.page = PageFeed(file, isSeat: false)
-            let code = stage.play { _ in }
-            return (code, file.text(language: texts.language))
-        }
-        try output.write(text, cause: "kubarium demo --html")
-        if code != 0 { throw ExitCode(code) }
+        let (file, deck) = (try PageFile(home: home), try Deck(lab, workbench))
+        try output.write(
+            file.text(of: deck.value, language: texts.language), cause: "kubarium demo --html")
+        for finding in deck.findings { StandardError.write(finding.rendered(texts)) }
+        if !deck.findings.isEmpty { throw ExitCode(1) }
     }
 
     @MainActor
@@ -120,16 +124,14 @@ struct DemoCommand: ParsableCommand {
     ) -> Int32 {
         guard let keyboard = RawKeyboard() else { return 1 }
         do {
-            let page = try picture.feed(in: workbench.texts.language)
-            if page != nil {
-                print(Texts.mark + workbench.texts.openThePage)
-                _ = readLine()
+            if let page = try picture.feed(in: workbench.texts.language, at: PageFile.page) {
+                return try Lectern(lab: lab, workbench: workbench, page: page, keyboard: keyboard)
+                    .run()
             }
-            let stage = try DemoStage(
+            return try DemoStage(
                 lab, workbench, screen: screen(for: lab, workbench.texts),
-                keyboard: keyboard, speed: speed)
-            stage.page = page
-            return stage.run()
+                keyboard: keyboard, speed: speed
+            ).run()
         } catch {
             StandardError.write("kubarium: \((error as? Failure)?.message ?? "\(error)")\n")
             return 1

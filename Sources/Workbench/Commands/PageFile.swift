@@ -4,18 +4,18 @@ import Foundation
 import Phrases
 import REPL
 
-/// Collects a demonstration's messages, and writes them with the projector's page as one HTML file.
+/// Writes a demonstration's deck with the presenter's page as one HTML file.
 ///
-/// Each script, and the messages too, is a `data:` address in Base64. So no text of a lab or a pod
+/// Each script, and the deck too, is a `data:` address in Base64. So no text of a lab or a pod
 /// ever stands in the HTML itself.
-final class PageFile: PageChannel {
+struct PageFile {
     /// In the head of each such file.
     static let mark = #"<meta name="generator" content="kubarium demo --html">"#
 
-    private static let (page, entry) = ("picture.html", "projector.js")
+    static let page = "presenter.html"
+    private static let entry = "presenter.js"
     /// **Shape**: name to text.
     private var files: [String: String]
-    private var messages: [Value] = []
 
     /// Reads the page's files from the folder `page` in `home`.
     init(home: String) throws(Failure) {
@@ -35,12 +35,9 @@ final class PageFile: PageChannel {
         }
     }
 
-    func send(_ message: Value) { messages.append(message) }
-    func receive() -> Value? { nil }
-
-    func text(language: Language) -> String {
+    func text(of deck: Value, language: Language) -> String {
         var files = files
-        files["settings.js"] = PageSettings(language: language, recording: messages).script
+        files["settings.js"] = PageSettings(language: language, deck: deck).script
         func address(_ name: String) -> String {
             // A module at a data: address can import only by a bare name.
             let text = (files[name] ?? "").replacing(/(?m)^(import .* from ")\.\//) { $0.1 }

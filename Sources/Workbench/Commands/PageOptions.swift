@@ -16,8 +16,8 @@ struct PageOptions: ParsableArguments {
     @Flag(help: .private)
     var alone = false
 
-    /// Starts the page's server, which ends with this process, and prints its address.
-    func feed(in language: Language) throws(Failure) -> PageFeed? {
+    /// Starts the page's server, which ends with this process, and prints the address of `file`.
+    func feed(in language: Language, at file: String = "") throws(Failure) -> PageFeed? {
         if seat {
             ChildProcess.closeOtherFiles()
             return PageFeed(PageLink(descriptor: PageLink.inherited), isSeat: true, isAlone: alone)
@@ -34,7 +34,7 @@ struct PageOptions: ParsableArguments {
                 "--page needs \(ServerProgram.path), which did not start. Build it with `make build`."
             )
         }
-        print("\(Texts.mark)\(address)")
+        print(Texts.mark + address.replacing("/#", with: "/\(file)#"))
         fflush(nil)
         return PageFeed(link, isSeat: false)
     }

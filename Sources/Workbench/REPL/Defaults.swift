@@ -31,6 +31,8 @@ package enum Defaults {
     static let filmDelay = Duration.milliseconds(900)
     /// How many terminals a page may have open, with those of its tools.
     static let pageTerminals = 6
+    /// How many files the page's editor offers; it opens others by their names.
+    static let pageFiles = 300
     /// The largest file of the page's editor, and the largest answer in its web tab. **Unit**: bytes.
     static let pageTextBytes = 30_000
     /// What the page gets of a burst of output. **Unit**: bytes.

@@ -19,6 +19,8 @@ final class LineEditor {
 
     private static var onIdle: () -> Void = {}
     private static var wasInterrupted = false
+    /// What stands in the next line when its reading begins.
+    private static var draft = ""
     static var complete: (_ line: String, _ cursor: Int) -> Completion = { _, cursor in
         Completion(start: cursor, candidates: [])
     }
@@ -34,6 +36,10 @@ final class LineEditor {
         CharacterLocale.ensureUTF8()
         creadline_prepare {
             MainActor.assumeIsolated { LineEditor.idle() }
+            return 0
+        }
+        creadline_begin_with {
+            _ = rl_insert_text(MainActor.assumeIsolated { exchange(&LineEditor.draft, with: "") })
             return 0
         }
         if isPlain {
@@ -56,9 +62,10 @@ final class LineEditor {
         onIdle()
     }
 
-    /// Reads a line behind `prompt`, with editing and history.
-    func read(prompt: String) -> Input {
-        (Self.wasInterrupted, isReading) = (false, true)
+    /// Reads a line behind `prompt`, with editing and history. The line begins as `draft`.
+    func read(prompt: String, draft: String) -> Input {
+        (Self.wasInterrupted, Self.draft, isReading) = (false, draft, true)
+        creadline_erase_empty_line(0)
         defer { isReading = false }
         guard let text = readline(prompt) else { return .endOfFile }
         defer { free(text) }
@@ -67,7 +74,7 @@ final class LineEditor {
         // Behind a line that fills its last row, readline relies on the terminal's own wrap. A copy of the screen
         // would then join the line with its output.
         let width = TextWidth.columns((prompt + line).parts(between: "\n").last ?? "")
-        if width > 0, width % ScreenSize.current.columns == 0 { Screen.show("\n") }
+        if isReading, width > 0, width % ScreenSize.current.columns == 0 { Screen.show("\n") }
         // What a program reads without a prompt may be anything, a password too.
         if HistoryFile.keeps(line), !prompt.isEmpty { remember(line) }
         return .line(line)
@@ -84,8 +91,31 @@ final class LineEditor {
         return ioctl(STDIN_FILENO, UInt(FIONREAD), &count) == 0 ? count : 0
     }
 
-    /// Ends the `read` that is under way with an empty line.
-    func abandonLine() { creadline_abandon_line() }
+    /// Takes what has been typed while a command ran, so that the next reader does not get it.
+    static func takeUnread() -> String {
+        var original = termios()
+        guard tcgetattr(STDIN_FILENO, &original) == 0 else { return "" }
+        // In line mode the system holds back a line that has not ended.
+        var settings = original
+        settings.c_lflag &= ~tcflag_t(ICANON)
+        tcsetattr(STDIN_FILENO, TCSANOW, &settings)
+        defer { tcsetattr(STDIN_FILENO, TCSANOW, &original) }
+        var bytes = [UInt8](repeating: 0, count: Int(unreadBytes))
+        let count = bytes.isEmpty ? 0 : Glibc.read(STDIN_FILENO, &bytes, bytes.count)
+        return String(decoding: bytes.prefix(max(0, count)), as: UTF8.self)
+    }
+
+    /// Ends the `read` that is under way with an empty line, and takes it off the screen with its prompt.
+    ///
+    /// Returns what was typed in it; nil if no line is being read.
+    func setLineAside() -> String? {
+        guard exchange(&isReading, with: false) else { return nil }
+        let line = creadline_line().map { String(cString: $0) } ?? ""
+        creadline_clear_line()
+        creadline_erase_empty_line(1)
+        creadline_abandon_line()
+        return line
+    }
 
     /// Shows what `body` prints above the line being typed, which is drawn again below it.
     func showAbove(_ body: () -> Void) {

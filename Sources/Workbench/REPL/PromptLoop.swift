@@ -27,6 +27,12 @@ package final class PromptLoop {
     private let page: PageFeed?
     /// What the page has asked for that replaces the session.
     private var change: (() -> Void)?
+    /// Set in a seat.
+    private let panes: TerminalPanes?
+    /// **Shape**: a terminal to the line that was being typed there when the page asked for a change.
+    private var drafts: [String: String] = [:]
+    /// Whether the page has asked for a prompt back that is only lent.
+    private var isRecalled = false
     /// The terminal whose line is being read.
     private var reading: String?
     /// The prompt behind which it is being read.
@@ -41,7 +47,7 @@ package final class PromptLoop {
         _ labSession: LabSession, labs: [String] = [], appearance: Appearance = Appearance(),
         history: HistoryFile? = nil, givesBack: Bool = false, page: PageFeed? = nil
     ) {
-        self.page = page
+        (self.page, panes) = (page, page?.isSeat == true ? TerminalPanes() : nil)
         (self.labSession, self.givesBack) = (labSession, givesBack)
         (self.labs, self.appearance, self.history) = (labs, appearance, history)
         texts = PromptTexts(labSession.texts.language)
@@ -69,7 +75,7 @@ package final class PromptLoop {
         let editor = LineEditor(isPlain: appearance.isPlain, history: history) { [weak self] in
             self?.keepUp()
             if let note = self?.takeRestNote() { self?.editor?.showAbove { Screen.show(note) } }
-            if self?.change != nil { self?.editor?.abandonLine() }
+            self?.yieldToChange()
         }
         self.editor = editor
         if labSession.hasDoor { editor.callIdle(every: Session.Defaults.doorPoll) }
@@ -86,6 +92,7 @@ package final class PromptLoop {
         }
         labSession.ask = { PageLink.asking($0, isSeat: isSeat) }
         page?.listen(to: labSession)
+        labSession.panes = panes
         labSession.isAtTerminal = true
         labSession.columns = { ScreenSize.current.columns }
         labSession.takeInterrupt = {
@@ -109,14 +116,17 @@ package final class PromptLoop {
         // A class limits the memory and time of one process for each learner, so a seat takes no snapshots.
         let snapshots =
             givesBack || page?.isSeat == true ? nil : SessionSnapshots(labSession, editor: editor)
-        while true {
+        while !isRecalled {
+            panes?.follow(session)
             let (terminal, before) = (
-                session.terminal(session.control.terminal), labSession.generation
+                session.terminal(session.control.front), labSession.generation
             )
             KeyboardSignals.hearingSuspension { waitForPrompt(terminal) }
 
             if let paged = Screen.takeHeld() {
-                Pager.show(paged, texts) { [weak self] in self?.keepUp() }
+                PageLink.holding(if: isSeat) {
+                    Pager.show(paged, texts) { [weak self] in self?.keepUp() }
+                }
                 pacer.wake()
             }
             labSession.finished(at: terminal.name)
@@ -129,19 +139,46 @@ package final class PromptLoop {
             if before != labSession.generation || snapshots?.takeIfDue() == true {
                 // `undo` or `reset` has set the clock back.
                 page?.startOver()
+                drafts = [:]
                 startClock()
                 continue
             }
             // `terminal NAME` has just been typed, or this terminal's shell has ended.
             if terminal.hasEnded {
                 if terminal.name.isEmpty { return terminal.lastStatus }
+                if session.control.front == terminal.name { session.control.front = "" }
                 continue
             }
-            if terminal.name != session.control.terminal { continue }
+            if terminal.name != session.control.front { continue }
             page?.publish(labSession, speed: pacer.speed, isUrgent: true, isBeforePrompt: true)
             page?.note(labSession, status: terminal.lastStatus)
-            if !readAndFeed(terminal, editor) { return 0 }
+            if !readAndFeed(terminal, editor) { break }
         }
+        return 0
+    }
+
+    /// Ends the reading of a line if the page has asked for a change.
+    private func yieldToChange() {
+        guard change != nil, let reading, let line = editor?.setLineAside() else { return }
+        drafts[reading] = line
+    }
+
+    /// Gives the keyboard to another terminal. What was typed ahead stays with the one that had it.
+    private func moveKeyboard(to name: String, _ desk: PageDesk) {
+        let former = session.control.front
+        var lines = LineEditor.takeUnread().withoutTerminalCodes.split(
+            omittingEmptySubsequences: false, whereSeparator: \.isNewline)
+        drafts[former, default: ""] += lines.removeLast()
+        for line in lines { labSession.type(.line(String(line)), at: former) }
+        desk.type(nil, at: name)
+        if session.existingTerminal(name)?.hasEnded == false { session.control.front = name }
+    }
+
+    /// Types what a presenter's page has sent at the prompt that is lent out.
+    private func typeForPresenter(_ input: SessionInput) {
+        let terminal = session.terminal(session.control.front)
+        if case .line(let line) = input { Screen.show((terminal.prompt ?? "") + line + "\n") }
+        labSession.type(input, at: terminal.name)
     }
 
     /// Lets the cluster's clock run on from where it stands.
@@ -160,7 +197,7 @@ package final class PromptLoop {
     }
 
     private func complete(_ line: String, _ cursor: Int) -> Completion {
-        let terminal = session.terminal(session.control.terminal)
+        let terminal = session.terminal(session.control.front)
         guard let context = SessionCompletion(session, terminal: terminal, labs: labs) else {
             return Completion(start: cursor, candidates: [])
         }
@@ -171,7 +208,8 @@ package final class PromptLoop {
     private func readAndFeed(_ terminal: SessionTerminal, _ editor: LineEditor) -> Bool {
         let prompt = terminal.prompt ?? ""
         (reading, standing) = (terminal.name, prompt)
-        let input = editor.read(prompt: prompt)
+        let input = editor.read(
+            prompt: prompt, draft: drafts.removeValue(forKey: terminal.name) ?? "")
         reading = nil
         pacer.wake()
         if change != nil { return true }
@@ -254,6 +292,11 @@ package final class PromptLoop {
                 change = { [labSession] in labSession.open(word, isForAll: isForAll) }
             case .exam(let order): change = { [labSession] in labSession.exam(.begin(order)) }
             case .rewind(let instant): change = { [labSession] in labSession.rewind(to: instant) }
+            case .front(let name) where page.isSeat && name != session.control.front:
+                change = { [self] in moveKeyboard(to: name, desk) }
+            case .type(let input, _) where givesBack:
+                change = { [self] in typeForPresenter(input) }
+            case .detour(nil) where givesBack: change = { [self] in isRecalled = true }
             case .type(let input, let name) where page.isSeat:
                 if desk.needsQuiet(input) {
                     change = { desk.type(input, at: name) }
@@ -264,7 +307,7 @@ package final class PromptLoop {
                 desk.write(text, to: name, replacing: replaces)
             case .check(let name) where page.isSeat: desk.check(name)
             case .visit(let site, let path) where page.isSeat: desk.visit(site, path: path)
-            case .type, .write, .check, .visit, .look, .demo: break
+            case .type, .write, .check, .visit, .look, .front, .detour: break
             }
             pacer.restart(at: session.simulation.now)
             isUrgent = true
@@ -278,7 +321,8 @@ package final class PromptLoop {
             isUrgent = true
         }
         // `terminal NAME` was typed beside the line that is being read.
-        if change == nil, let reading, reading != session.control.terminal { change = {} }
+        if change == nil, let reading, reading != session.control.front { change = {} }
+        panes?.showPrompts(of: session, drafts: drafts, columns: ScreenSize.current.columns)
         page.publish(labSession, speed: pacer.isResting ? 0 : pacer.speed, isUrgent: isUrgent)
     }
 

@@ -17,6 +17,7 @@ package final class SessionControl: Sendable {
     private struct State {
         var pace: Pace
         var terminal = ""
+        var clicked: String?
         var skipsUntil: SimulatedInstant?
         var isStepping = false
         var holdsReconciles = false
@@ -122,10 +123,18 @@ package final class SessionControl: Sendable {
         return await command()
     }
 
-    /// The terminal that the learner looks at.
+    /// The terminal that the learner has gone to with `terminal NAME`.
     package var terminal: String {
         get { state.value.terminal }
-        set { state.value.terminal = newValue }
+        set { (state.value.terminal, state.value.clicked) = (newValue, nil) }
+    }
+
+    /// The terminal that has the keyboard: `terminal`, unless the learner has clicked another one in a page since.
+    ///
+    /// A click is not recorded, so no verdict may depend on this.
+    package var front: String {
+        get { state.value.clicked ?? terminal }
+        set { state.value.clicked = newValue }
     }
 
     /// Until when the clock is to run as fast as it can: `clock advance`.

@@ -6,6 +6,15 @@ extension Texts {
             "space pause   enter next   b back   t take over   q quit",
             "空格 暂停   回车 下一条   b 后退   t 接管   q 退出")
     }
+    package var presenterKeys: String {
+        pick(
+            "Open that address. Its keys work here, too: space next   n next command   b back a step   t own command   q quit",
+            "请打开上面的地址。页面的按键在这里也有效：空格 继续   n 下一条命令   b 后退一步   t 自己输入   q 退出")
+    }
+    package var demoReturns: String {
+        pick(
+            "back in the script, with the cluster as it was before", "已回到脚本，集群恢复为之前的状态")
+    }
     package var demoPaused: String { pick("paused", "已暂停") }
     package var demoWaits: String {
         pick("the step is over; space goes on", "本步骤结束；按空格继续")

@@ -39,6 +39,12 @@ package struct AnswerKey: Sendable {
         model = firsts.lazy.compactMap { $0.texts(in: view).first }.first
     }
 
+    /// A key again, from the `right` and `wrong` that it had on a cluster elsewhere.
+    package init(_ question: LabQuestion, right: [String], wrong: [[String]]) {
+        (self.question, self.right, self.wrong) = (question, right, wrong)
+        model = groups.lazy.compactMap(\.first).first
+    }
+
     /// The same, and also what was right in an `earlier` key: the cluster goes on while a learner thinks.
     func joined(with earlier: AnswerKey) -> AnswerKey {
         var key = self
@@ -62,6 +68,27 @@ package struct AnswerKey: Sendable {
         // The cluster may give the right answer and a mistake one value.
         if meant.contains(0) { return .right }
         return .wrong(mistake: meant.min().map { $0 - 1 })
+    }
+
+    /// The answers from which a learner chooses; none if the learner types a value.
+    package var choices: [String] {
+        form == .yesOrNo
+            ? ["yes", "no"] : Array(LabQuestion.letters.prefix(question.options.count))
+    }
+
+    /// The one spelling of what `given` means; nil if the question does not foresee that answer.
+    package func spelling(of given: String) -> String? {
+        guard let fits = reading(of: AnswerWords(given)) else { return nil }
+        return choices.first(where: fits) ?? groups.first { $0.contains(where: fits) }?.first
+    }
+
+    /// The right answer, as Kubarium tells it; nil if the cluster has none.
+    package func rightAnswer(_ texts: Texts) -> String? {
+        right.first.map { value in
+            zip(LabQuestion.letters, question.options).first { $0.0 == value }.map {
+                "\($0)) \($1)"
+            } ?? texts.spoken(value)
+        }
     }
 
     /// The values of the right answer, and then those of each mistake.

@@ -241,10 +241,7 @@ package struct Quiz {
         if judgement == .right { return [texts.right + question.reason] }
         var reply = ""
         if case .wrong(let mistake?) = judgement { reply = question.mistakes[mistake].reply }
-        let option = LabQuestion.letters.firstIndex(of: key.right[0]).flatMap {
-            question.options.dropFirst($0).first
-        }
-        let answer = option.map { "\(key.right[0])) \($0)" } ?? texts.spoken(key.right[0])
+        let answer = key.rightAnswer(texts) ?? ""
         return [texts.notRight + reply, texts.theAnswerIs(answer) + question.reason]
     }
 

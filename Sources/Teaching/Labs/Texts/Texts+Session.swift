@@ -81,10 +81,6 @@ extension Texts {
     }
 
     /// Said before a demo with a picture starts.
-    package var openThePage: String {
-        pick("open that address, then press Enter", "请打开上面的地址，然后按回车")
-    }
-
     package func noStamp(_ lab: Lab) -> String {
         pick(
             "this step was too long for a stamp; in place of this screen, hand in the file that `kubarium submit \(lab.label)` writes",

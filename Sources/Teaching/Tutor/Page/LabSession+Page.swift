@@ -1,8 +1,18 @@
+package import API
+import Drills
 import Encoding
 import Labs
 package import Session
 import Simulation
 import Transcript
+
+/// The screens of a session's terminals, where each has its own.
+package protocol Panes: Sendable {
+    /// Shows a piece of a terminal that does not have the keyboard; returns false for the one that has it.
+    func take(_ shown: SessionTerminal.Shown, of terminal: String) -> Bool
+    /// Makes all else that is shown go to the terminal in front.
+    func follow(_ session: LearnerSession)
+}
 
 /// What a page needs of a session beyond its prompt.
 extension LabSession {
@@ -47,6 +57,26 @@ extension LabSession {
 
     /// How many steps of each lab are done, by the lab's name.
     package var doneSteps: [String: Int] { book.labs.mapValues(\.count) }
+
+    /// The running exam as `Sitting` of `page/messages.d.ts`; null unless one of its tasks is open.
+    ///
+    /// `reports` keeps the title of each task, which takes long to make, by the task's name.
+    package func sitting(reports: inout [String: String]) -> Value {
+        guard let lab = progress.lab, lab.isExam, let (end, tasks) = examDesk?.overview else {
+            return .null
+        }
+        for (name, _) in tasks where reports[name] == nil {
+            reports[name] =
+                (try? workbench.library?.lab(name))?.drill?.report(in: texts.language) ?? ""
+        }
+        let entries = tasks.map { name, isSolved -> Value in
+            [
+                "title": .string(reports[name] ?? ""), "isSolved": .bool(isSolved),
+                "isOpen": .bool(name == lab.name),
+            ]
+        }
+        return ["end": Value(count: end), "tasks": .array(entries)]
+    }
 
     /// Saves a file of the page's editor in the master's home; false if it cannot be written there.
     package func write(_ text: String, to name: String) -> Bool {

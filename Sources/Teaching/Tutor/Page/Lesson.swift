@@ -16,13 +16,9 @@ package struct Lesson {
 
     private let lab: Lab
     private let step: Int
-    /// Nil in a demonstration.
-    private var standing: Standing?
+    private let standing: Standing
     /// The optional steps, once they are open.
     private var optional: (lab: Lab, step: Int, standing: Standing)?
-
-    /// For a demonstration.
-    package init(_ lab: Lab, step: Int) { (self.lab, self.step) = (lab, step) }
 
     /// Nil if no lab is open.
     package init?(_ progress: LabProgress) {
@@ -38,11 +34,6 @@ package struct Lesson {
 
     private var kind: Kind { lab.isExam ? .exam : lab.drill == nil ? .lab : .drill }
 
-    /// The lab's pictures, by the addresses that its prose has for them.
-    package var pictures: Value {
-        .object(Object(lab.pictures.urls.sorted { $0.key < $1.key }.map { ($0, .string($1)) }))
-    }
-
     package var value: Value {
         let sections =
             Self.sections(of: lab, upTo: step, standing)
@@ -53,28 +44,26 @@ package struct Lesson {
             "step": Value(count: step),
             "steps": Value(count: lab.steps.count), "sections": .array(sections),
             "offersOptional": .bool(optional == nil && !lab.optionalBlocks.isEmpty),
-            "score": standing.map {
-                [
-                    "points": Value(count: $0.points), "of": Value(count: lab.points),
-                    "understood": Value(count: $0.understood),
-                    "questions": Value(count: lab.questions.count),
-                ]
-            } ?? .null,
+            "score": [
+                "points": Value(count: standing.points), "of": Value(count: lab.points),
+                "understood": Value(count: standing.understood),
+                "questions": Value(count: lab.questions.count),
+            ],
         ]
     }
 
     /// Each step with what stands before it; the lab's last words are a section without a step.
-    private static func sections(of lab: Lab, upTo open: Int, _ standing: Standing?) -> [Value] {
+    private static func sections(of lab: Lab, upTo open: Int, _ standing: Standing) -> [Value] {
         (0...open).map { index in
             let step = lab.step(at: index)
             var section: Value = [
                 "prose": .string(lab.prose(before: index)),
                 "task": step.map { .string($0.task) } ?? .null,
                 "isDone": .bool(index < open),
-                "question": standing?.cards.first { $0.question.place == index }.map(value(of:))
+                "question": standing.cards.first { $0.question.place == index }.map(value(of:))
                     ?? .null,
             ]
-            guard index == open, let step, let standing else { return section }
+            guard index == open, let step else { return section }
             section["hints"] = Value(texts: standing.hints)
             section["judge"] =
                 step.checker == .reading
@@ -121,6 +110,11 @@ package struct Lesson {
 }
 
 extension Lab {
+    /// Its pictures, by the addresses that its prose has for them.
+    package var pagePictures: Value {
+        .object(Object(pictures.urls.sorted { $0.key < $1.key }.map { ($0, .string($1)) }))
+    }
+
     /// What names it in a page's messages: its number, or the name of a drill or of a course's lab.
     package var pageKey: Value {
         drill == nil && course == nil ? Value(count: number) : .string(name)

@@ -101,6 +101,14 @@ package struct ExamDesk {
         return ("end of " + running.tasks[0], texts.endIsNear(minutes: minutesLeft(in: running)))
     }
 
+    /// The end of the running exam, in seconds since 1970, and its tasks.
+    var overview: (end: Int, tasks: [(name: String, isSolved: Bool)])? {
+        running.map { sitting in
+            let unsolved = unsolved(of: sitting)
+            return (sitting.end, zip(1..., sitting.tasks).map { ($1, !unsolved.contains($0)) })
+        }
+    }
+
     /// The tasks of the last exam.
     package func lastTasks() throws(LabError) -> [Lab] {
         guard let last else { throw LabError(texts.noExamYet) }

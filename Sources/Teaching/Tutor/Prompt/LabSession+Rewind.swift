@@ -58,7 +58,7 @@ extension LabSession {
         }
         guard var last = typed else { return say(texts.nothingToUndo) }
         let isOver = session.existingTerminal(last.terminal)?.reader != .shellElsewhere
-        if !last.isAtHost, isOver, last.terminal == session.control.terminal,
+        if !last.isAtHost, isOver, last.terminal == session.control.front,
             let opener = commands.last(where: { $0.isAtHost && $0.terminal == last.terminal })
         {
             last = opener

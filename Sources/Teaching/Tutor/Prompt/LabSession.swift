@@ -49,8 +49,8 @@ package final class LabSession {
     package var onPlayed: ((LabSession) -> Void)?
     /// Hears of all that the terminals show, but not in a replay.
     package var onPrinted: (@Sendable (Printed) -> Void)? { didSet { attach() } }
-    /// Whether a page shows the terminals that are not in front, so that the screen leaves them out.
-    package var hasPanes = false { didSet { attach() } }
+    /// Set if each terminal has a screen of its own, as in a page.
+    package var panes: (any Panes)? { didSet { attach() } }
     private var hidden = HiddenOutput()
     private let echo = SavedFileEcho()
     /// How many columns Kubarium's own lines may have.
@@ -189,7 +189,7 @@ package final class LabSession {
         let listener = listener(for: terminal.name)
         terminal.onShown {
             [
-                onShown, playing = state.playing, hidden, echo, hasPanes, control = session.control,
+                onShown, playing = state.playing, hidden, echo, panes, control = session.control,
                 unowned terminal
             ]
             shown in
@@ -197,9 +197,10 @@ package final class LabSession {
             case .output(let bytes): listener(bytes, false)
             case .echo(let text): listener(Array(text.utf8), true)
             }
-            if hasPanes, terminal.name != control.terminal { return }
+            if panes?.take(shown, of: terminal.name) == true { return }
             switch shown {
-            case .output(let bytes) where terminal.name != control.terminal && terminal.isWaiting:
+            case .output(let bytes)
+            where panes == nil && terminal.name != control.terminal && terminal.isWaiting:
                 hidden.add(bytes, at: terminal.name)
             case .output(let bytes): echo.shown(bytes).forEach(onShown)
             case .echo(let text): onShown(.echo(text, isPlayed: playing.value))
@@ -345,7 +346,7 @@ package final class LabSession {
 
     /// Whether the terminal in front waits for a line, and its last command has been told.
     var isAtRest: Bool {
-        guard let terminal = session.existingTerminal(session.control.terminal) else {
+        guard let terminal = session.existingTerminal(session.control.front) else {
             return false
         }
         return terminal.isWaiting && !core.follower.isDue(at: terminal)
@@ -378,8 +379,9 @@ package final class LabSession {
     /// Shows lines that are marked and wrapped already.
     func show(own text: String) {
         guard !text.isEmpty, !isSilent else { return }
+        panes?.follow(session)
         onShown(.own(text))
-        listener(for: session.control.terminal)(Array(text.utf8), false)
+        listener(for: session.control.front)(Array(text.utf8), false)
     }
 
     /// Shows `text` without marks, and without wrapping it.

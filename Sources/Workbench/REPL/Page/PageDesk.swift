@@ -26,7 +26,7 @@ struct PageDesk {
     }
 
     func type(_ input: SessionInput?, at name: String) {
-        guard name != session.control.terminal else { return }
+        guard name != session.control.front else { return }
         let isOpen = session.existingTerminal(name)?.hasEnded == false
         guard
             isOpen || session.openTerminals.count(where: { !$0.hasEnded }) < Defaults.pageTerminals
@@ -44,7 +44,7 @@ struct PageDesk {
     /// The terminals beside the one in front whose command is over.
     var due: [String] {
         session.openTerminals.filter {
-            $0.name != session.control.terminal && labSession.isDue(at: $0)
+            $0.name != session.control.front && labSession.isDue(at: $0)
         }.map(\.name)
     }
 

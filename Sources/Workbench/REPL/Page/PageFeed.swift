@@ -1,6 +1,5 @@
 import Drills
-import Phrases
-import Machine
+package import Phrases
 import Encoding
 import Scenes
 import Diagnosis
@@ -9,7 +8,7 @@ import Grading
 package import API
 import Cluster
 package import Labs
-import Session
+package import Session
 import Simulation
 
 /// Keeps a page up to date with a session, and takes its requests.
@@ -22,9 +21,11 @@ package final class PageFeed {
     let isSeat: Bool
     /// Whether the seat is that of `kubarium web`.
     private let isAlone: Bool
-    /// Set while a demonstration plays: the lab and its step, which the session itself does not follow.
-    package var demonstration: (lab: Lab, step: Int)?
-    private let link: any PageChannel
+    /// In a presenter's detour, the scene of the lab's step, which the session itself does not follow.
+    private var sceneOfDetour: SceneName?
+    /// **Shape**: the name of an exam's task to its title.
+    private var reports: [String: String] = [:]
+    private let link: PageLink
     private var sent: [ToPage: Value] = [:]
     private let printed = Locked<[LabSession.Printed]>([])
     private weak var session: LearnerSession?
@@ -41,13 +42,12 @@ package final class PageFeed {
     private var failures = (step: 0, count: 0, commands: 0)
 
     /// A feed into `link`.
-    package init(_ link: any PageChannel, isSeat: Bool, isAlone: Bool = false) {
+    package init(_ link: PageLink, isSeat: Bool, isAlone: Bool = false) {
         (self.link, self.isSeat, self.isAlone) = (link, isSeat, isAlone)
     }
 
     /// From now on the page gets what the terminals show.
     func listen(to labSession: LabSession) {
-        labSession.hasPanes = isSeat
         labSession.onEvents = { [weak self] in self?.take($0) }
         // The time line needs the scene after each command, also where one `skip` types several.
         labSession.onPlayed = { [weak self] in
@@ -88,7 +88,7 @@ package final class PageFeed {
     }
 
     /// The next request that changes something. Those that only look are answered on the way.
-    package func nextRequest(for labSession: LabSession) -> PageRequest? {
+    func nextRequest(for labSession: LabSession) -> PageRequest? {
         while let message = link.receive() {
             guard let request = PageRequest(message) else { continue }
             guard case .look(let look) = request else { return request }
@@ -138,6 +138,33 @@ package final class PageFeed {
 
     func tell(_ text: String) { reply(.notice, .string(text)) }
 
+    /// Sends the slides of a demonstration.
+    package func present(_ deck: Value) { link.send(ToPage.deck.message(deck)) }
+
+    /// After how many items of the script a presenter wants to leave it; nil if nobody has asked.
+    package func nextDetour() -> Int? {
+        while let message = link.receive() {
+            if case .detour(let played?) = PageRequest(message) { return played }
+        }
+        return nil
+    }
+
+    /// Tells a presenter's page that the prompt is lent out while `body` runs, at the step at `place` of `lab`.
+    package func inDetour(from lab: Lab, at place: Int, _ body: () -> Void) {
+        (sceneOfDetour, chosen) = (lab.scene(at: place), nil)
+        link.send(["type": .string(ToPage.forget.rawValue), "at": 0])
+        link.send(ToPage.detour.message(true))
+        body()
+        link.send(ToPage.detour.message(false))
+    }
+
+    /// The scene of the step at `place` of `lab`, for a demonstration's slides.
+    package static func scene(
+        of lab: Lab, at place: Int, in session: LearnerSession, _ language: Language
+    ) -> Value {
+        scene(lab.scene(at: place), or: .cluster, goals: [], in: session, language)
+    }
+
     /// Makes the next `publish` send everything, as after a return to a snapshot.
     func startOver() { session = nil }
 
@@ -167,11 +194,9 @@ package final class PageFeed {
                 "speed": speed.map(Value.init(real:)) ?? .null,
                 "canRewind": .bool(speed != nil && labSession.canRewind),
             ])
-        let lesson =
-            demonstration.map { Lesson($0.lab, step: $0.step) } ?? Lesson(labSession.progress)
         let oldLesson = sent[.lesson]
-        send(.pictures, lesson?.pictures ?? [:])
-        send(.lesson, lesson?.value ?? .null)
+        send(.pictures, labSession.progress.lab?.pagePictures ?? [:])
+        send(.lesson, Lesson(labSession.progress)?.value ?? .null)
         if isNew || isUrgent && !isBeforePrompt {
             publishScene(labSession)
         } else if isUrgent || sent[.lesson] != oldLesson || mayHaveChanged(current) {
@@ -182,6 +207,7 @@ package final class PageFeed {
         // A session that was ended in an editor or at a question has left these set.
         send(.held, false)
         send(.question, .null)
+        send(.sitting, labSession.sitting(reports: &reports))
         if send(.task, task(labSession)) {
             send(
                 .progress,
@@ -193,13 +219,7 @@ package final class PageFeed {
         }
         send(.sites, Value(texts: Site.all(in: ClusterReader(current.cluster)).map(\.label)))
         if isUrgent || isNew {
-            let files = current.master.files
-            send(
-                .files,
-                Value(
-                    texts: current.home.topNames.filter {
-                        !$0.hasPrefix(".") && !files.isDirectory(Workspace.path(of: $0))
-                    }))
+            send(.files, Value(texts: current.home.visibleFiles(limit: Defaults.pageFiles)))
         }
     }
 
@@ -208,7 +228,7 @@ package final class PageFeed {
     private func follow(_ labSession: LabSession) -> Bool {
         let (current, name) = (labSession.session, labSession.progress.lab?.name)
         guard session !== current else { return false }
-        let goesOn = lab == name && demonstration == nil
+        let goesOn = lab == name
         let instant =
             goesOn ? current.simulation.now.advanced(by: .milliseconds(-1)).milliseconds : 0
         link.send(["type": .string(ToPage.forget.rawValue), "at": instant])
@@ -241,7 +261,6 @@ package final class PageFeed {
         send(.scene, value, at: labSession.session.simulation.now.milliseconds)
     }
 
-    /// Where the lab's scene has nothing to show yet, the map of the cluster stands in for it.
     private func scene(_ labSession: LabSession) -> Value {
         let (progress, texts) = (labSession.progress, labSession.texts)
         func refusal(_ text: String) -> Value {
@@ -255,26 +274,26 @@ package final class PageFeed {
                     "The map would show the answer. It comes back when you have made your prediction, or go on.",
                     "地图会泄露答案。给出预测或继续操作之后，它就会重新显示。"))
         }
-        let maker = SceneMaker(ClusterReader(labSession.session.cluster))
-        let (named, goals) = (
-            demonstration.flatMap { $0.lab.scene(at: $0.step) } ?? progress.scene,
-            progress.wantedObjects
-        )
-        if chosen == nil, let named,
-            let value = try? maker.page(named, goals: goals, in: texts.language)
-        {
-            return value
-        }
-        do { return try maker.page(chosen ?? .cluster, goals: goals, in: texts.language) } catch {
-            return refusal(error.reason.text(in: texts.language))
-        }
+        return Self.scene(
+            chosen == nil ? sceneOfDetour ?? progress.scene : nil, or: chosen ?? .cluster,
+            goals: progress.wantedObjects, in: labSession.session, texts.language)
     }
 
-    /// What a demonstration shows in a terminal.
-    package func print(_ text: String, at terminal: String, isEcho: Bool, _ labSession: LabSession)
-    {
-        follow(labSession)
-        print(text, at: terminal, isEcho: isEcho, labSession.session.simulation.now.milliseconds)
+    /// Where the lab's scene has nothing to show yet, `standIn` takes its place.
+    private static func scene(
+        _ named: SceneName?, or standIn: SceneName, goals: [ObjectName],
+        in session: LearnerSession, _ language: Language
+    ) -> Value {
+        let maker = SceneMaker(ClusterReader(session.cluster))
+        if let named, let value = try? maker.page(named, goals: goals, in: language) {
+            return value
+        }
+        do { return try maker.page(standIn, goals: goals, in: language) } catch {
+            return [
+                "zoom": .string(standIn.kind.rawValue),
+                "refusal": .string(error.reason.text(in: language)),
+            ]
+        }
     }
 
     private func print(_ text: String, at terminal: String, isEcho: Bool, _ instant: Value) {
@@ -305,7 +324,7 @@ package final class PageFeed {
                         "name": .string($0.name),
                         "prompt": $0.isWaiting ? .string($0.prompt ?? "") : .null,
                         "reader": .string("\($0.reader)"),
-                        "isFront": .bool($0.name == session.control.terminal),
+                        "isFront": .bool($0.name == session.control.front),
                     ]
                 }))
     }

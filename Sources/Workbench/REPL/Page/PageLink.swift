@@ -3,17 +3,10 @@ import Encoding
 import Foundation
 import Labs
 
-/// Where a session's messages for a page go, and the page's requests come from.
-package protocol PageChannel: AnyObject {
-    func send(_ message: Value)
-    /// Nil if no request waits.
-    func receive() -> Value?
-}
-
 /// A session's end of the socket to the process that serves its page: one JSON object on each line.
 ///
 /// The session itself has one thread and no network.
-package final class PageLink: PageChannel {
+package final class PageLink {
     /// Where the child, be it the session or the server, finds its end.
     package static let inherited: Int32 = 3
 
@@ -41,8 +34,6 @@ package final class PageLink: PageChannel {
         }
     }
 
-    package func receive() -> Value? { receive(waits: false) }
-
     /// Tells a seat's page that `body` has the keyboard, and that the session takes no request meanwhile.
     static func holding<Result>(if isSeat: Bool, _ body: () -> Result) -> Result {
         guard isSeat else { return body() }
@@ -63,7 +54,7 @@ package final class PageLink: PageChannel {
     }
 
     /// The next message; nil if there is none, or with `waits` if the other end has closed.
-    package func receive(waits: Bool) -> Value? {
+    package func receive(waits: Bool = false) -> Value? {
         var byte: UInt8 = 0
         // Byte by byte, so that a snapshot of the process holds no message that it would obey again.
         while recv(descriptor, &byte, 1, waits ? 0 : Int32(MSG_DONTWAIT)) == 1 {

@@ -22,14 +22,14 @@ package enum ToPage: String, PageMessage {
     case announcement, clock, exam, file, files, forget, given, gradebook, grades, grid, hand, held
     case inspection, labs, learners, lesson, notice, pictures, points, pong, printed, progress
     case refused, replaced, replay, result, saved, scene, seat, sites, size, task, terminals, typed
-    case opened, question, remark, welcome
+    case deck, demo, detour, opened, poll, question, remark, sitting, spread, welcome
 }
 
 /// What a page sends: `Outgoing`.
 package enum FromPage: String, PageMessage {
     case announce, check, demo, end, exam, free, grade, gradebook, grid, hand, inspect, interrupt
-    case keys, lab, leave, line, moment, open, part, ping, read, remove, replay, rewind, show, size
-    case speed, step, submit, tell, visit, watch, write
+    case keys, lab, leave, line, moment, part, ping, read, remove, replay, rewind, show, size
+    case ask, detour, front, present, vote, speed, step, submit, tell, visit, watch, write
     case endExam = "end-exam"
     case freeAbsent = "free-absent"
 }

@@ -14,28 +14,27 @@ package enum PageRequest {
         case read(String)
     }
 
-    /// A key of a demonstration.
-    package enum DemoKey: String { case space, next, back }
-
     case look(Look)
     case speed(Double), step, submit
     case rewind(SimulatedInstant), lab(String, isForAll: Bool)
-    /// Input for a terminal that is not in front; nil only opens it.
-    case type(SessionInput?, terminal: String)
+    /// Gives a terminal the keyboard, and opens it if it is new.
+    case front(String)
+    /// Input for a terminal that is not in front.
+    case type(SessionInput, terminal: String)
     /// `replaces` if the editor has shown the file as it was.
     case write(name: String, text: String, replaces: Bool)
     /// Has the API server validate a file.
     case check(String)
     case visit(site: String, path: String)
-    case demo(DemoKey)
+    /// A presenter leaves the script after so many of its items; nil goes back to the script.
+    case detour(Int?)
     /// Only a class's server sends this: it is not among `types`.
     case exam(ExamDesk.Order)
 
     /// The types of messages that a server passes on to a session.
     package static let types: Set<FromPage> = [
-        .show, .inspect, .read, .speed, .step, .submit, .rewind, .line, .interrupt, .end, .open,
-        .write,
-        .check, .visit, .demo,
+        .show, .inspect, .read, .speed, .step, .submit, .rewind, .line, .interrupt, .end, .front,
+        .write, .check, .visit, .detour,
     ]
 
     init?(_ message: Value) {
@@ -66,7 +65,7 @@ package enum PageRequest {
         case .line: self = .type(.line(Self.oneLine(value["text"])), terminal: terminal)
         case .interrupt: self = .type(.interrupt, terminal: terminal)
         case .end: self = .type(.endOfFile, terminal: terminal)
-        case .open: self = .type(nil, terminal: terminal)
+        case .front where PageDesk.Tool(rawValue: terminal) == nil: self = .front(terminal)
         case .write:
             self = .write(
                 name: Self.oneLine(value["name"]), text: value["text"].string ?? "",
@@ -74,9 +73,7 @@ package enum PageRequest {
         case .check: self = .check(Self.oneLine(value))
         case .visit:
             self = .visit(site: Self.oneLine(value["site"]), path: Self.oneLine(value["path"]))
-        case .demo:
-            guard let key = DemoKey(rawValue: text) else { return nil }
-            self = .demo(key)
+        case .detour: self = .detour(value.int)
         default: return nil
         }
     }

@@ -5,16 +5,16 @@ package import Phrases
 package struct PageSettings {
     private let values: [(name: String, value: Value)]
 
-    /// `isAlone` is for `kubarium web`. With a `recording` the page plays that, and connects to nothing.
+    /// `isAlone` is for `kubarium web`. With a `deck` the page presents that, and connects to nothing.
     package init(
         language: Language, needsCode: Bool = false, isAlone: Bool = false,
-        recording: [Value]? = nil
+        deck: Value? = nil
     ) {
         values = [
             ("language", .string(language.rawValue)), ("needsCode", .bool(needsCode)),
             ("isAlone", .bool(isAlone)),
             ("fileBytes", Value(count: Defaults.pageTextBytes)),
-            ("recording", recording.map(Value.array) ?? .null),
+            ("deck", deck ?? .null),
         ]
     }
 

@@ -99,8 +99,8 @@ struct RaftMap {
                 "Only the side with at least \(quorum) of the \(count) members can commit an entry.",
                 "只有拥有 \(count) 个成员中至少 \(quorum) 个的一侧才能提交条目。")
             : Phrase(
-                "An entry counts when \(quorum) of \(count) have it. Drag a line to cut the network.",
-                "一条日志被 \(count) 个成员中的 \(quorum) 个保存后才生效。拖出一条线即可切断网络。")
+                "An entry counts when \(quorum) of \(count) have it.",
+                "一条日志被 \(count) 个成员中的 \(quorum) 个保存后才生效。")
     }
 
     /// `expired` is a member whose election timer has just run out.

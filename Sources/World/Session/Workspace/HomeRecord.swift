@@ -89,7 +89,30 @@ package final class HomeRecord {
         journal.unrecorded { (try? files.list(Workspace.home)) ?? [] }
     }
 
-    /// The same without what hidden scripts have made, unless the learner has changed it since.
+    /// The first `limit` files of the home, without counting as a look. Hidden files and folders are left out.
+    ///
+    /// **Order**: those in fewer folders first.
+    package func visibleFiles(limit: Int) -> [String] {
+        journal.unrecorded {
+            var (found, folders): ([String], [String]) = ([], [""])
+            var next = 0
+            while next < min(folders.count, limit), found.count < limit {
+                let folder = folders[next]
+                next += 1
+                for name in (try? files.list(Workspace.home + "/" + folder)) ?? []
+                where !name.hasPrefix(".") {
+                    if files.isDirectory(Workspace.path(of: folder + name)) {
+                        folders.append(folder + name + "/")
+                    } else {
+                        found.append(folder + name)
+                    }
+                }
+            }
+            return Array(found.prefix(limit))
+        }
+    }
+
+    /// The names at the top without what hidden scripts have made, unless the learner has changed it since.
     package var learnersTopNames: [String] {
         let changed = names(changedSince: -1).flatMap(Mirror.lineage)
         return topNames.filter { !hiddenNames.contains($0) || changed.contains($0) }

@@ -1,0 +1,90 @@
+import API
+import Labs
+import Phrases
+
+/// One of a lab's questions, put to a whole class, and the learners' answers.
+///
+/// **Invariants**
+/// 1. `spread` has no name, and no text that a learner has typed except a short number.
+/// 2. While answers are taken, `spread` tells only how many there are.
+struct Poll {
+    /// How far the projector is.
+    enum Phase: String {
+        /// Learners answer, and may change their minds.
+        case open
+        /// The room sees the spread.
+        case closed
+        /// The room knows the right answer.
+        case revealed
+    }
+
+    var phase = Phase.open
+    /// The question as the deck has it.
+    private let card: Value
+    private let key: AnswerKey
+    /// **Shape**: a learner's name to the answer as it was typed.
+    private var votes: [String: String] = [:]
+
+    /// `card` is the deck's entry for `question`, with the answers of the projector's cluster.
+    init(_ question: LabQuestion, card: Value) {
+        self.card = card
+        key = AnswerKey(
+            question, right: card.texts("right"),
+            wrong: card.list("wrong").map { ($0.array ?? []).compactMap(\.string) })
+    }
+
+    /// Takes an answer in place of the learner's earlier one. **Throws** if it cannot be counted.
+    mutating func take(_ given: String, from name: String) throws(Refusal) {
+        guard phase == .open else {
+            throw Refusal("The question is closed.", "这个问题已经截止。")
+        }
+        guard given.utf8.count <= Defaults.voteBytes, key.judge(given) != .unclear else {
+            throw Refusal(
+                "Kubarium did not understand that answer. Give one value.",
+                "Kubarium 没有看懂这个回答。请只给出一个值。")
+        }
+        votes[name] = given
+    }
+
+    /// `Poll` of `page/messages.d.ts`, for the learner called `name`.
+    func value(for name: String) -> Value {
+        var value: Value = ["phase": .string(phase.rawValue)]
+        for member in ["text", "options", "form"]
+            + (phase == .revealed ? ["answer", "reason"] : [])
+        {
+            value[member] = card[member]
+        }
+        value["given"] = votes[name].map(Value.string)
+        if phase == .revealed {
+            value["isRight"] = votes[name].map { .bool(key.judge($0) == .right) }
+        }
+        return value
+    }
+
+    /// `Spread` of `page/messages.d.ts`. `present` learners could answer.
+    func spread(of present: Int) -> Value {
+        [
+            "phase": .string(phase.rawValue), "text": card["text"] ?? "",
+            "answered": Value(count: votes.count),
+            "present": Value(count: max(present, votes.count)),
+            "rows": .array(phase == .open ? [] : rows),
+        ]
+    }
+
+    /// **Order**: the choices, then typed answers by their spelling, which does not tell the right one; then the rest.
+    private var rows: [Value] {
+        let groups = Dictionary(grouping: votes.values) { given in
+            key.spelling(of: given)
+                ?? (key.form == .number && given.wholeMatch(of: /[0-9]{1,6}/) != nil ? given : "")
+        }
+        let typed = groups.keys.filter { !$0.isEmpty && !key.choices.contains($0) }.sorted {
+            (Int($0) ?? 0, $0) < (Int($1) ?? 0, $1)
+        }
+        return (key.choices + typed + (groups[""] == nil ? [] : [""])).map { choice in
+            [
+                "choice": .string(choice), "count": Value(count: groups[choice]?.count ?? 0),
+                "isRight": .bool(phase == .revealed && key.right.contains(choice)),
+            ]
+        }
+    }
+}

@@ -1,0 +1,112 @@
+import API
+import Dispatch
+import Encoding
+import Labs
+import NIOCore
+import Phrases
+import REPL
+
+/// The lab on a class's projector, and its polls. None of it is saved: after a restart the projector asks again.
+struct Presentation {
+    /// The deck, with the teacher's `Order` of `page/messages.d.ts` as its member `order`.
+    var deck: Value
+    /// One for each question of the lab.
+    var polls: [Poll]
+    /// The place of the question that the projector shows.
+    var asked: Int?
+
+    var poll: Poll? { asked.map { polls[$0] } }
+}
+
+/// The projector's page shows a lab's demonstration, and tells the room when it has come to a question.
+extension Room {
+    /// Takes a page that has shown the teacher's key. `order` is what it has shown last, if anything.
+    func addProjector(_ visitor: Visitor, order: Value?) {
+        visitor.isProjector = true
+        projectors.append(visitor)
+        if let presentation { return visitor.send(.deck, presentation.deck) }
+        if let order, order != .null, wantedOrder == nil { present(order, by: visitor) }
+    }
+
+    func removeProjector(_ visitor: Visitor) {
+        projectors.removeAll { $0 === visitor }
+        if projectors.isEmpty { ask(nil) }
+    }
+
+    /// Puts the lab of `order` on the projectors, without any answers so far.
+    func present(_ order: Value?, by sender: Visitor) {
+        guard let order, let lab = LabKey(order["lab"]).flatMap({ menu[$0] }) else {
+            return sender.tell(Self.noSuchLab)
+        }
+        if let deck = presentation?.deck, deck["order"]["lab"] == order["lab"] {
+            wantedOrder = nil
+            return show(deck, of: lab, order)
+        }
+        wantedOrder = order
+        DispatchQueue.global().asyncWithFuture(eventLoop: loop) { [settings, name = lab.name] in
+            let output = try? settings.output(of: settings.command("demo", name, "--deck"))
+            return try? JSONParser.parse(output ?? [])
+        }.assumeIsolated().whenSuccess { [self] deck in
+            guard wantedOrder == order else { return }
+            wantedOrder = nil
+            guard let deck else {
+                return tellTeachers(
+                    Phrase(
+                        "This lab cannot be demonstrated; kubarium demo \(lab.name) --plain tells why.",
+                        "这个实验无法演示；kubarium demo \(lab.name) --plain 会说明原因。"))
+            }
+            show(deck, of: lab, order)
+        }
+    }
+
+    private func show(_ deck: Value, of lab: LabMenu.Entry, _ order: Value) {
+        var deck = deck
+        deck["order"] = order
+        let polls = zip(lab.questions, deck.list("questions")).map(Poll.init)
+        presentation = Presentation(deck: deck, polls: polls)
+        showPoll()
+        for projector in projectors { projector.send(.deck, deck) }
+    }
+
+    /// Follows the projector to `{question, phase}`; anything else ends the poll.
+    func ask(_ place: Value?) {
+        guard var changed = presentation else { return }
+        changed.asked = nil
+        if let index = place["question"].int, changed.polls.indices.contains(index),
+            let phase = Poll.Phase(rawValue: place["phase"].string ?? "")
+        {
+            (changed.asked, changed.polls[index].phase) = (index, phase)
+        }
+        presentation = changed
+        showPoll()
+    }
+
+    func vote(_ given: String, at seat: Seat) {
+        guard let asked = presentation?.asked else { return }
+        do { try presentation?.polls[asked].take(given.trimmed, from: seat.name) } catch {
+            return seat.tell(error.phrase)
+        }
+        showPoll(at: seat)
+        showSpread()
+    }
+
+    func showPoll(at seat: Seat) {
+        let value = presentation?.poll?.value(for: seat.name) ?? .null
+        for visitor in seat.visitors where !visitor.isTeacher { visitor.send(.poll, value) }
+    }
+
+    /// Sends the spread to each page of the teacher's that does not have it yet.
+    func showSpread() {
+        let spread =
+            presentation?.poll?.spread(of: seats.values.count(where: \.hasLearner)) ?? .null
+        for visitor in teachers + projectors where exchange(&visitor.spread, with: spread) != spread
+        {
+            visitor.send(.spread, spread)
+        }
+    }
+
+    private func showPoll() {
+        for seat in seats.values { showPoll(at: seat) }
+        showSpread()
+    }
+}

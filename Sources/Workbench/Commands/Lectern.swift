@@ -1,0 +1,111 @@
+import API
+import Authoring
+import Foundation
+import Labs
+import REPL
+import Session
+import Tutor
+
+/// The terminal's side of `demo N --page`: it passes keys on to the page, and lends out a prompt for a detour.
+@MainActor
+struct Lectern {
+    let lab: Lab
+    let workbench: LabWorkbench
+    let page: PageFeed
+    let keyboard: RawKeyboard
+
+    /// Serves the page until the teacher quits; gives the exit code.
+    func run() throws -> Int32 {
+        let deck = try Deck(lab, workbench)
+        page.present(deck.value)
+        for finding in deck.findings { print(finding.rendered(workbench.texts), terminator: "") }
+        say(workbench.texts.presenterKeys)
+        keyboard.begin()
+        defer { keyboard.end() }
+        while let bytes = keyboard.read(within: 100) {
+            for key in DemoKey.all(in: bytes) {
+                if key == .quit { return deck.findings.isEmpty ? 0 : 1 }
+                page.reply(.demo, .string(key.rawValue))
+            }
+            if let played = page.nextDetour() { try detour(after: played) }
+        }
+        return 1
+    }
+
+    /// Each detour gets a cluster of its own, so nothing that is typed can spoil the rest of the script.
+    private func detour(after played: Int) throws {
+        let (script, rehearsal) = (DemoScript(lab), try Rehearsal(lab, workbench))
+        let (items, labSession) = (script.items.prefix(max(0, played)), rehearsal.labSession)
+        rehearsal.play(items)
+        keyboard.end()
+        say(workbench.texts.demoTakenOver)
+        let place = script.items.dropFirst(items.count).first?.step ?? lab.steps.count
+        page.inDetour(from: lab, at: place) {
+            labSession.lendPrompt(at: script.terminal(at: items.count), page: page)
+        }
+        labSession.shutDown()
+        say(workbench.texts.demoReturns)
+        keyboard.begin()
+    }
+
+    private func say(_ text: String) {
+        print(Texts.mark + text)
+        fflush(nil)
+    }
+}
+
+extension LabSession {
+    /// Gives the teacher the prompt of a demonstration's cluster, and returns when it is given back.
+    @MainActor
+    func lendPrompt(at terminal: String, page: PageFeed?) {
+        let appearance = Appearance()
+        (session.control.terminal, session.control.pace) = (terminal, .real)
+        show(on: PromptLoop.printer(appearance))
+        _ = PromptLoop(self, appearance: appearance, givesBack: true, page: page).run()
+        show(on: { _ in })
+        session.control.pace = .instant
+    }
+}
+
+/// A key at a demonstration's terminal. The raw values are the moves of `page/presenter.js`.
+enum DemoKey: String {
+    case space, next, back, command, earlierStep, detour, quit
+
+    /// Arrows and a presenter's remote count, too; what else is pressed means nothing here.
+    static func all(in bytes: [UInt8]) -> [DemoKey] {
+        var keys: [DemoKey] = []
+        var rest = bytes[...]
+        while let byte = rest.popFirst() {
+            if byte == 27, rest.first == UInt8(ascii: "[") {
+                rest.removeFirst()
+                switch rest.popFirst() {
+                case UInt8(ascii: "C"), UInt8(ascii: "6"): keys.append(.next)
+                case UInt8(ascii: "D"), UInt8(ascii: "5"): keys.append(.back)
+                default: break
+                }
+                continue
+            }
+            switch byte {
+            case UInt8(ascii: " "): keys.append(.space)
+            case 10, 13: keys.append(.next)
+            case UInt8(ascii: "n"): keys.append(.command)
+            case UInt8(ascii: "b"): keys.append(.earlierStep)
+            case UInt8(ascii: "t"): keys.append(.detour)
+            case 3, 4, UInt8(ascii: "q"): keys.append(.quit)
+            default: break
+            }
+        }
+        return keys
+    }
+
+    /// What it means where the terminal itself shows the demonstration.
+    var forPlayer: DemoPlayer.Key {
+        switch self {
+        case .space: .space
+        case .next, .command: .next
+        case .back, .earlierStep: .back
+        case .detour: .takeOver
+        case .quit: .quit
+        }
+    }
+}

@@ -1,0 +1,93 @@
+import Phrases
+import Session
+import Simulation
+import Tutor
+
+/// Gives each terminal of a seat its own screen in the page, although the seat has one pseudo-terminal.
+///
+/// A `PaneMark` in the output says to which screen all that follows belongs. The terminal in front has the
+/// keyboard, and with it readline, the pager and the editors.
+final class TerminalPanes: Panes {
+    private struct State {
+        var front = ""
+        /// The `control` of the session that was followed last.
+        weak var control: SessionControl?
+        /// **Shape**: a terminal that is not in front to the line that stands there in place of readline's.
+        var standing: [String: String] = [:]
+    }
+
+    private static let eraseLine = "\r\u{1B}[K"
+    private let state = Locked(State())
+
+    /// A seat's earlier process may have ended with another terminal in front.
+    init() { Screen.show(PaneMark.text(for: "")) }
+
+    func take(_ shown: SessionTerminal.Shown, of terminal: String) -> Bool {
+        guard terminal != state.withLock({ $0.front }) else { return false }
+        guard PageDesk.Tool(rawValue: terminal) == nil else { return true }
+        switch shown {
+        case .output(let bytes): show(bytes, at: terminal)
+        case .echo(let text): show(Array(text.utf8), at: terminal)
+        }
+        return true
+    }
+
+    func follow(_ session: LearnerSession) {
+        let control = session.control
+        let text = state.withLock { state in
+            // After `undo` the keyboard stays where it was, if that terminal is still open.
+            if state.control !== control, state.control != nil,
+                session.existingTerminal(state.front)?.hasEnded == false
+            {
+                control.front = state.front
+            }
+            state.control = control
+            guard exchange(&state.front, with: control.front) != control.front else { return "" }
+            return PaneMark.text(for: control.front)
+                + (state.standing.removeValue(forKey: control.front) == nil ? "" : Self.eraseLine)
+        }
+        Screen.show(text)
+    }
+
+    /// Shows the prompt of each waiting terminal that is not in front, and the start of its line in `drafts`.
+    func showPrompts(of session: LearnerSession, drafts: [String: String], columns: Int) {
+        let (front, standing) = state.withLock { ($0.front, $0.standing) }
+        for terminal in session.openTerminals
+        where terminal.name != front && PageDesk.Tool(rawValue: terminal.name) == nil {
+            guard terminal.isWaiting, let prompt = terminal.prompt, !prompt.isEmpty else {
+                continue
+            }
+            // One row can be erased again, whatever has happened to the width since.
+            var line = (prompt + drafts[terminal.name, default: ""]).prefix { !$0.isNewline }
+                .prefix(columns)
+            while TextWidth.columns(String(line)) >= columns { line.removeLast() }
+            guard standing[terminal.name] != String(line) else { continue }
+            show(Array(line.utf8), at: terminal.name)
+            state.withLock { $0.standing[terminal.name] = String(line) }
+        }
+    }
+
+    private func show(_ bytes: [UInt8], at terminal: String) {
+        let (front, hadLine) = state.withLock {
+            ($0.front, $0.standing.removeValue(forKey: terminal) != nil)
+        }
+        let start = PaneMark.text(for: terminal) + (hadLine ? Self.eraseLine : "")
+        Screen.show(Array(start.utf8) + bytes + Array(PaneMark.text(for: front).utf8))
+    }
+}
+
+/// Says in a seat's output to which terminal all that follows belongs. `page/screens.js` reads it.
+package enum PaneMark {
+    private static let start = "\u{1B}]7770;"
+
+    static func text(for terminal: String) -> String { start + terminal + "\u{7}" }
+
+    /// The last whole mark in `output`; empty if there is none.
+    package static func last(in output: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
+        let place = output.indices.last {
+            output[$0] == 27 && output[$0...].starts(with: start.utf8)
+        }
+        guard let place, let end = output[place...].firstIndex(of: 7) else { return [] }
+        return output[place...end]
+    }
+}

@@ -1,0 +1,163 @@
+"""Several terminals, and the editor's folders, in the learner's page."""
+
+import unittest
+
+from browser import GECKODRIVER, Browser, Firefox
+from case import PageCase
+from selenium.webdriver import ActionChains, Keys
+from support import Class
+
+FIRST, SECOND = ".pane:nth-child(1)", ".pane:nth-child(2)"
+# The page's own words that have no Chinese character.
+ENGLISH = """
+const parts = "button, legend, th, label, caption, h2, p, small, summary, [aria-label], [placeholder]";
+return [...document.querySelectorAll(parts)]
+  .filter((one) => !one.closest(".xterm, .canvas, #grid, #bars, #learners th, .marks"))
+  .flatMap((one) => [one.matches("select, section, div, ol, ul") ? "" : one.textContent,
+    one.ariaLabel, one.placeholder])
+  .filter((text) => /[a-z]{3}/.test(text ?? "") && !/[\\u4e00-\\u9fff]|^kubectl/.test(text));"""
+
+
+def interrupt(page: Browser):
+    ActionChains(page).key_down(Keys.CONTROL).send_keys("c").key_up(Keys.CONTROL).perform()
+
+
+class TerminalTests(PageCase):
+    browser = Browser
+
+    def two_terminals(self) -> Browser:
+        page = self.web(browser=self.browser)
+        page.click("#enter")
+        page.click("#add")
+        page.sees(SECOND + ".front", r"\$$")
+        return page
+
+    def test_lab_0_begins_with_one_button_and_the_map_follows(self):
+        page = self.web(browser=self.browser)
+        page.click("#start", "Start here")
+        page.sees("#heading", "Lab 0 · step 1 ")
+        page.click("#lesson code", "kubectl run NAME")
+        page.sees(".xterm-rows", "IMAGE$")
+        page.keys(*[Keys.BACKSPACE] * len("NAME --image=IMAGE"), "hello --image=nginx", Keys.ENTER)
+        page.sees("#heading", "step 2 ")
+        page.sees(".sentences", "OK: hello")
+        page.click_shape("pod/hello")
+        page.sees("dialog", "pod/hello")
+        page.click("dialog button", "Close")
+        page.look("first-minute", "scene")
+        page.click("#to-course")
+        page.click(".lab[value='1']")
+        page.sees("#heading", "Lab 1 ")
+        page.click("#to-course")
+        page.click(".lab[value='0']")
+        page.click("#question button", "Yes")
+        page.sees("#heading", "Lab 0 · step 2 ")
+        self.assertEqual(page.errors(), [])
+
+    def test_a_side_terminal_has_completion_vi_and_watch(self):
+        page = self.two_terminals()
+        page.keys("kubectl get no server5", Keys.TAB)
+        page.sees(SECOND, "server5-node1$")
+        page.keys(Keys.ENTER)
+        page.sees(SECOND, r"Ready.*\$$")
+        page.keys("vi note", Keys.ENTER)
+        page.sees(SECOND, "~ ~")
+        page.click(FIRST + " .xterm")
+        page.sees("#notice", "close its editor")
+        page.keys("ifrom two", Keys.ESCAPE, ":wq", Keys.ENTER)
+        page.sees(SECOND, r"Ready.*\$$")
+        page.keys("watch -n 1 cat note", Keys.ENTER)
+        page.sees(SECOND, "Every 1.0s.*from two$")
+        page.click(FIRST + " .xterm")
+        page.keys("echo changed > note", Keys.ENTER)
+        page.sees(SECOND, "Every 1.0s.*changed$")
+        self.assertEqual(page.text(SECOND).count("Every"), 1)
+        self.assertNotIn("Every", page.text(FIRST))
+        page.refresh()
+        page.sees(SECOND, "Every 1.0s.*changed$")
+        page.sees(FIRST, r"echo changed > note \S+ ~\]\$$")
+        page.click(SECOND + " button")
+        page.sees(SECOND, ".", present=False)
+        page.run("cat note", "changed")
+        self.assertEqual(page.errors(), [])
+
+    def test_what_is_typed_in_one_terminal_never_runs_in_another(self):
+        page = self.two_terminals()
+        page.keys("cd /tmp; echo asleep$?; sleep 1000", Keys.ENTER)
+        page.sees(SECOND, "asleep0$")
+        page.keys("echo half")
+        page.sees(SECOND, "echo half$")
+        page.click(FIRST + " .xterm")
+        page.keys("echo first $PWD", Keys.ENTER)
+        page.sees(FIRST, r"first /root \S+ ~\]\$$")
+        page.keys("echo dra")
+        page.sees(FIRST, r"\$ echo first \$PWD first /root \S+ ~\]\$ echo dra$")
+        page.click(SECOND + " .xterm")
+        page.sees(SECOND + ".front", ".")
+        interrupt(page)
+        page.sees(SECOND, r"\$ echo half$")
+        page.keys(" $PWD", Keys.ENTER)
+        page.sees(SECOND, "half /tmp")
+        page.click(FIRST + " .xterm")
+        page.keys("ft", Keys.ENTER)
+        page.sees(FIRST, r"first /root \S+ ~\]\$ echo draft draft \S+ ~\]\$$")
+
+    def test_the_keyboard_follows_the_terminal_command_undo_and_exit(self):
+        page = self.two_terminals()
+        page.keys("kubectl create cm tea", Keys.ENTER)
+        page.sees(SECOND, r"created.*\$$")
+        page.keys("undo", Keys.ENTER)
+        page.sees(SECOND + ".front", r"taken back.*\$$")
+        page.keys("terminal", Keys.ENTER)
+        page.sees(FIRST + ".front", r"\$$")
+        page.keys("terminal two", Keys.ENTER)
+        page.sees(SECOND + ".front", r"\$$")
+        page.keys("exit", Keys.ENTER)
+        page.sees(SECOND, ".", present=False)
+        page.run("kubectl get cm tea", "NotFound")
+
+    def test_the_editor_opens_and_makes_files_in_folders(self):
+        page = self.web(browser=self.browser)
+        page.click("#enter")
+        page.run("mkdir -p app/base; echo 'kind: old' > app/base/web.yaml; echo made$?", "made0")
+        page.click("#tools button", "Editor")
+        for name in ["app/", "base/", "web.yaml"]:
+            page.click("#files button", name)
+        page.sees("#source", "kind: old")
+        page.click("#source .CodeMirror")
+        page.keys("new: line")
+        page.click("#save")
+        page.sees("#file-state", "^saved")
+        page.execute_script("document.querySelector('#file').select()")
+        page.find_element("id", "file").send_keys("app/prod/web.yaml", Keys.ENTER)
+        page.click("#source .CodeMirror")
+        page.keys("kind: prod")
+        page.click("#save")
+        page.click("#files button", "↑")
+        page.sees("#files", "base/ prod/$")
+        page.type("cat app/*/web.yaml")
+        page.sees(".xterm-rows", "kind: old new: line ?kind: prod")
+
+
+@unittest.skipUnless(GECKODRIVER, "geckodriver is not on the PATH")
+class FirefoxTests(TerminalTests):
+    browser = Firefox
+
+
+class WatchTests(unittest.TestCase):
+    def test_the_teacher_sees_each_terminal_and_a_chinese_page_has_no_english_control(self):
+        with Class(language="zh") as room, Browser(room.teacher) as teacher:
+            ann = room.join("Ann")
+            ann.send("front", {"terminal": "two"})
+            ann.output("(two) ")
+            ann.send("keys", "echo second\r")
+            teacher.click("#learners button", "查看")
+            teacher.sees(SECOND, "终端 two.*echo second second")
+            self.assertNotIn("second", teacher.text(FIRST))
+            self.assertEqual(teacher.execute_script(ENGLISH), [])
+            teacher.look("teacher-chinese")
+            ann.socket.close()
+            teacher.sees("#learners", "不在线")
+            teacher.click("#remark")
+            teacher.keys("hi", Keys.ENTER)
+            teacher.sees("#notice", "留言没有送达")

@@ -1,0 +1,34 @@
+// The question that the teacher has put to the room, in a learner's page.
+import { $, el, sentence, update } from "./dom.js";
+import { answerControls, choicesOf } from "./spread.js";
+import { say } from "./words.js";
+
+/**
+ * Fills #poll. It takes no focus, so a learner who is typing loses nothing.
+ * @param {import("./messages.js").Link} link
+ */
+export function showPoll(link) {
+  /** @param {import("./messages.js").Poll | null} poll */
+  function draw(poll) {
+    $("#poll").hidden = !poll;
+    if (!poll) return update($("#poll"), []);
+    const { phase, text, given, answer, reason, isRight } = poll;
+    const own = choicesOf(poll).find(({ value }) => value === given)?.label ?? given;
+    const standing = {
+      open: own
+        ? say("Your answer: {0}. You can still change it.", own)
+        : say("Your name is not shown, and there are no points."),
+      closed: own ? say("Your answer: {0}. Watch the projector.", own) : say("The question is closed."),
+      revealed: own ? say(isRight ? "✓ Your answer was right: {0}" : "Your answer was not right: {0}", own) : "",
+    }[phase];
+    $("#poll").classList.toggle("right", !!isRight);
+    update($("#poll"), [
+      el("h3", say("The teacher asks")),
+      el("p", sentence(text)),
+      ...(phase === "open" ? answerControls(poll, (value) => link.send("vote", value), given) : []),
+      el("p", { key: "standing", role: "status" }, el("b", standing)),
+      !!answer && el("p", !isRight && `${say("The answer: {0}.", answer)} `, sentence(reason ?? "")),
+    ]);
+  }
+  link.on({ poll: draw, refused: () => draw(null) });
+}
