@@ -16,7 +16,7 @@ PREFIX ?= /usr/local
 PYTHON = /usr/bin/python3
 PAGE_PACKAGES = libjs-xterm node-xterm libjs-codemirror libjs-marked
 CLASS_PACKAGES = $(PAGE_PACKAGES) python3-websocket
-BROWSER_PACKAGES = $(CLASS_PACKAGES) chromium-driver python3-selenium
+BROWSER_PACKAGES = $(CLASS_PACKAGES) chromium-driver firefox-esr python3-selenium
 
 .PHONY: pictures site run build server install package package-test test test-long test-all bench soak lint linters format generate setup
 .PHONY: interop interop-go compare compare-extensions compare-labs compare-nodes compare-scheduler compare-tools
