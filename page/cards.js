@@ -51,8 +51,13 @@ export function cardOf(slide, deck, { spread, notes }) {
       return [el("div", blocks(slide.text))];
     case "task":
       return [el("h3", say("Task")), el("p", line(slide.text))];
-    case "command":
-      return [el("h3", say("Task")), el("p.earlier", line(slide.task))];
+    case "command": {
+      // In a class, the verdict waits until the room has seen all of the step's commands.
+      const question = slide.poll && !deck.order ? deck.questions[slide.poll.question] : undefined;
+      return question
+        ? [el("p.earlier", line(question.text)), !!question.answer && el("p.good", "✓ ", line(question.answer))]
+        : [el("h3", say("Task")), el("p.earlier", line(slide.task))];
+    }
     case "hop": {
       const film = deck.scenes[slide.scene].drawing?.film;
       const index = film?.hops.findIndex(({ key }) => key === slide.hop) ?? 0;
@@ -61,8 +66,10 @@ export function cardOf(slide, deck, { spread, notes }) {
       return [
         el("h3", say("Hop {0} of {1}", index + 1, Math.max(whole?.hops.length ?? 0, film?.hops.length ?? 0))),
         el("p", film?.hops[index]?.caption),
-        // The word joiner keeps an option in one line.
-        el("p.earlier.cause", el("code", film?.title.replaceAll("-", "-\u2060"))),
+        el(
+          "p.earlier.cause",
+          film?.title.split(" ").flatMap((word) => [el("code.span", word), " "]),
+        ),
       ];
     }
     default:

@@ -18,7 +18,9 @@ export class Detour {
   #chooser = el(
     "select",
     { ariaLabel: say("Scene") },
-    ["", ...Object.keys(ZOOMS)].map((name) => el("option", { value: name }, say(name || "automatic"))),
+    ["", ...Object.keys(ZOOMS)].map((name) =>
+      el("option", { value: name }, say(name ? ZOOMS[name] : "The lab's own map")),
+    ),
   );
   /** The last command, and what it has printed. */
   #shown = { echo: "", output: "" };
@@ -69,6 +71,8 @@ export class Detour {
         const prompt = terminals.find(({ isFront }) => isFront)?.prompt;
         this.#prompt.textContent = shortPrompt(prompt ?? "");
         this.#busy.textContent = prompt === null ? say("Ctrl-C stops the command.") : "";
+        // A result is read from its start, once it is whole.
+        if (this.isOn && prompt) $("#result").scrollTop = 0;
       },
     });
   }
@@ -113,7 +117,7 @@ export class Detour {
   #print() {
     const { echo, output } = this.#shown;
     update($("#result"), echo || output ? [el("b", shortPrompt(echo)), el("span", output.trimEnd())] : []);
-    $("#result").scrollTop = $("#result").scrollHeight;
+    $("#result").scrollTop = this.#busy.textContent ? $("#result").scrollHeight : 0;
   }
 
   /** @param {KeyboardEvent} event */

@@ -14,7 +14,8 @@ export function showDrills(link, run) {
   const levels = LEVELS.map((text, index) => el("option", { value: index + 1 }, say(text)));
   const level = el("select", { ariaLabel: say("Level") }, levels);
   const drill = () => run(["drill", topic.value, "--level", level.value].filter(Boolean).join(" "));
-  const exam = () => confirm(say("Begin an exam of 8 tasks in 60 minutes, or go on with yours?")) && run("exam new");
+  const exam = () =>
+    confirm(say("Begin an exam of 8 tasks in 60 minutes? If you have one under way, it goes on.")) && run("exam new");
   $("#drills").append(
     el("h3", say("Repair a broken cluster")),
     topic,

@@ -34,6 +34,8 @@ export function openEditor(link, run) {
   let files = [];
   /** The folder whose files are offered: empty, or a path that ends with a slash. */
   let folder = "";
+  /** Whether each shell on the master is in the home directory. */
+  let isAtHome = true;
   /** @type {(() => void) | undefined} */
   let onSaved;
   /** @type {(() => void)[]} */
@@ -119,7 +121,7 @@ export function openEditor(link, run) {
   editor.on("change", showState);
   $("#file").onchange = () => choose($("#file").value.trim());
   $("#save").onclick = () => save();
-  $("#apply").onclick = () => save(() => run(`kubectl apply -f ${quoted(open.name)}`));
+  $("#apply").onclick = () => save(() => run(`kubectl apply -f ${isAtHome ? "" : "~/"}${quoted(open.name)}`));
   $("#check").onclick = () =>
     save(() => {
       $("#verdict").textContent = say("Checking…");
@@ -132,8 +134,11 @@ export function openEditor(link, run) {
       offerFiles();
       showState();
     },
-    // A command may have changed the file.
-    terminals: () => $("#source").offsetWidth && refresh(),
+    terminals(terminals) {
+      isAtHome = terminals.every(({ prompt, reader }) => reader !== "shellOnMaster" || !!prompt?.endsWith(" ~]$ "));
+      // A command may have changed the file.
+      if ($("#source").offsetWidth) refresh();
+    },
     file({ name, text }) {
       // The editor has one kind of line end.
       const file = { name, text: text.replace(/\r\n?/g, "\n") };

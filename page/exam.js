@@ -14,7 +14,7 @@ function clockText(seconds) {
 }
 
 /**
- * Fills #countdown and #sitting.
+ * Fills #countdown, #solved and #sitting.
  * @param {import("./messages.js").Link} link
  * @param {import("./messages.js").Run} run
  */
@@ -32,6 +32,7 @@ export function showExam(link, run) {
     $("#countdown").classList.toggle("bad", left <= LITTLE_TIME);
   }
   setInterval(tick, 500);
+  $("#end-exam").onclick = () => confirm(say("End the exam now, and see the report?")) && run("exam end", true);
 
   link.on({
     welcome({ now }) {
@@ -52,6 +53,10 @@ export function showExam(link, run) {
         ),
       );
       $("#sitting").hidden = !sitting;
+      $("#end-exam").hidden = !sitting?.canEnd;
+      $("#solved").textContent = sitting
+        ? say("{0} of {1} tasks solved", sitting.tasks.filter(({ isSolved }) => isSolved).length, tasks.length)
+        : "";
       update($("#sitting"), tasks);
       tick();
     },

@@ -60,7 +60,7 @@ function setCourse(isShown) {
 }
 
 function showScore() {
-  const own = lesson?.score;
+  const own = lesson?.kind === "exam" ? undefined : lesson?.score;
   const handIn = handIns.find(({ lab }) => lab === lesson?.lab);
   $("#points").textContent = [
     own && say("{0} of {1} points", own.points, own.of),

@@ -189,7 +189,7 @@ export type Result = {
 export type File = { name: string; text: string };
 
 /** A running exam. `end` is in seconds since 1970. */
-export type Sitting = { end: number; tasks: { title: string; isSolved: boolean; isOpen: boolean }[] };
+export type Sitting = { end: number; canEnd: boolean; tasks: { title: string; isSolved: boolean; isOpen: boolean }[] };
 
 /** `scene` is a place in the deck's scenes, and `played` says how many items of the script have been played by then. */
 export type Cue = { step: number; played: number; scene: number } & (

@@ -34,7 +34,9 @@ export function arrangePanels(link, onType) {
   function apply(change) {
     if (change) localStorage.layout = JSON.stringify(Object.assign(layout, change));
     const hidesMap = hidesMapHere ?? layout.hidesMap;
-    const [lesson, scene] = [layout.hidesLesson ? 0 : layout.lesson, hidesMap ? 0 : layout.scene];
+    // A drill's long task gets a part of the map's room.
+    const width = layout.lesson + (hidesMapHere ? layout.scene / 3 : 0);
+    const [lesson, scene] = [layout.hidesLesson ? 0 : width, hidesMap ? 0 : layout.scene];
     main.style.setProperty(
       "--columns",
       [lesson, 100 - lesson - scene, scene].map((share) => `minmax(0, ${share}fr)`).join(" "),
@@ -68,7 +70,8 @@ export function arrangePanels(link, onType) {
     };
     handle.onpointermove = (/** @type {PointerEvent} */ { pointerId, clientX }) => {
       const share = (100 * clientX) / innerWidth;
-      if (handle.hasPointerCapture(pointerId)) resize(side === "lesson" ? share : 100 - share);
+      if (!handle.hasPointerCapture(pointerId)) return;
+      resize(side === "lesson" ? share - (hidesMapHere ? layout.scene / 3 : 0) : 100 - share);
     };
     handle.onkeydown = (/** @type {KeyboardEvent} */ { key }) => {
       const step = { ArrowLeft: -2, ArrowRight: 2 }[key];

@@ -1,5 +1,5 @@
 // The question that the teacher has put to the room, in a learner's page.
-import { $, el, sentence, update } from "./dom.js";
+import { $, el, notice, sentence, update } from "./dom.js";
 import { answerControls, choicesOf } from "./spread.js";
 import { say } from "./words.js";
 
@@ -8,9 +8,17 @@ import { say } from "./words.js";
  * @param {import("./messages.js").Link} link
  */
 export function showPoll(link) {
+  /** @param {string} value */
+  function vote(value) {
+    // What was said about the answer before is over.
+    notice("");
+    link.send("vote", value);
+  }
+
   /** @param {import("./messages.js").Poll | null} poll */
   function draw(poll) {
-    $("#poll").hidden = !poll;
+    $("#poll").hidden = !poll || sessionStorage.closedPoll === `${poll.phase} ${poll.text}`;
+    if (poll?.phase === "open") delete sessionStorage.closedPoll;
     if (!poll) return update($("#poll"), []);
     const { phase, text, given, answer, reason, isRight } = poll;
     const own = choicesOf(poll).find(({ value }) => value === given)?.label ?? given;
@@ -21,13 +29,18 @@ export function showPoll(link) {
       closed: own ? say("Your answer: {0}. Watch the projector.", own) : say("The question is closed."),
       revealed: own ? say(isRight ? "✓ Your answer was right: {0}" : "Your answer was not right: {0}", own) : "",
     }[phase];
+    const close = () => {
+      sessionStorage.closedPoll = `${phase} ${text}`;
+      $("#poll").hidden = true;
+    };
     $("#poll").classList.toggle("right", !!isRight);
     update($("#poll"), [
       el("h3", say("The teacher asks")),
       el("p", sentence(text)),
-      ...(phase === "open" ? answerControls(poll, (value) => link.send("vote", value), given) : []),
+      ...(phase === "open" ? answerControls(poll, vote, given) : []),
       el("p", { key: "standing", role: "status" }, el("b", standing)),
       !!answer && el("p", !isRight && `${say("The answer: {0}.", answer)} `, sentence(reason ?? "")),
+      phase !== "open" && el("button.close", { value: `${phase} ${text}`, onclick: close }, say("Close")),
     ]);
   }
   link.on({ poll: draw, refused: () => draw(null) });

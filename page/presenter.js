@@ -119,20 +119,21 @@ function startOf(step) {
 const hasRest = (box) => box.scrollHeight - box.scrollTop - box.clientHeight > 0.01 * innerHeight;
 
 function markRest() {
-  $("#rest").hidden = detour.isOn || !scrollers().some(hasRest);
+  $("#rest").hidden = !hasRest(scroller());
 }
 
-/** @returns {HTMLElement[]} The parts of the slide that may not fit the screen. */
-const scrollers = () => [slides[place]?.kind === "command" ? $("#result") : $("#card")];
+/** @returns {HTMLElement} The part of the slide that may not fit the screen. */
+const scroller = () => $(detour.isOn || slides[place]?.kind === "command" ? "#result" : "#card");
 
 /**
  * Shows the next or the last screenful of a slide that is too long; returns false if there is none.
  * @param {1 | -1} direction
  */
 function turnPage(direction) {
-  const box = scrollers().find((box) => (direction > 0 ? hasRest(box) : box.scrollTop > 0));
-  box?.scrollBy(0, direction * 0.85 * box.clientHeight);
-  return !!box;
+  const box = scroller();
+  const hasMore = direction > 0 ? hasRest(box) : box.scrollTop > 0;
+  if (hasMore) box.scrollBy(0, direction * 0.85 * box.clientHeight);
+  return hasMore;
 }
 
 /** @param {Move} name */
@@ -142,8 +143,9 @@ function move(name) {
   if (!deck) return;
   const { step, played } = slides[place];
   if (detour.hasKeys) {
+    const direction = name === "next" ? 1 : name === "back" ? -1 : 0;
     if (name === "detour") detour.end();
-    else if (name === "next" || name === "back") wall.player.step(name === "next" ? 1 : -1);
+    else if (direction && !turnPage(direction)) wall.player.step(direction);
   } else if (name === "next" || name === "space") {
     if (!turnPage(1)) go(place + 1);
   } else if (name === "back") {
@@ -183,6 +185,7 @@ $("#back").onclick = () => move("back");
 $("#next").onclick = () => move("next");
 $("#own").onclick = () => move("detour");
 $("#result").onscroll = $("#card").onscroll = window.onresize = markRest;
+new MutationObserver(markRest).observe($("#result"), { childList: true });
 
 link.on({
   welcome(value) {

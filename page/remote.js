@@ -18,6 +18,12 @@ function openWindow() {
  * @param {import("./messages.js").Link} link
  */
 export function showProjector(link) {
+  /** The last choice, which a reload keeps. */
+  let shown = JSON.parse(sessionStorage.asked ?? "{}");
+  $("#asked").onchange = () => {
+    shown = { lab: $("#lab").value, value: $("#asked").value };
+    sessionStorage.asked = JSON.stringify(shown);
+  };
   onSubmit("#present", () => {
     const { value } = $("#asked");
     link.send("present", { lab: chosenLab(), question: value ? Number(value) : null, id: Date.now() });
@@ -26,18 +32,19 @@ export function showProjector(link) {
   $("#slide-back").onclick = () => link.send("demo", "back");
   $("#slide-next").onclick = () => link.send("demo", "next");
   link.on({
-    grid({ questions }) {
+    grid({ lab, questions }) {
       const options = questions.map((text, index) =>
         el("option", { value: index }, `${say("Question")} ${index + 1}: ${text.replaceAll("`", "")}`),
       );
       update($("#asked"), [el("option", { value: "" }, say("The whole lab")), ...options]);
+      if (String(lab) === shown.lab) $("#asked").value = shown.value;
     },
     spread(spread) {
       $("#spread").hidden = !spread;
       if (!spread) return;
       const onward = {
         open: "Next closes the question, and shows the answers.",
-        closed: "Next goes on towards the right answer.",
+        closed: "Next goes on: a prediction's commands run first, and then the right answer is marked.",
         revealed: "Next ends the poll.",
       }[spread.phase];
       update($("#spread"), [

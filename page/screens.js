@@ -3,6 +3,7 @@
 import { $, el, notice } from "./dom.js";
 import { fill, titleOf } from "./panes.js";
 import { Screen } from "./screen.js";
+import { NAMES } from "./typist.js";
 import { say } from "./words.js";
 
 const MARK_START = "\x1b]7770;";
@@ -10,6 +11,8 @@ const MARK = new RegExp(`${MARK_START.replace("]", "\\]")}([\\w.-]{0,40})\x07`);
 const LONGEST_MARK = MARK_START.length + 41;
 /** How much is kept for a terminal that has no pane yet. Unit: characters. */
 const EARLY_MAX = 100_000;
+/** So many shells inside each other are ended when a terminal is closed. */
+const NESTED_SHELLS = 4;
 
 /** @typedef {{element: HTMLElement, screen: Screen, earlier: HTMLElement}} Pane */
 
@@ -154,6 +157,8 @@ export class Screens {
     this.#panes.set(name, { element, screen, earlier });
     screen.setLook(this.#look);
     screen.fitNow();
+    element.style.order = String(name ? NAMES.indexOf(name) + 1 || NAMES.length + 1 : 0);
+    element.querySelector("h3").onclick = () => screen.focus();
     if (this.#isOwn) box.addEventListener("focusin", () => this.#choose(name));
     else if (this.#size) screen.resize(this.#size);
     screen.write(this.#early.get(name) ?? "");
@@ -164,16 +169,17 @@ export class Screens {
   #close(name) {
     if (this.#refuses()) return;
     if (name === this.#front) this.#panes.get("")?.screen.focus();
-    this.#link.send("interrupt", { terminal: name });
-    this.#link.send("end", { terminal: name });
+    for (let shell = 0; shell < NESTED_SHELLS; shell++) {
+      this.#link.send("interrupt", { terminal: name });
+      this.#link.send("end", { terminal: name });
+    }
     this.focus();
   }
 
   /** Whether an editor or a question keeps the keyboard. If so, the learner is told. */
   #refuses() {
     if (!this.#isHeld) return false;
-    notice(say("A terminal waits for you. Answer its question, or close its editor."));
-    this.focus();
+    notice(say("The {0} waits for you. Answer its question, or close its editor.", titleOf(this.#front)));
     return true;
   }
 
@@ -186,7 +192,8 @@ export class Screens {
 
   /** @type {(keys: string, name: string) => void} */
   #type(keys, name) {
-    // A terminal also answers some questions of a program by itself, without having the focus.
+    if (this.#panes.get(name)?.element.contains(document.activeElement)) this.#choose(name);
+    // What is typed while another terminal keeps the keyboard goes nowhere.
     if (name !== (this.#wanted?.name ?? this.#front)) return;
     this.#wanted?.keys.push(keys);
     // The server types nothing before the last part of a paste has come.

@@ -157,7 +157,12 @@ const FORMS = {
     // A cell has room for only one enlarged line.
     !lowest && text(note, "name", w / 2, h / 2 + 8, w - 8),
   ],
-  stamp: ({ label }, w, h) => [plate(w, h, 5), text(label, "name", w / 2, h / 2, w - 6)],
+  stamp({ label }, w, h) {
+    // Enlarged, it covers the one line of the cell on which it lies.
+    const rise = lowest ? h : 0;
+    const body = svg("rect", { class: "body", y: -rise, width: w, height: h + rise, rx: 5 });
+    return [body, text(label, "name", w / 2, (h - rise) / 2, w - 6)];
+  },
   gauge: ({ label, note, share = 0, state }, w, h) => [
     state !== "faint" && plate(w, h, 4),
     svg("rect", { class: "fill", width: (w * share) / 100, height: h, rx: 4 }),
@@ -191,7 +196,7 @@ const FORMS = {
           ? text(String(count), "label", 0, 0.5, h * 0.75)
           : !!sign && svg("g", { transform: `scale(${h / 38})` }, svg("path", { class: "sign", d: sign })),
       ),
-      text(label, "name", w / 2, h + 8, w),
+      text(label, "name", w / 2, h + 8, w - (lowest ? 6 : 2)),
       text(note, "name", w / 2, h + 8 + Math.max(12, leading), w),
     ];
   },

@@ -44,7 +44,8 @@ function piecesOf(prose) {
 }
 
 /**
- * With `hasPolls`, the room's answers follow each question, and the commands come before the answer to a prediction.
+ * A prediction stands behind its step's task. The step's commands answer it, and their hops wait until it is explained.
+ * With `hasPolls`, the room's answers follow each question.
  * @param {import("./messages.js").Deck} deck
  * @param {boolean} hasPolls
  * @returns {Slide[]}
@@ -52,47 +53,53 @@ function piecesOf(prose) {
 export function slidesOf({ cues, scenes, questions, steps }, hasPolls) {
   /** @type {Slide[]} */
   const slides = [{ kind: "title", step: 0, played: 0, scene: 0, task: "" }];
-  /** @type {Set<string>} */
-  const seen = new Set();
+  /** @type {Map<string | undefined, Set<string>>} The hops of each film that earlier cues have had. */
+  const seen = new Map();
   /** @type {Slide["poll"]} */
   let poll;
+  /** @type {number | undefined} The prediction that waits for its step's task. */
+  let prediction;
+  /** @type {Slide[]} */
+  let waiting = [];
   let task = "";
 
   for (const cue of cues) {
     const { step, played, scene } = cue;
-    /** @type {(content: Content, shown?: number) => void} */
-    const add = (content, shown = scene) => void slides.push({ ...content, step, played, scene: shown, task, poll });
-    /** @type {(kind: "question" | "spread" | "answer", question: number, phase: Phase) => void} */
-    const ask = (kind, question, phase) => {
-      poll = { question, phase };
-      add({ kind, question });
-      if (phase === "revealed") poll = undefined;
+    /** @type {(content: Content) => Slide} */
+    const slide = (content) => ({ ...content, step, played, scene, task, poll });
+    /** @param {number} question */
+    const ask = (question) => {
+      poll = { question, phase: "open" };
+      slides.push(slide({ kind: "question", question }));
+      poll = { question, phase: "closed" };
+      if (hasPolls) slides.push(slide({ kind: "spread", question }));
     };
     const film = scenes[scene].drawing?.film;
-    const hops = (film?.hops ?? []).map(({ key }) => key).filter((key) => !seen.has(`${film?.key} ${key}`));
-    for (const key of hops) seen.add(`${film?.key} ${key}`);
-    const addHops = () => {
-      for (const hop of hops) add({ kind: "hop", hop });
-    };
+    const [keys, known] = [(film?.hops ?? []).map(({ key }) => key), seen.get(film?.key)];
+    // A later read adds a hop to the film of the last write, and its result says all that there is to say.
+    const hops = keys.filter((key) => !known?.has(key) && !(known && key.startsWith("request ")));
+    seen.set(film?.key, new Set([...(known ?? []), ...keys]));
 
     if (cue.kind === "prose") {
       task = "";
-      for (const piece of piecesOf(cue.text)) add(piece);
+      slides.push(...piecesOf(cue.text).map(slide));
     } else if (cue.kind === "task") {
       task = cue.text;
-      add({ kind: "task", text: task });
+      slides.push(slide({ kind: "task", text: task }));
+      if (prediction !== undefined) ask(prediction);
+      prediction = undefined;
     } else if (cue.kind === "question") {
-      ask("question", cue.question, "open");
-      if (hasPolls) ask("spread", cue.question, "closed");
-      if (!hasPolls || !questions[cue.question].isPrediction) ask("answer", cue.question, "revealed");
+      if (questions[cue.question].isPrediction) prediction = cue.question;
+      else ask(cue.question);
     } else if (cue.kind === "answer") {
-      if (poll) ask("answer", cue.question, "revealed");
+      poll = { question: cue.question, phase: "revealed" };
+      slides.push(slide({ kind: "answer", question: cue.question }), ...waiting);
+      [poll, waiting] = [undefined, []];
     } else {
-      // The map changes hop by hop after the command.
-      if (cue.kind === "command") add({ kind: "command", command: cue }, hops.length ? slides.at(-1)?.scene : scene);
-      addHops();
+      if (cue.kind === "command") slides.push(slide({ kind: "command", command: cue }));
+      (poll ? waiting : slides).push(...hops.map((hop) => ({ ...slide({ kind: "hop", hop }), poll: undefined })));
     }
   }
-  const last = slides[slides.length - 1];
-  return [...slides, { kind: "end", step: steps, played: last.played, scene: scenes.length - 1, task: "" }];
+  const played = cues.at(-1)?.played ?? 0;
+  return [...slides, { kind: "end", step: steps, played, scene: scenes.length - 1, task: "" }];
 }

@@ -22,6 +22,7 @@ function watch(name) {
   connection.send("watch", (watched = sessionStorage.watched = name));
   $("#watched h2").textContent = say("Screen of {0}", name);
   $("#watched h2").focus();
+  $("#watched").scrollIntoView();
 }
 
 /** The paper, number and count of an exam's task; null for any other lab. */

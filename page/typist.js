@@ -1,9 +1,10 @@
 // Types for the learner. Whatever a button does is a command in a terminal, and so a part of the proof.
 
 import { notice } from "./dom.js";
+import { titleOf } from "./panes.js";
 import { say } from "./words.js";
 
-const NAMES = ["two", "three", "four"];
+export const NAMES = ["two", "three", "four"];
 /** Ctrl-E and Ctrl-U empty the line; Ctrl-Y brings back what was there. */
 const CLEAR = "\x05\x15";
 
@@ -35,7 +36,8 @@ export class Typist {
 
   /** Whether an editor or a question would get what is typed. If so, the learner is told. */
   refuses() {
-    if (this.#isHeld) notice(say("A terminal waits for you. Answer its question, or close its editor."));
+    const front = this.#terminals.find(({ isFront }) => isFront)?.name ?? "";
+    if (this.#isHeld) notice(say("The {0} waits for you. Answer its question, or close its editor.", titleOf(front)));
     return this.#isHeld;
   }
 

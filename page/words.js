@@ -4,7 +4,8 @@ import { language } from "./settings.js";
 /** @type {Record<string, string>} */
 const CHINESE = {
   "Another drill": "再来一个",
-  "Begin an exam of 8 tasks in 60 minutes, or go on with yours?": "开始一场 8 题、60 分钟的考试，或继续你的考试？",
+  "Begin an exam of 8 tasks in 60 minutes? If you have one under way, it goes on.":
+    "开始一场 8 题、60 分钟的考试吗？如果已有进行中的考试，则继续那一场。",
   "Check the step": "检查这一步",
   "Go on": "继续",
   Solution: "参考解答",
@@ -163,9 +164,13 @@ const CHINESE = {
   "under way": "进行中",
   stopped: "已停止",
   goal: "目标",
-  "A terminal waits for you. Answer its question, or close its editor.":
-    "有一个终端在等你操作。请先回答它的问题，或关闭其中的编辑器。",
+  "The {0} waits for you. Answer its question, or close its editor.":
+    "{0}在等你操作。请先回答它的问题，或关闭其中的编辑器。",
   "Drag a line to cut the network.": "拖出一条线即可切断网络。",
+  "{0} of {1} tasks solved": "已解决 {0}/{1} 题",
+  "End the exam now, and see the report?": "现在结束考试并查看报告吗？",
+  Map: "地图",
+  "The lab's own map": "实验自带的地图",
   "Up one folder": "上一级文件夹",
   "{0} left": "剩余 {0}",
   Tasks: "题目",
@@ -210,7 +215,8 @@ const CHINESE = {
   "The browser has blocked the projector's window. Allow pop-ups for this page, and try again.":
     "浏览器拦截了投影窗口。请允许本页弹出窗口，然后重试。",
   "Next closes the question, and shows the answers.": "点“继续”会截止问题，并显示大家的回答。",
-  "Next goes on towards the right answer.": "点“继续”会一步步揭晓正确答案。",
+  "Next goes on: a prediction's commands run first, and then the right answer is marked.":
+    "点“继续”：预测题会先运行命令，然后标出正确答案。",
   "Next ends the poll.": "点“继续”会结束这次提问。",
   "Message to all": "给所有人的消息",
   Send: "发送",

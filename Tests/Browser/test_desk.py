@@ -1,5 +1,7 @@
 """The learner's first minute and panes, and the teacher's overview."""
 
+import re
+
 from browser import Browser
 from case import PageCase
 from selenium.webdriver import ActionChains, Keys
@@ -29,6 +31,8 @@ class DeskTests(PageCase):
         page.type("skip")
         page.sees("#heading", "step 2 ")
         page.click("#to-course")
+        preview, chapters = (page.find_element("id", name).rect for name in ["stage", "chapters"])
+        self.assertLessEqual(preview["x"] + preview["width"], chapters["x"])
         page.click("#start", "Go on with lab 0")
         page.sees("#heading", "Lab 0 · step 2 ")
         page.resize(820, 1100)
@@ -36,6 +40,31 @@ class DeskTests(PageCase):
         for part in ["#task", "#terminal"]:
             self.assertTrue(page.find_element("css selector", part).is_displayed(), part)
         page.look("tablet")
+
+    def test_a_finished_lab_is_not_started_again_without_a_question_and_an_exam_can_be_ended(self):
+        page = self.web()
+        page.open_lab(7, step=3)
+        page.type("echo mine > note")
+        while "The lab is done" not in page.text("#task"):
+            step = page.text("#heading")
+            page.type("skip")
+            page.sees("#heading", re.escape(step), present=False)
+        page.open_lab(0)
+        page.click("#to-course")
+        page.click(".lab[value='7']")
+        page.sees("#question", "You have finished this lab")
+        page.click("#question button", "Yes")
+        page.sees("#task", "The lab is done")
+        page.type("rev note")
+        page.sees(".xterm-rows", "enim")
+        page.click("#add")
+        page.sees(".pane.front", r"terminal two.*\$$")
+        page.keys("exam --tasks 2", Keys.ENTER)
+        page.sees("#solved", "0 of 2")
+        page.sees(".pane.front", "rev note.*Each task has a cluster")
+        page.execute_script("confirm = () => true")
+        page.click("#end-exam")
+        page.sees(".pane.front", "The exam is over")
 
     def test_the_terminal_has_80_columns_and_the_panes_and_the_type_are_remembered(self):
         page = self.web()

@@ -112,12 +112,20 @@ package final class PromptLoop {
             Screen.show(appearance.paint(labSession.open(lab)))
         }
         if showsTask { labSession.showTask() }
+        if panes != nil, session.existingTerminal(session.control.front)?.isWaiting == false,
+            let command = labSession.commands.last
+        {
+            labSession.say(
+                labSession.texts.pick(
+                    "`\(command)` is still running; Ctrl-C ends it",
+                    "`\(command)` 仍在运行；按 Ctrl-C 可以结束它"))
+        }
         startClock()
         // A class limits the memory and time of one process for each learner, so a seat takes no snapshots.
         let snapshots =
             givesBack || page?.isSeat == true ? nil : SessionSnapshots(labSession, editor: editor)
         while !isRecalled {
-            panes?.follow(session)
+            panes?.follow(session, before: "")
             let (terminal, before) = (
                 session.terminal(session.control.front), labSession.generation
             )
@@ -208,6 +216,7 @@ package final class PromptLoop {
     private func readAndFeed(_ terminal: SessionTerminal, _ editor: LineEditor) -> Bool {
         let prompt = terminal.prompt ?? ""
         (reading, standing) = (terminal.name, prompt)
+        panes?.noteRead()
         let input = editor.read(
             prompt: prompt, draft: drafts.removeValue(forKey: terminal.name) ?? "")
         reading = nil

@@ -98,6 +98,11 @@ extension Texts {
     }
 
     /// Asked before a lab with an unfinished attempt is opened.
+    package var goBackToFinished: String {
+        pick(
+            "You have finished this lab. Return to its cluster and files? No starts it again, and your points stay. [Y/n] ",
+            "你已完成此实验。回到它的集群和文件吗？选“否”会重新开始，已得的分数会保留。[Y/n] ")
+    }
     package var goOn: String {
         pick(
             "You have an unfinished session of this lab. Go on where you were? [Y/n] ",

@@ -10,8 +10,8 @@ import Transcript
 package protocol Panes: Sendable {
     /// Shows a piece of a terminal that does not have the keyboard; returns false for the one that has it.
     func take(_ shown: SessionTerminal.Shown, of terminal: String) -> Bool
-    /// Makes all else that is shown go to the terminal in front.
-    func follow(_ session: LearnerSession)
+    /// Makes all else that is shown go to the terminal in front, beginning with Kubarium's `own` lines.
+    func follow(_ session: LearnerSession, before own: String)
 }
 
 /// What a page needs of a session beyond its prompt.
@@ -62,7 +62,8 @@ extension LabSession {
     ///
     /// `reports` keeps the title of each task, which takes long to make, by the task's name.
     package func sitting(reports: inout [String: String]) -> Value {
-        guard let lab = progress.lab, lab.isExam, let (end, tasks) = examDesk?.overview else {
+        guard let lab = progress.lab, lab.isExam, let (end, isOfClass, tasks) = examDesk?.overview
+        else {
             return .null
         }
         for (name, _) in tasks where reports[name] == nil {
@@ -75,7 +76,7 @@ extension LabSession {
                 "isOpen": .bool(name == lab.name),
             ]
         }
-        return ["end": Value(count: end), "tasks": .array(entries)]
+        return ["end": Value(count: end), "canEnd": .bool(!isOfClass), "tasks": .array(entries)]
     }
 
     /// Saves a file of the page's editor in the master's home; false if it cannot be written there.

@@ -102,10 +102,13 @@ package struct ExamDesk {
     }
 
     /// The end of the running exam, in seconds since 1970, and its tasks.
-    var overview: (end: Int, tasks: [(name: String, isSolved: Bool)])? {
+    var overview: (end: Int, isOfClass: Bool, tasks: [(name: String, isSolved: Bool)])? {
         running.map { sitting in
             let unsolved = unsolved(of: sitting)
-            return (sitting.end, zip(1..., sitting.tasks).map { ($1, !unsolved.contains($0)) })
+            return (
+                sitting.end, sitting.isOfClass,
+                zip(1..., sitting.tasks).map { ($1, !unsolved.contains($0)) }
+            )
         }
     }
 

@@ -33,13 +33,19 @@ extension LabSession {
         }
         save()
         // After a click in the course, no typed line names the lab.
-        let question = (texts.isBesideLesson ? lab.name + ": " : "") + texts.goOn
         let attempts = store?.attempts(at: lab)
+        let unfinished = lab.isExam ? attempts?.numbers.last : attempts?.unfinished
+        // One click must not look as if it had thrown a finished lab away.
+        let finished =
+            texts.isBesideLesson && asks && lab.drill == nil ? attempts?.numbers.last : nil
+        let question =
+            (texts.isBesideLesson ? lab.name + ": " : "")
+            + (unfinished == nil ? texts.goBackToFinished : texts.goOn)
         var start = lab.start
         start.pace = session.control.pace
         start.seed = seed(for: lab)
         if lab.prelude == nil { start.options = options(for: lab) }
-        if let number = lab.isExam ? attempts?.numbers.last : attempts?.unfinished, !startsAgain,
+        if let number = unfinished ?? finished, !startsAgain,
             lab.isExam || !asks || ask?(question) ?? false, goOn(with: number, at: lab)
         {
             remindOfTask()

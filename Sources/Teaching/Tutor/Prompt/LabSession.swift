@@ -379,7 +379,7 @@ package final class LabSession {
     /// Shows lines that are marked and wrapped already.
     func show(own text: String) {
         guard !text.isEmpty, !isSilent else { return }
-        panes?.follow(session)
+        panes?.follow(session, before: text)
         onShown(.own(text))
         listener(for: session.control.front)(Array(text.utf8), false)
     }

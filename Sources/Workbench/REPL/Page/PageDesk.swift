@@ -28,6 +28,7 @@ struct PageDesk {
     func type(_ input: SessionInput?, at name: String) {
         guard name != session.control.front else { return }
         let isOpen = session.existingTerminal(name)?.hasEnded == false
+        if !isOpen, input == .interrupt || input == .endOfFile { return }
         guard
             isOpen || session.openTerminals.count(where: { !$0.hasEnded }) < Defaults.pageTerminals
         else {

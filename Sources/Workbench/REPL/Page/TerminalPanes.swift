@@ -14,6 +14,17 @@ final class TerminalPanes: Panes {
         weak var control: SessionControl?
         /// **Shape**: a terminal that is not in front to the line that stands there in place of readline's.
         var standing: [String: String] = [:]
+        /// What Kubarium has said since the last prompt.
+        var ownLines = ""
+        /// The terminals that have a screen.
+        var open: [String] = []
+
+        /// Returns what empties the screens of those that have ended, so that a new one of that name starts clean.
+        mutating func forget(allBut names: [String]) -> String {
+            let ended = exchange(&open, with: names).filter { !$0.isEmpty && !names.contains($0) }
+            for name in ended { standing[name] = nil }
+            return ended.map { PaneMark.text(for: $0) + "\u{1B}c" }.joined()
+        }
     }
 
     private static let eraseLine = "\r\u{1B}[K"
@@ -32,26 +43,35 @@ final class TerminalPanes: Panes {
         return true
     }
 
-    func follow(_ session: LearnerSession) {
+    func follow(_ session: LearnerSession, before own: String) {
         let control = session.control
+        let open = session.openTerminals.filter { !$0.hasEnded }.map(\.name)
         let text = state.withLock { state in
+            let isReplaced = state.control !== control && state.control != nil
             // After `undo` the keyboard stays where it was, if that terminal is still open.
-            if state.control !== control, state.control != nil,
-                session.existingTerminal(state.front)?.hasEnded == false
-            {
-                control.front = state.front
-            }
-            state.control = control
-            guard exchange(&state.front, with: control.front) != control.front else { return "" }
-            return PaneMark.text(for: control.front)
-                + (state.standing.removeValue(forKey: control.front) == nil ? "" : Self.eraseLine)
+            if isReplaced, open.contains(state.front) { control.front = state.front }
+            let (former, unread) = (state.front, state.ownLines)
+            (state.control, state.front, state.ownLines) = (control, control.front, unread + own)
+            var text = state.forget(allBut: open)
+            guard former != state.front || !text.isEmpty else { return "" }
+            text += PaneMark.text(for: state.front)
+            if state.standing.removeValue(forKey: state.front) != nil { text += Self.eraseLine }
+            // What Kubarium has just said would go away with its pane.
+            return isReplaced && former != state.front ? text + unread : text
         }
         Screen.show(text)
     }
 
+    /// Says that the learner has a prompt, and so has seen all that stands above it.
+    func noteRead() { state.withLock { $0.ownLines = "" } }
+
     /// Shows the prompt of each waiting terminal that is not in front, and the start of its line in `drafts`.
     func showPrompts(of session: LearnerSession, drafts: [String: String], columns: Int) {
-        let (front, standing) = state.withLock { ($0.front, $0.standing) }
+        let open = session.openTerminals.filter { !$0.hasEnded }.map(\.name)
+        let (front, standing, resets) = state.withLock {
+            ($0.front, $0.standing, $0.forget(allBut: open))
+        }
+        if !resets.isEmpty { Screen.show(resets + PaneMark.text(for: front)) }
         for terminal in session.openTerminals
         where terminal.name != front && PageDesk.Tool(rawValue: terminal.name) == nil {
             guard terminal.isWaiting, let prompt = terminal.prompt, !prompt.isEmpty else {

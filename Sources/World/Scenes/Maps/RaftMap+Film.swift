@@ -147,7 +147,9 @@ extension RaftMap {
         let losses =
             lost == 0
             ? ""
-            : Phrase(" Lost: \(lost) of \(messages.count).", "\(messages.count) 条消息中有 \(lost) 条丢失。")
+            : Phrase(
+                " Messages lost: \(lost) of \(messages.count).",
+                "\(messages.count) 条消息中有 \(lost) 条丢失。")
         let entry = shownLines(of: first).last.map(Self.label) ?? ""
         let agreeing = messages.count(where: \.hasArrived) + 1
         let verdict =
