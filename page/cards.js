@@ -1,6 +1,6 @@
 // What a slide says beside the map, and the command that it shows below.
 import { el } from "./dom.js";
-import { blocks, line } from "./markdown.js";
+import { blocks, line, withWholeOptions } from "./markdown.js";
 import { titleOf } from "./panes.js";
 import { choicesOf, spreadBars, turnout } from "./spread.js";
 import { say } from "./words.js";
@@ -16,15 +16,14 @@ import { say } from "./words.js";
  */
 function questionCard(kind, question, spread) {
   const { isPrediction, text, answer, reason } = question;
-  const choices = choicesOf(question);
-  const list = choices.map(({ letter, label }) => el("li", !!letter && el("b", letter), label));
+  const list = choicesOf(question).map(({ letter, label }) => el("li", !!letter && el("b", letter), label));
   const hasBars = kind !== "question" && !!spread?.rows.length;
   return [
     el("h3", say(isPrediction ? "Predict" : "Question")),
     el(`p.${kind === "answer" ? "earlier" : ""}`, line(text)),
     kind === "question" && el("ul.choices", list),
     kind !== "answer" && !!spread && el("p.turnout", { role: "status" }, turnout(spread)),
-    hasBars && spreadBars(spread, choices),
+    hasBars && spreadBars(spread),
     kind === "answer" &&
       !!answer &&
       !(hasBars && spread.rows.some(({ isRight }) => isRight)) &&
@@ -36,10 +35,10 @@ function questionCard(kind, question, spread) {
 /**
  * @param {Slide} slide
  * @param {Deck} deck
- * @param {{spread: Spread | null, notes: string[]}} room `notes` stand below the title.
+ * @param {{spread: Spread | null, notes: string[], follows?: Slide["kind"]}} around `notes` stand below the title.
  * @returns {(Node | string | false)[]}
  */
-export function cardOf(slide, deck, { spread, notes }) {
+export function cardOf(slide, deck, { spread, notes, follows }) {
   switch (slide.kind) {
     case "title":
       return [el("h1", deck.title), ...notes.map((note) => el("p.earlier", note))];
@@ -52,8 +51,8 @@ export function cardOf(slide, deck, { spread, notes }) {
     case "task":
       return [el("h3", say("Task")), el("p", line(slide.text))];
     case "command": {
-      // In a class, the verdict waits until the room has seen all of the step's commands.
-      const question = slide.poll && !deck.order ? deck.questions[slide.poll.question] : undefined;
+      // In a class, a spread follows the question, and the verdict waits for all of the step's commands.
+      const question = slide.poll && follows === "question" ? deck.questions[slide.poll.question] : undefined;
       return question
         ? [el("p.earlier", line(question.text)), !!question.answer && el("p.good", "✓ ", line(question.answer))]
         : [el("h3", say("Task")), el("p.earlier", line(slide.task))];
@@ -66,10 +65,7 @@ export function cardOf(slide, deck, { spread, notes }) {
       return [
         el("h3", say("Hop {0} of {1}", index + 1, Math.max(whole?.hops.length ?? 0, film?.hops.length ?? 0))),
         el("p", film?.hops[index]?.caption),
-        el(
-          "p.earlier.cause",
-          film?.title.split(" ").flatMap((word) => [el("code.span", word), " "]),
-        ),
+        el("p.earlier.cause", line(`\`${film?.title.replaceAll("`", "'")}\``)),
       ];
     }
     default:
@@ -85,7 +81,7 @@ export function cardOf(slide, deck, { spread, notes }) {
 export function resultOf({ terminal, prompt, input, output }) {
   return [
     !!terminal && el("i", `${titleOf(terminal)}\n`),
-    !!input && el("b", `${shortPrompt(prompt)}${input}\n`),
+    !!input && el("b", withWholeOptions(`${shortPrompt(prompt)}${input}\n`)),
     el("span", output),
   ];
 }

@@ -88,6 +88,10 @@ export class Detour {
    */
   start(played) {
     this.#isAsked = true;
+    document.body.dataset.slide = "detour";
+    document.body.classList.remove("beside");
+    $("#card").replaceChildren(el("h3", say("Detour")), el("p.earlier", say("The cluster is being prepared…")));
+    $("#result").replaceChildren();
     this.#link.send("detour", played);
     [$("#line").hidden, this.#prompt.textContent] = [false, "… "];
     this.#input.focus();
@@ -99,6 +103,7 @@ export class Detour {
 
   #begin() {
     document.body.dataset.slide = "detour";
+    document.body.classList.remove("mapless");
     $("#card").replaceChildren(
       el("h3", say("Detour")),
       this.#wall.player.element,

@@ -26,8 +26,8 @@ export function openEditor(link, run) {
   });
   /** The file in the editor, and its text as the master had it last. */
   let open = { name: "", text: "" };
-  /** @type {Map<string, string>} Unsaved texts of other files. */
-  const drafts = new Map();
+  /** @type {Map<string, string>} Unsaved texts of other files. A reload keeps them, and that of the open file. */
+  const drafts = new Map(JSON.parse(sessionStorage.drafts ?? "[]"));
   /** @type {Set<string>} The files whose text the editor has shown. Only these may be replaced. */
   const known = new Set();
   /** @type {string[]} */
@@ -48,6 +48,7 @@ export function openEditor(link, run) {
       : files.includes(open.name) || known.has(open.name)
         ? say("saved")
         : "";
+    sessionStorage.drafts = JSON.stringify([...drafts, ...(isChanged() ? [[open.name, editor.getValue()]] : [])]);
     for (const erase of erasers) erase();
     erasers = [];
   }
@@ -174,7 +175,17 @@ export function openEditor(link, run) {
     },
   });
   $("#verdict").textContent = say("Choose a file, or type a new name.");
+  /** @type {string | undefined} The file that was being edited before a reload. */
+  let unsaved = [...drafts.keys()].at(-1);
   return () => {
+    if (unsaved !== undefined) $("#file").value = unsaved;
+    if (unsaved) choose(unsaved);
+    else if (unsaved === "") {
+      const text = drafts.get("");
+      drafts.delete("");
+      show(open, text);
+    }
+    unsaved = undefined;
     editor.refresh();
     refresh();
   };

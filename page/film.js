@@ -8,6 +8,12 @@ import { say } from "./words.js";
 /** How long one hop is shown. Unit: milliseconds. */
 const HOP_MILLIS = 2200;
 
+/**
+ * Whether a hop is a read. It joins the film of the last write, whose command is not its own.
+ * @param {string} key
+ */
+export const isRead = (key) => key.startsWith("request ");
+
 export class FilmPlayer {
   #sheet;
   #onHop;
@@ -148,7 +154,8 @@ export class FilmPlayer {
   #label() {
     const [count, index] = [this.#hops.length, this.#index];
     this.#controls.hidden = count === 0;
-    this.#title.textContent = this.#title.title = this.#drawing?.film?.title ?? "";
+    const isLaterRead = index > 0 && !!this.hop && isRead(this.hop.key);
+    this.#title.textContent = this.#title.title = (isLaterRead ? undefined : this.#drawing?.film?.title) ?? "";
     this.#place.textContent = index < count ? `${index + 1}/${count}` : say("Hops: {0}", count);
     const label = this.#timer ? "Pause the film" : index < count ? "Play the film" : "Play the film again";
     this.#toggle.textContent = this.#timer ? "❚❚" : index < count ? say("Play") : say("Replay");

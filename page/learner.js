@@ -98,6 +98,7 @@ addEventListener("pageshow", ({ persisted }) => persisted && !isAlone && forgetS
 /** The reload leaves nothing of the learner's on the screen. */
 function forgetSeat() {
   [ownToken, personalCode] = [undefined, ""];
+  delete sessionStorage.drafts;
   document.body.style.display = "none";
   location.reload();
 }

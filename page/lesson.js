@@ -146,7 +146,7 @@ export function showLesson(link, run) {
       // The verdict on a prediction stands in the step that has just ended.
       const [before, open] = [null, ...$("#text").children].slice(-2);
       const isRevealed = sections.at(-2)?.question?.isPrediction && sections.at(-2)?.question?.reply.length;
-      $("#text").scrollTop = (isRevealed ? before.querySelector(".question") : open).offsetTop - 12;
+      $("#text").scrollTop = (isRevealed ? before.querySelector(".question .reply") : open).offsetTop - 12;
     },
   });
 }

@@ -20,6 +20,15 @@ export function usePictures(urls) {
 }
 
 /**
+ * A command in which no line ends behind the dashes of an option, as it would in a browser.
+ * @param {string} text
+ */
+export const withWholeOptions = (text) =>
+  text
+    .split(/(?<!\S)(--?\w[\w-]{0,20}=?)/)
+    .flatMap((part, index) => (index % 2 ? [el("span.whole", part), el("wbr")] : part));
+
+/**
  * Code, which a click puts at the prompt if the page has one; with a mark behind it, the click runs it.
  * Only whole commands are stops for the Tab key.
  * @type {(kind: string, text: string, behind?: string) => HTMLElement}
@@ -32,7 +41,7 @@ function code(kind, text, behind = "") {
   return el(
     `code.${kind}.${mark ? "runs" : ""}.${mark?.[1] ? "interrupts" : ""}.${isCommand ? "command" : ""}`,
     $("#tools") && { role: "button", title, tabIndex: mark || / /.test(text) ? 0 : -1 },
-    text,
+    withWholeOptions(text),
   );
 }
 

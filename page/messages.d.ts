@@ -243,6 +243,8 @@ export type Poll = {
 export type Spread = {
   phase: Phase;
   text: string;
+  options: string[];
+  form: Form;
   answered: number;
   present: number;
   rows: { choice: string; count: number; isRight: boolean }[];
@@ -275,7 +277,8 @@ export type Incoming = {
     personalCode?: string;
     isCodeNew?: boolean;
   };
-  deck: Deck;
+  /** Null empties a class's projector. */
+  deck: Deck | null;
   /** A key at the terminal of `demo --page`, or a button of the teacher's page. */
   demo: Move;
   /** Whether the session has lent its prompt to the presenter. */

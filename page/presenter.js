@@ -49,8 +49,12 @@ let code = "";
 const remembered = () => JSON.parse(sessionStorage.presented ?? "{}");
 const isLive = () => !ownDeck && !deck?.order;
 
-/** @param {import("./messages.js").Deck} value */
+/** @param {import("./messages.js").Deck | null} value */
 function takeDeck(value) {
+  if (!value) {
+    delete sessionStorage.presented;
+    return location.reload();
+  }
   const before = remembered();
   deck = value;
   slides = slidesOf(deck, !!deck.order);
@@ -82,7 +86,7 @@ function showCard() {
   if (!deck) return;
   // The spread of the slide before may still be on its way out.
   const own = spread?.phase === slide.poll?.phase ? spread : null;
-  update($("#card"), cardOf(slide, deck, { spread: own, notes: notes() }));
+  update($("#card"), cardOf(slide, deck, { spread: own, notes: notes(), follows: slides[place - 1]?.kind }));
 }
 
 function show() {
@@ -97,7 +101,9 @@ function show() {
   $("#place").textContent = say("Lab {0}", label) + where;
   showCard();
   update($("#result"), slide.kind === "command" ? resultOf(slide.command) : []);
-  $("#result").scrollTop = $("#card").scrollTop = 0;
+  $("#result").scrollTop = 0;
+  placeResult(slide.kind === "command" ? slide.command.output : null);
+  $("#card").scrollTop = 0;
   markRest();
   const dashes = Array.from({ length: steps }, (_, step) =>
     el(`button.${step < slide.step ? "done" : step === slide.step && place > 0 ? "open" : ""}`, {
@@ -107,6 +113,16 @@ function show() {
     }),
   );
   update($("#steps"), dashes);
+}
+
+/**
+ * A short result without columns stands beside the map, which then stays whole. Any other takes the whole width.
+ * @param {string | null} output
+ */
+function placeResult(output) {
+  const { classList } = document.body;
+  classList.toggle("beside", output !== null && !/\S(\t| {2,})\S/.test(output));
+  if (hasRest($("#result"))) classList.remove("beside");
 }
 
 /** @param {number} step */

@@ -50,7 +50,7 @@ export function showProjector(link) {
       update($("#spread"), [
         el("p", sentence(spread.text)),
         el("p", el("b", turnout(spread)), " ", el("small", say(onward))),
-        spreadBars(spread, []),
+        spreadBars(spread),
       ]);
     },
   });

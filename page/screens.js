@@ -179,7 +179,12 @@ export class Screens {
   /** Whether an editor or a question keeps the keyboard. If so, the learner is told. */
   #refuses() {
     if (!this.#isHeld) return false;
-    notice(say("The {0} waits for you. Answer its question, or close its editor.", titleOf(this.#front)));
+    notice(
+      say(
+        "Something is open in {0}: answer its question, close its editor, or leave its pager with q.",
+        titleOf(this.#front),
+      ),
+    );
     return true;
   }
 

@@ -1,4 +1,5 @@
 // Cuts a deck into slides, each of which shows one thing: a sentence, a command with its result, or a hop on the map.
+import { isRead } from "./film.js";
 
 /** @typedef {import("./messages.js").Cue} Cue */
 /** @typedef {import("./messages.js").Phase} Phase */
@@ -76,8 +77,8 @@ export function slidesOf({ cues, scenes, questions, steps }, hasPolls) {
     };
     const film = scenes[scene].drawing?.film;
     const [keys, known] = [(film?.hops ?? []).map(({ key }) => key), seen.get(film?.key)];
-    // A later read adds a hop to the film of the last write, and its result says all that there is to say.
-    const hops = keys.filter((key) => !known?.has(key) && !(known && key.startsWith("request ")));
+    // The result of a later read says all that its hop would.
+    const hops = keys.filter((key) => !known?.has(key) && !(known && isRead(key)));
     seen.set(film?.key, new Set([...(known ?? []), ...keys]));
 
     if (cue.kind === "prose") {

@@ -52,10 +52,10 @@ export const turnout = ({ answered, present }) => say("{0} of {1} have answered"
 /**
  * A bar for each answer.
  * @param {import("./messages.js").Spread} spread
- * @param {ReturnType<typeof choicesOf>} choices
  * @returns {HTMLElement}
  */
-export function spreadBars({ rows, answered }, choices) {
+export function spreadBars({ rows, answered, form, options }) {
+  const choices = choicesOf({ form, options });
   const bars = rows.map(({ choice, count, isRight }) => {
     const { letter, label } = choices.find(({ value }) => value === choice) ?? {
       label: choice || say("other answers"),

@@ -41,6 +41,7 @@ export function showTimeline(link, past, mayControl) {
   const rewind = control("Go on from here", () => link.send("rewind", instant()));
   const banner = el(
     "span.row.then",
+    { hidden: true },
     el("b", say("This is the past.")),
     control("Back to now", () => {}),
     rewind,

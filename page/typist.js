@@ -37,7 +37,13 @@ export class Typist {
   /** Whether an editor or a question would get what is typed. If so, the learner is told. */
   refuses() {
     const front = this.#terminals.find(({ isFront }) => isFront)?.name ?? "";
-    if (this.#isHeld) notice(say("The {0} waits for you. Answer its question, or close its editor.", titleOf(front)));
+    if (this.#isHeld)
+      notice(
+        say(
+          "Something is open in {0}: answer its question, close its editor, or leave its pager with q.",
+          titleOf(front),
+        ),
+      );
     return this.#isHeld;
   }
 
@@ -52,17 +58,20 @@ export class Typist {
 
   /**
    * Runs `command` at the prompt in front; in another terminal while that one is busy, or in a container.
-   * @type {import("./messages.js").Run}
+   * With `isShown`, that other terminal comes in front.
+   * @type {(command: string, isWord?: boolean, isShown?: boolean) => void}
    */
-  run = (command, isWord = false) => {
+  run = (command, isWord = false, isShown = false) => {
     if (this.refuses()) return;
     const text = withoutKeys(command).replaceAll("\n", " ");
     const free = this.#terminals.filter(
       ({ prompt, reader }) =>
         prompt && prompt !== "> " && (reader === "shellOnMaster" || (isWord && reader === "shellElsewhere")),
     );
-    if (free.some(({ isFront }) => isFront)) this.#link.send("keys", `${CLEAR}${text}\r`);
-    else this.#link.send("line", { terminal: free[0]?.name ?? this.freeName, text });
+    if (free.some(({ isFront }) => isFront)) return this.#link.send("keys", `${CLEAR}${text}\r`);
+    const terminal = free[0]?.name ?? this.freeName;
+    this.#link.send("line", { terminal, text });
+    if (isShown) this.#link.send("front", { terminal });
   };
 
   /**

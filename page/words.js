@@ -164,8 +164,8 @@ const CHINESE = {
   "under way": "进行中",
   stopped: "已停止",
   goal: "目标",
-  "The {0} waits for you. Answer its question, or close its editor.":
-    "{0}在等你操作。请先回答它的问题，或关闭其中的编辑器。",
+  "Something is open in {0}: answer its question, close its editor, or leave its pager with q.":
+    "{0}里有未结束的操作：请回答它的问题、关闭编辑器，或按 q 退出分页器。",
   "Drag a line to cut the network.": "拖出一条线即可切断网络。",
   "{0} of {1} tasks solved": "已解决 {0}/{1} 题",
   "End the exam now, and see the report?": "现在结束考试并查看报告吗？",
@@ -196,7 +196,8 @@ const CHINESE = {
   "t lets you type a command of your own.": "按 t 可以自己输入命令。",
   "This page has no cluster. For commands of your own, run kubarium demo {0} --page.":
     "这个页面没有集群。要自己输入命令，请运行 kubarium demo {0} --page。",
-  "The lab is being prepared…": "正在准备实验…",
+  "Waiting for a lab…": "正在等待实验…",
+  "The cluster is being prepared…": "正在准备集群…",
   "more ▼": "还有 ▼",
   "Own command": "自己输入命令",
   "Kubarium: teacher": "Kubarium：教师",

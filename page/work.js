@@ -40,7 +40,7 @@ export function tabs(bar, owner, onChoice) {
  * @param {import("./screens.js").Screens} screens
  */
 export function showWork(link, typist, screens) {
-  const showEditor = openEditor(link, typist.run);
+  const showEditor = openEditor(link, (command) => typist.run(command, false, true));
   const choose = tabs($("#tools"), $("#work"), (tool) => tool === "editor" && showEditor());
   showSites(link);
   $("#add").onclick = () => {

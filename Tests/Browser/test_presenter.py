@@ -63,10 +63,11 @@ class PresenterTests(PageCase):
         page.keys(Keys.SPACE)
         self.assertRegex(page.text("#card > :last-child"), "^So etcd can run .* all the data.$")
         go_on_until(page, "question")
-        self.assertRegex(page.text("#card"), r"Will it confirm a write that arrives now\? Yes No$")
+        self.assertRegex(page.text("#card"), r"Will it confirm a write that arrives then\? Yes No$")
         page.keys(Keys.PAGE_DOWN)
         page.sees("#card", "✓ no$")
         page.sees("#wall", "2 of 5")
+        self.assertEqual(page.find_element("id", "wall").size["height"], 680, "a short result leaves the map whole")
         self.assertEqual(go_on_until(page, "hop"), ["answer", "hop"])
         page.sees("#card", "Hop 1 of .* The network is cut")
         page.keys(Keys.PAGE_UP)
@@ -111,6 +112,8 @@ class PresenterTests(PageCase):
                 page.keys("n")
             for _ in range(2):
                 page.keys("t")
+                page.keys("undo", Keys.ENTER)
+                page.sees("#result", "no command to take back")
                 page.keys("etcdctl --endpoints=https://etcd2:2379 get colour; echo status$?", Keys.ENTER)
                 page.sees("#result", "colour blue status0$")
                 page.keys("crash etcd2; sleep 1000", Keys.ENTER)
@@ -164,8 +167,12 @@ class PresenterTests(PageCase):
             teacher.sees("#card", "✓ blue 2 green 1 other answers 1 The minority keeps")
             ann.sees("#poll", "Your answer was right")
             ann.look("poll")
-            teacher.close()
+            teacher.switch_to.window(own)
+            teacher.choose("#lab", "11")
+            teacher.click("#labs button")
             ann.sees("#poll", ".", present=False)
+            teacher.switch_to.window(projector)
+            teacher.sees("#card", "Waiting for a lab")
 
     def test_only_the_teachers_key_opens_the_projector_and_it_comes_back_after_a_restart(self):
         with Class() as room:
@@ -184,3 +191,7 @@ class PresenterTests(PageCase):
                 projector.sees("#card", "1 of 1 have answered")
                 room.restart()
                 projector.sees("#card", "Predict.* 0 of 0 have answered")
+                bob = room.join("Bob")
+                projector.sees("#card", "0 of 1 have answered")
+            while bob.message("poll") is not None:
+                pass

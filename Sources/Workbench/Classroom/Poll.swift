@@ -18,6 +18,8 @@ struct Poll {
         case revealed
     }
 
+    static let isClosed = Refusal("The question is closed.", "这个问题已经截止。")
+
     var phase = Phase.open
     /// The question as the deck has it.
     private let card: Value
@@ -36,7 +38,7 @@ struct Poll {
     /// Takes an answer in place of the learner's earlier one. **Throws** if it cannot be counted.
     mutating func take(_ given: String, from name: String) throws(Refusal) {
         guard phase == .open else {
-            throw Refusal("The question is closed.", "这个问题已经截止。")
+            throw Self.isClosed
         }
         guard given.utf8.count <= Defaults.voteBytes, key.judge(given) != .unclear else {
             throw Refusal(
@@ -65,6 +67,7 @@ struct Poll {
     func spread(of present: Int) -> Value {
         [
             "phase": .string(phase.rawValue), "text": card["text"] ?? "",
+            "options": card["options"] ?? [], "form": .string(key.form.rawValue),
             "answered": Value(count: votes.count),
             "present": Value(count: max(present, votes.count)),
             "rows": .array(phase == .open ? [] : rows),

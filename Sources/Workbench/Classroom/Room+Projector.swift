@@ -42,6 +42,7 @@ extension Room {
             wantedOrder = nil
             return show(deck, of: lab, order)
         }
+        endPresentation()
         wantedOrder = order
         DispatchQueue.global().asyncWithFuture(eventLoop: loop) { [settings, name = lab.name] in
             let output = try? settings.output(of: settings.command("demo", name, "--deck"))
@@ -68,6 +69,13 @@ extension Room {
         for projector in projectors { projector.send(.deck, deck) }
     }
 
+    /// Empties the projectors, and ends their poll.
+    func endPresentation() {
+        guard presentation.take() != nil else { return }
+        showPoll()
+        for projector in projectors { projector.send(.deck, .null) }
+    }
+
     /// Follows the projector to `{question, phase}`; anything else ends the poll.
     func ask(_ place: Value?) {
         guard var changed = presentation else { return }
@@ -82,7 +90,7 @@ extension Room {
     }
 
     func vote(_ given: String, at seat: Seat) {
-        guard let asked = presentation?.asked else { return }
+        guard let asked = presentation?.asked else { return seat.tell(Poll.isClosed.phrase) }
         do { try presentation?.polls[asked].take(given.trimmed, from: seat.name) } catch {
             return seat.tell(error.phrase)
         }

@@ -63,7 +63,7 @@ extension Room {
 
     func openForAll(_ lab: LabKey) {
         record.openForAll(lab)
-        if presentation?.deck["lab"] != lab.value { ask(nil) }
+        if presentation?.poll != nil, presentation?.deck["lab"] != lab.value { endPresentation() }
         for teacher in teachers { teacher.send(.opened, lab.value) }
         for seat in seats.values { open(lab, at: seat, isForAll: true) }
     }

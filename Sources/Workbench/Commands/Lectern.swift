@@ -37,6 +37,7 @@ struct Lectern {
         let (script, rehearsal) = (DemoScript(lab), try Rehearsal(lab, workbench))
         let (items, labSession) = (script.items.prefix(max(0, played)), rehearsal.labSession)
         rehearsal.play(items)
+        labSession.scriptEntries = labSession.session.inputLog.count
         keyboard.end()
         say(workbench.texts.demoTakenOver)
         let place = script.items.dropFirst(items.count).first?.step ?? lab.steps.count

@@ -112,14 +112,7 @@ package final class PromptLoop {
             Screen.show(appearance.paint(labSession.open(lab)))
         }
         if showsTask { labSession.showTask() }
-        if panes != nil, session.existingTerminal(session.control.front)?.isWaiting == false,
-            let command = labSession.commands.last
-        {
-            labSession.say(
-                labSession.texts.pick(
-                    "`\(command)` is still running; Ctrl-C ends it",
-                    "`\(command)` 仍在运行；按 Ctrl-C 可以结束它"))
-        }
+        nameRunningCommands()
         startClock()
         // A class limits the memory and time of one process for each learner, so a seat takes no snapshots.
         let snapshots =
@@ -148,6 +141,7 @@ package final class PromptLoop {
                 // `undo` or `reset` has set the clock back.
                 page?.startOver()
                 drafts = [:]
+                nameRunningCommands()
                 startClock()
                 continue
             }
@@ -163,6 +157,15 @@ package final class PromptLoop {
             if !readAndFeed(terminal, editor) { break }
         }
         return 0
+    }
+
+    private func nameRunningCommands() {
+        guard let panes else { return }
+        panes.follow(session, before: "")
+        for (terminal, line) in labSession.notesOnRunningCommands {
+            let text = appearance.paint(line)
+            if !panes.take(.echo(text), of: terminal) { Screen.show(text) }
+        }
     }
 
     /// Ends the reading of a line if the page has asked for a change.

@@ -41,6 +41,18 @@ extension LabSession {
     /// Whether a command at `terminal` is over, and `finished(at:)` is due.
     package func isDue(at terminal: SessionTerminal) -> Bool { core.follower.isDue(at: terminal) }
 
+    /// For each terminal in which a command runs, a line that names it. After a replay, nothing else on its screen does.
+    package var notesOnRunningCommands: [(terminal: String, line: String)] {
+        session.openTerminals.filter { !$0.isWaiting && !$0.hasEnded }.compactMap { terminal in
+            core.follower.marks.last { $0.terminal == terminal.name }.map {
+                let text = texts.pick(
+                    "`\($0.text)` is still running; Ctrl-C ends it",
+                    "`\($0.text)` 仍在运行；按 Ctrl-C 可以结束它")
+                return (terminal.name, OwnLines.marked([text]))
+            }
+        }
+    }
+
     /// Lets goals that are states tick between two commands.
     package func reviewGoals() {
         if mayPeek { progress.active.review(texts, in: SessionConsole(session, isPeeking: true)) }

@@ -41,7 +41,7 @@ extension LabSession {
     package var canRewind: Bool { !state.storage.isKept }
 
     /// The first entry that `undo` may take back.
-    var firstUndoable: Int { max(core.labStart?.index ?? 0, core.carriedEntries) }
+    var firstUndoable: Int { max(core.labStart?.index ?? scriptEntries, core.carriedEntries) }
 
     /// Takes back the last command that changed something.
     ///

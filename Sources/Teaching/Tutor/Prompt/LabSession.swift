@@ -62,6 +62,8 @@ package final class LabSession {
     package var wallClock: (() -> Int)?
     /// Whether Kubarium types unseen, to rebuild an attempt.
     private var isSilent = false
+    /// How many entries of the log a demonstration's script has made. `undo` leaves them alone.
+    package var scriptEntries = 0
     /// Whether `skip` types a solution.
     var isSkipping = false
     /// Says whether Ctrl-C was pressed since the last call; nil where there is no keyboard.

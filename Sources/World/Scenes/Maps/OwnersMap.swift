@@ -215,10 +215,13 @@ struct OwnersMap {
             deployment.spec.replicas - deployment.maxUnavailable
         )
         let ready = active.count { $0.stage == .ready }
+        // A strategy that was changed during the rollout can leave more pods than it allows.
+        let sign = active.count > most ? ">" : "≤"
         return [
             Shape(
                 .row, "surge \(item.name)", Rect(box.x, box.maxY + 6, 128, 38), "maxSurge",
-                note: Phrase("\(active.count) pods ≤ \(most)", "现有 \(active.count) ≤ \(most)"),
+                note: Phrase(
+                    "\(active.count) pods \(sign) \(most)", "现有 \(active.count) \(sign) \(most)"),
                 names: ["maxSurge"]),
             Shape(
                 .row, "floor \(item.name)", Rect(box.x, box.maxY + 48, 128, 38), "maxUnavailable",
