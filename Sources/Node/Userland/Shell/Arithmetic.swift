@@ -16,6 +16,8 @@ struct Arithmetic {
     private var variables: [String: String]
     /// What the expression assigned, in order.
     private(set) var assignments: [(name: String, value: Int)] = []
+    /// The first variable that was read and is not set; an element of an array does not count.
+    private(set) var unsetName: String?
     private let lookUp: (String) -> String?
 
     init(_ text: String, depth: Int = 0, lookUp: @escaping (String) -> String?) {
@@ -237,11 +239,14 @@ struct Arithmetic {
         {
             position = end + 1
         }
-        return text(bytes[start..<position])
+        return text(bytes[start..<position].filter { $0 != .singleQuote })
     }
 
     private mutating func value(of name: String) throws(Failure) -> Int {
-        guard let text = variables[name] ?? lookUp(name) else { return 0 }
+        guard let text = variables[name] ?? lookUp(name) else {
+            if isLive, !name.hasSuffix("]") { unsetName = unsetName ?? name }
+            return 0
+        }
         let trimmed = text.split(whereSeparator: { $0 == " " || $0 == "\t" || $0 == "\n" })
             .joined(separator: " ")
         if trimmed.isEmpty { return 0 }

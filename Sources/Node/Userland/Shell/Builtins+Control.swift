@@ -68,7 +68,12 @@ extension Builtins {
                     ? "\(arguments[0]): filename argument required"
                     : "\(arguments[0]): filename argument required", isFatal: false)
         }
-        let name = arguments[1]
+        let folders =
+            arguments[1].contains("/") ? [] : shell.state.value("PATH")?.split(separator: ":") ?? []
+        let found = folders.map { "\($0)/\(arguments[1])" }.first { path in
+            (try? shell.process.files.stat(shell.process.resolve(path)))?.kind == .file
+        }
+        let name = found ?? arguments[1]
         let content: [UInt8]
         do throws(FileError) { content = try shell.process.readFile(name) } catch {
             throw ShellFailure(

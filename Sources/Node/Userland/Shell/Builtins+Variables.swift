@@ -123,7 +123,7 @@ extension Builtins {
         throw ShellFailure("\(command): \(name): bad variable name")
     }
 
-    private static let unset: Builtin = { shell, arguments, _ in
+    private static let unset: Builtin = { shell, arguments, io in
         let options = try options(arguments, "f v n")
         for name in options.operands.map({ options.has("n") ? $0 : shell.state.resolved($0) }) {
             if shell.state.variables[name]?.isReadOnly == true {
@@ -132,7 +132,7 @@ extension Builtins {
                     "unset: \(name): \(isBash ? "cannot unset: readonly variable" : "is read only")",
                     status: isBash ? 1 : 2, isFatal: false)
             }
-            if let (array, key) = try shell.element(name) {
+            if let (array, key) = try shell.element(await shell.expandingIndex(of: name, io)) {
                 try shell.assign(array, key: key, nil)
             } else if options.has("f")
                 || shell.state.variables.removeValue(forKey: name) == nil && !options.has("v")

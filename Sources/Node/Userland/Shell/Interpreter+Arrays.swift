@@ -74,6 +74,20 @@ extension Interpreter {
         return "\(name)[\(try await singleText(index, io))]"
     }
 
+    /// A builtin's operand `name[index]` with its index expanded once more, as in `unset 'n[$k]'`.
+    func expandingIndex(of operand: String, _ io: Descriptors) async throws -> String {
+        guard operand.hasSuffix("]"), let bracket = operand.firstIndex(of: "[") else {
+            return operand
+        }
+        let index = Array(operand[bracket...].utf8.dropFirst().dropLast())
+        guard index.contains(where: "$\"'".utf8.contains) else {
+            return operand
+        }
+        var lexer = Lexer(index, dialect: state.dialect, isFinal: true)
+        guard let word = try? lexer.word(), lexer.position == index.count else { return operand }
+        return try await reference(String(operand[..<bracket]), word, io)
+    }
+
     /// The value of a parameter or of an element.
     func value(at reference: String) throws -> String? {
         guard let (name, key) = try element(reference) else { return value(reference) }

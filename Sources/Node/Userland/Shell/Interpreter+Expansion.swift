@@ -168,6 +168,12 @@ extension Interpreter {
         var evaluator = Arithmetic(expression) { [self] in try? value(at: $0) }
         do {
             let value = try evaluator.evaluate()
+            if let name = evaluator.unsetName, state.dialect.isBash,
+                state.options.contains(.nounset),
+                state.variables[name]?.array == nil
+            {
+                throw missing("\(name): unbound variable")
+            }
             for (name, value) in evaluator.assignments { try assign(name, String(value)) }
             return value
         } catch let failure as Arithmetic.Failure {
@@ -275,7 +281,11 @@ extension Interpreter {
                 array(String(name.dropLast(3))).values, name: String(name.suffix(2).prefix(1)),
                 into: &builder, isQuoted: isQuoted)
         }
-        let current = try value(at: name)
+        let isWholeArray = parameter.index != nil && parameter.allSign != nil
+        let current =
+            isWholeArray
+            ? array(name).values.isEmpty ? nil : array(name).values.joined(separator: " ")
+            : try value(at: name)
         if case .fallback(let sign, let coversEmpty, let word) = parameter.modifier {
             let isMissing = current == nil || (coversEmpty && current == "")
             switch sign {
@@ -326,10 +336,10 @@ extension Interpreter {
     private func expandAll(
         _ items: [String], name: String, into builder: inout FieldBuilder, isQuoted: Bool
     ) {
-        if isQuoted, name == "*" || !builder.splits {
+        if isQuoted ? name == "*" || !builder.splits : name == "*" && !builder.splits {
             let separator = name == "*" ? state.separators.prefix(1).map(\.self) : [.space]
             let joined = items.map(\.bytes).joined(separator: separator)
-            return builder.append(Array(joined), isQuoted: true)
+            return builder.append(Array(joined), isQuoted: isQuoted)
         }
         for (index, item) in items.enumerated() {
             if index > 0 {

@@ -149,7 +149,8 @@ extension Interpreter {
                 result.append(assignment.name)
             } else if let assignment = Assignment(word) {
                 let sign = assignment.isAppending ? "+=" : "="
-                result.append(assignment.name + sign + (try await singleText(assignment.value, io)))
+                result.append(
+                    assignment.name + sign + (try await assignedText(assignment.value, io)))
             } else {
                 result += try await fields([word], io)
             }

@@ -17,6 +17,9 @@ extension Lexer {
             position += 2
             return .command(try nestedScript())
         }
+        if next == UInt8(ascii: "["), dialect.isBash, let end = bracketEnd(from: position + 2) {
+            return try arithmetic(from: position + 2, to: end, closedBy: 1)
+        }
         if next.isNameStart {
             position += 1
             return .parameter(Parameter(name: name()))
@@ -65,6 +68,7 @@ extension Lexer {
                 var inner = Lexer(raw, dialect: dialect, isFinal: true)
                 (inner.depth, inner.aliases) = (depth, aliases)
                 inner.line = line
+                line += raw.count { $0 == .newline }
                 var parser = Parser(lexer: inner)
                 return .command(try parser.script(until: []))
             }
@@ -101,11 +105,26 @@ extension Lexer {
         return nil
     }
 
-    mutating func arithmetic(from start: Int, to end: Int) throws(SyntaxError) -> WordPart {
+    /// Where the `]` is that closes the older form `$[...]`.
+    private func bracketEnd(from start: Int) -> Int? {
+        var level = 0
+        return input[start...].firstIndex { byte in
+            level += byte == UInt8(ascii: "[") ? 1 : byte == UInt8(ascii: "]") ? -1 : 0
+            return level < 0
+        }
+    }
+
+    /// The expression up to `end`, behind which `closedBy` bytes are skipped.
+    mutating func arithmetic(from start: Int, to end: Int, closedBy: Int = 2) throws(SyntaxError)
+        -> WordPart
+    {
         var inner = Lexer(Array(input[start..<end]), dialect: dialect, isFinal: true)
         (inner.depth, inner.aliases) = (depth, aliases)
-        let parts = try inner.doubleQuoted(until: nil)
-        position = end + 2
+        let parts = try inner.doubleQuoted(until: nil).map { part -> WordPart in
+            guard case .literal(let literal) = part, dialect.isBash else { return part }
+            return .literal(literal.filter { $0 != "\"" })
+        }
+        (position, line) = (end + closedBy, line + inner.line - 1)
         return .arithmetic(Word(parts: parts))
     }
 
@@ -206,7 +225,11 @@ extension Lexer {
                 anchor = Character(Unicode.Scalar(byte))
             }
         }
-        let (pattern, stop) = try bracedWord(isQuoted: false, stops: [UInt8(ascii: "/")])
+        // The pattern behind `//` is never empty, so it may begin with a slash.
+        let isSlash = isAll && peek() == UInt8(ascii: "/")
+        if isSlash { position += 1 }
+        var (pattern, stop) = try bracedWord(isQuoted: false, stops: [UInt8(ascii: "/")])
+        if isSlash { pattern.parts.insert(.quoted("/"), at: 0) }
         var with = Word()
         if stop == UInt8(ascii: "/") {
             with = try bracedWord(isQuoted: isQuoted && !dialect.isBash)

@@ -24,6 +24,8 @@ struct Lexer: Sendable {
     var hasExtendedGlobs = false
     /// Nothing follows the text: what is unfinished stays so.
     let isFinal: Bool
+    /// The lines of the here-documents that were taken out behind the current line.
+    private var takenLines = 0
     /// Whether the text has ended right after a backslash and a newline.
     private var endsContinued = false
 
@@ -61,7 +63,7 @@ struct Lexer: Sendable {
         }
         if byte == .newline {
             position += 1
-            line += 1
+            (line, takenLines) = (line + 1 + takenLines, 0)
             return .newline
         }
         if let number = ioNumber() { return .ioNumber(number) }
@@ -193,6 +195,7 @@ struct Lexer: Sendable {
         while let byte = peek() {
             position += 1
             if byte == .singleQuote { return Escapes.decode(raw, style: .ansi).bytes }
+            if byte == .newline { line += 1 }
             raw.append(byte)
             if byte == .backslash, let next = peek() {
                 raw.append(next)
@@ -273,6 +276,7 @@ struct Lexer: Sendable {
             var row = input[start..<stop]
             if stripsTabs { row = row.drop { $0 == .tab } }
             start = min(stop + 1, input.count)
+            takenLines += 1
             if row.elementsEqual(end) { isFinished = true } else { body += row + [.newline] }
         }
         if !isFinished, !isFinal { throw .openHereDocument(delimiter: text(end)) }

@@ -155,6 +155,7 @@ struct PrintfFormat {
 
     private mutating func integer(_ word: String) -> Int {
         if word.isEmpty { return 0 }
+        let word = word.allSatisfy(\.isWhitespace) ? word : String(word.drop(while: \.isWhitespace))
         if let quote = word.first, quote == "'" || quote == "\"" {
             return word.unicodeScalars.dropFirst().first.map { Int($0.value) } ?? 0
         }
