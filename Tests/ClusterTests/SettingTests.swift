@@ -19,7 +19,7 @@ struct SettingTests {
             let unread = table.settings.filter { $0.acts && !read.contains($0.field ?? $0.key) }
             #expect(unread.map(\.key) == [], "\(table.program)")
         }
-        #expect(cluster.settingNotes.take().flatMap(\.settings) == [])
+        #expect(cluster.simulation.gaps.entries() == [])
     }
 
     @Test("no add-on announces a setting of its own manifest", arguments: AddOns.all.map(\.name))
@@ -30,7 +30,7 @@ struct SettingTests {
         defer { cluster.shutDown() }
         try cluster.boot()
         try cluster.simulation.run { try await cluster.simulation.sleep(for: .seconds(20)) }
-        #expect(cluster.settingNotes.take().flatMap(\.settings) == [])
+        #expect(cluster.simulation.gaps.entries() == [])
     }
 
     @Test("docs/reference/settings.md lists the tables")

@@ -7,7 +7,10 @@ import Testing
 
 @Suite("Flags and fields", .contained)
 struct SettingsTests {
-    private let notes = SettingNotes(Simulation(seed: 1))
+    private let simulation = Simulation(seed: 1)
+    private let notes: SettingNotes
+
+    init() { notes = SettingNotes(simulation) }
 
     private func settings(_ table: SettingTable, _ line: String) throws -> Settings {
         try Settings(table, line.split(separator: " ").map(String.init), notes: notes)
@@ -46,8 +49,10 @@ struct SettingsTests {
         let read = try settings(.apiServer, "--allow-privileged=true --profiling=true --v=2")
         for _ in 0..<2 { #expect(read.announceUnsimulated() == ["--profiling"]) }
         #expect(
-            notes.take().map { [$0.owner] + $0.settings } == [["kube-apiserver", "--profiling"]])
-        #expect(notes.take().isEmpty)
+            simulation.gaps.entries().map(\.gap) == [
+                .setting("--profiling", owner: "kube-apiserver")
+            ])
+        #expect(simulation.gaps.mark == 1)
     }
 
     @Test("a field of an object counts only with a value that would change something")

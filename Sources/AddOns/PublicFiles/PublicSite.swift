@@ -2,6 +2,7 @@ import API
 package import AddOnSupport
 import Encoding
 package import PodNetwork
+package import Simulation
 import Userland
 
 /// Answers requests for manifests, repositories and charts.
@@ -30,8 +31,12 @@ package struct PublicSite: Sendable {
 
     private let addOns: [AddOn]
 
-    /// A site that also serves the manifests of `addOns`.
-    package init(_ addOns: [AddOn]) { self.addOns = addOns }
+    private let gaps: GapLog?
+
+    /// A site that also serves the manifests of `addOns`. `gaps` hears where it delivers another version.
+    package init(_ addOns: [AddOn], gaps: GapLog? = nil) {
+        (self.addOns, self.gaps) = (addOns, gaps)
+    }
 
     /// Nil if there is no such file.
     package func answer(_ path: String, at host: String) -> HTTPResponse? {
@@ -40,6 +45,10 @@ package struct PublicSite: Sendable {
         let fitting = addOns.filter { $0.name == name || Self.parts($0.url) == parts }
         let end = path.parts(between: "/").suffix(2).joined(separator: "/")
         if let addOn = fitting.first(where: { $0.url.hasSuffix(end) }) ?? fitting.first {
+            let versions = [path, addOn.url].compactMap { $0.firstMatch(of: /\d+\.\d+\.\d+/)?.0 }
+            if versions.count == 2, versions[0] != versions[1] {
+                gaps?.note(.version(address: host + path, delivered: String(versions[1])))
+            }
             return .text(addOn.manifest())
         }
         let (repository, rest) = (

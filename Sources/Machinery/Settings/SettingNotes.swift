@@ -1,6 +1,6 @@
 package import Simulation
 
-/// Collects the settings of one cluster that are accepted but not simulated, until the prompt says them.
+/// Notes each setting of one cluster that is accepted but not simulated as a gap, and knows which ones are read.
 package final class SettingNotes: Sendable {
     private struct Note: Hashable {
         /// A program or a kind of object.
@@ -10,29 +10,20 @@ package final class SettingNotes: Sendable {
 
     private struct State {
         var announced: Set<Note> = []
-        var unsaid: [Note] = []
         var read: Set<Note> = []
     }
     private let state: Confined<State>
+    private let gaps: GapLog
 
-    package init(_ simulation: Simulation) { state = Confined(simulation, State()) }
+    package init(_ simulation: Simulation) {
+        (state, gaps) = (Confined(simulation, State()), simulation.gaps)
+    }
 
     /// Only the first call for a setting counts.
     package func announce(_ setting: String, of owner: String) {
         let note = Note(owner: owner, setting: setting)
-        if state.value.announced.insert(note).inserted { state.value.unsaid.append(note) }
-    }
-
-    /// The settings since the last call, by their owners. **Order**: oldest first.
-    package func take() -> [(owner: String, settings: [String])] {
-        var taken: [(owner: String, settings: [String])] = []
-        for note in exchange(&state.value.unsaid, with: []) {
-            if !taken.contains(where: { $0.owner == note.owner }) { taken.append((note.owner, [])) }
-            for index in taken.indices where taken[index].owner == note.owner {
-                taken[index].settings.append(note.setting)
-            }
-        }
-        return taken
+        guard state.value.announced.insert(note).inserted else { return }
+        gaps.note(.setting(setting, owner: owner))
     }
 
     func noteRead(_ key: String, by program: String) {

@@ -28,6 +28,7 @@ package struct UnsimulatedFields: Sendable {
                     (security + [
                         "securityContext.procMount=Default", "ports[].protocol!SCTP",
                         "volumeDevices",
+                        "volumeMounts[].mountPropagation=None",
                         "volumeMounts[].recursiveReadOnly=Disabled",
                     ]).map { list + $0 }
                 }),

@@ -24,6 +24,7 @@ package final class Simulation: Sendable {
     package let history: History
     package let effects: EffectLog
     package let trail: Trail
+    package let gaps: GapLog
     package let reconciles: ReconcileGate
     /// The contents of the files of all machines and containers.
     package let fileBytes = ByteBudget()
@@ -73,6 +74,7 @@ package final class Simulation: Sendable {
         history = History(executor: executor)
         effects = EffectLog(executor: executor)
         trail = Trail(history, executor: executor)
+        gaps = GapLog(executor: executor)
         reconciles = ReconcileGate(executor: executor)
         state = Confined(executor, State(now: start, work: InstantWork(limit: jobsPerInstant)))
         SimulationScope.current?.add(self)

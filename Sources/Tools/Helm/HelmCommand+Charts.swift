@@ -98,8 +98,20 @@ extension HelmCommand {
     private func manageRepositories() async throws {
         switch try options.operand(0, "add, list, update or remove") {
         case "add":
-            try await repositories.set(
-                options.operand(1, "the name"), url: options.operand(2, "the URL"))
+            let (name, url) = (
+                try options.operand(1, "the name"), try options.operand(2, "the URL")
+            )
+            if let known = repositories.all.first(where: { $0.text("name") == name }),
+                !options.has("force-update")
+            {
+                guard known.text("url") == url else {
+                    throw HelmError(
+                        "repository name (\(name)) already exists, please specify a different name")
+                }
+                return try await call.print(
+                    "\"\(name)\" already exists with the same configuration, skipping")
+            }
+            try await repositories.set(name, url: url)
             try await call.print("\"\(options.operands[1])\" has been added to your repositories")
         case "remove", "rm":
             try await repositories.set(options.operand(1, "the name"), url: nil)

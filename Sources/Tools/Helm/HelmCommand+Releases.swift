@@ -177,6 +177,9 @@ extension HelmCommand {
     }
 
     private func get(_ release: Release) async throws {
+        if options.has("o"), ["all", "manifest", "hooks", "notes"].contains(options.operands[0]) {
+            throw HelmError("unknown shorthand flag: 'o' in -o")
+        }
         switch options.operands[0] {
         case "all":
             try await call.print(

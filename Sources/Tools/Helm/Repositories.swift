@@ -2,6 +2,7 @@ import API
 import Encoding
 import Machine
 import PodNetwork
+import Simulation
 import Template
 import Userland
 
@@ -59,6 +60,10 @@ struct Repositories {
             SemanticVersion($0.text("version"))?.satisfies(version ?? "*") == true
         }
         guard let place = entry?.texts("urls").first else {
+            if url.hasPrefix("https://") {
+                let chart = Path.join(String(url.trimmingPrefix("https://")), name)
+                call.simulation.gaps.note(.address(chart + (version.map { " " + $0 } ?? "")))
+            }
             throw HelmError(
                 "chart \"\(name)\" matching \(version ?? "any version") not found in \(url); see helm search repo --versions"
             )

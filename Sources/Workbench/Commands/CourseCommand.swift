@@ -123,6 +123,11 @@ struct CourseCommand: ParsableCommand {
                 }
             } catch { throw Failure("\(source): \(error)", code: 1) }
             let course = added.course
+            for path in course.unlistedScenarios {
+                StandardError.write(
+                    "kubarium: left out: no structure.json lists the scenario \(path.withoutControlCharacters)\n"
+                )
+            }
             if let entries = added.trashed { print(CourseCommand.inTrash(entries, language.texts)) }
             CourseCommand.show(course, of: library)
             let first = "\(course.name)/\(course.contents.entries[0].number)"

@@ -2,6 +2,8 @@ import Simulation
 
 /// Limits of a session.
 package enum Defaults {
+    /// How long a scenario's solution waits for pods before each command. **Unit**: seconds.
+    static let settlingSeconds = 30
     /// How often one command line may use `clock advance` to outlast its limit.
     static let skipsInCommand = 4
     /// How long one command may run, in the cluster's time, before it gets a Ctrl-C.

@@ -123,6 +123,7 @@ package final class ImageRegistry: ImageStore {
         }
         if image(reference) == nil, !state.value.missed.contains(reference) {
             state.value.missed.append(reference)
+            simulation.gaps.note(.image(reference.familiar))
         }
         guard
             state.value.repositories[reference.repository] != nil

@@ -14,7 +14,7 @@ package struct KubeletConfiguration: Sendable {
     package var labels: [String: String] = [:]
     /// Set when the node registers: the control plane's `NoSchedule`.
     package var taints: [Taint] = []
-    package var clusterDNS = "10.96.0.10"
+    package var clusterDNS = ["10.96.0.10"]
     package var clusterDomain = "cluster.local"
     package var cpus = 4
     /// As a quantity: `8Gi`.
@@ -106,7 +106,7 @@ package struct KubeletConfiguration: Sendable {
                 "mode": .string(authorization.rawValue),
                 "webhook": ["cacheAuthorizedTTL": "5m0s", "cacheUnauthorizedTTL": "30s"],
             ],
-            "clusterDomain": .string(clusterDomain), "clusterDNS": [.string(clusterDNS)],
+            "clusterDomain": .string(clusterDomain), "clusterDNS": Value(texts: clusterDNS),
             "nodeStatusUpdateFrequency": Self.text(Defaults.nodeStatusUpdateFrequency),
             "nodeStatusReportFrequency": Self.text(Defaults.nodeStatusReportFrequency),
             "nodeLeaseDurationSeconds": .int(Int64(Defaults.leaseDurationSeconds)),

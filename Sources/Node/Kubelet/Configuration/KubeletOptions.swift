@@ -102,7 +102,7 @@ extension KubeletConfiguration {
         }
         staticPodPath = settings.text("staticPodPath") ?? ""
         staticPodURL = settings.text("staticPodURL") ?? ""
-        clusterDNS = settings.list("clusterDNS")?.first ?? clusterDNS
+        clusterDNS = settings.list("clusterDNS").map { Array($0.prefix(3)) } ?? clusterDNS
         clusterDomain = settings.text("clusterDomain") ?? clusterDomain
         podsMax =
             try field("maxPods") { $0.int.flatMap { $0 > 0 && $0 < 1 << 31 ? $0 : nil } } ?? podsMax

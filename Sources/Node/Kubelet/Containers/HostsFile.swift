@@ -32,7 +32,7 @@ enum HostsFile {
 
     /// `/etc/resolv.conf` for a pod; `host` is the node's own.
     static func resolverConfig(
-        _ pod: Pod, clusterDNS: String, clusterDomain: String, host: String
+        _ pod: Pod, clusterDNS: [String], clusterDomain: String, host: String
     ) -> String {
         let spec = pod.spec
         var (servers, searches, options): ([String], [String], [String]) = ([], [], [])
@@ -44,7 +44,7 @@ enum HostsFile {
                 servers.append(String(line.dropFirst("nameserver ".count)))
             }
         default:
-            servers = [clusterDNS]
+            servers = clusterDNS
             searches = [
                 "\(pod.metadata.namespace).svc.\(clusterDomain)", "svc.\(clusterDomain)",
                 clusterDomain,

@@ -44,10 +44,10 @@ package final class Process: Sendable {
         }
 
         /// The same streams, where what is written counts as the work of one process.
-        fileprivate func counting(for work: Work) -> Streams {
+        fileprivate func counting(for work: Work, on machine: SimulatedMachine) -> Streams {
             var streams = self
             streams.output = WorkingSink(output, work)
-            streams.error = WorkingSink(error, work)
+            streams.error = WorkingSink(error, work, errorsOf: machine)
             return streams
         }
     }
@@ -59,7 +59,9 @@ package final class Process: Sendable {
     ) {
         (self.id, self.parent, self.arguments) = (id, parent, arguments)
         let work = Work(machine.simulation, isInBackground: isInBackground, cpu: machine.cpu)
-        (self.streams, self.work, self.machine) = (streams.counting(for: work), work, machine)
+        (self.streams, self.work, self.machine) = (
+            streams.counting(for: work, on: machine), work, machine
+        )
         state = Confined(
             machine.simulation,
             State(environment: environment, workingDirectory: workingDirectory))
@@ -74,7 +76,7 @@ package final class Process: Sendable {
     ) {
         (id, parent, machine, work) = (former.id, former.parent, former.machine, former.work)
         (self.arguments, state) = (arguments, former.state)
-        self.streams = streams.counting(for: former.work)
+        self.streams = streams.counting(for: former.work, on: former.machine)
         state.value.environment = environment
         state.value.handlers = [:]
     }

@@ -176,13 +176,16 @@ package final class Work: Sendable {
 struct WorkingSink: ByteSink {
     private let sink: any ByteSink
     private let work: Work
+    /// Set for a standard error, whose refusals are noted before anything can throw them away.
+    private let machine: SimulatedMachine?
 
     /// A sink that a parent has handed on counts for the new process only.
-    init(_ sink: any ByteSink, _ work: Work) {
-        (self.sink, self.work) = ((sink as? WorkingSink)?.sink ?? sink, work)
+    init(_ sink: any ByteSink, _ work: Work, errorsOf machine: SimulatedMachine? = nil) {
+        (self.sink, self.work, self.machine) = ((sink as? WorkingSink)?.sink ?? sink, work, machine)
     }
 
     func write(_ bytes: [UInt8]) async throws(WriteError) {
+        if let machine { machine.simulation.gaps.noteRefusals(in: bytes, on: machine.hostname) }
         var rest = bytes[...]
         repeat {
             let slice = rest.prefix(Defaults.workSliceBytes)

@@ -65,6 +65,10 @@ package final class ServiceManager: Sendable {
     package func start(_ name: String) {
         guard let service = self[name], service.phase != .running else { return }
         service.supervisor?.cancel()
+        for setting in service.unit.unsimulated {
+            machine.simulation.gaps.note(
+                .setting(setting, owner: "\(name).service"), on: machine.hostname)
+        }
         // What a service does later is not caused by the command that started it.
         Cause.$current.withValue(nil) {
             TypedWork.apart {

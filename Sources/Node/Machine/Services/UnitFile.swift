@@ -43,6 +43,35 @@ package struct UnitFile: Sendable, Equatable {
         }
     }
 
+    /// What the files have that does not act here as it does under systemd.
+    var unsimulated: [String] {
+        var found: [String] = []
+        for part in parts {
+            var section = ""
+            for line in Self.joinedLines(part.text).map({ String($0).trimmed }) {
+                if line.hasPrefix("[") { section = line }
+                guard let key = Self.assignments(line).first?.0 else { continue }
+                if Self.serviceKeys.contains(key), section != "[Service]" {
+                    found.append(
+                        "\(key) outside [Service], which acts here and which systemd ignores")
+                } else if !Self.serviceKeys.contains(key), !Self.harmlessKeys.contains(key) {
+                    found.append(key)
+                }
+            }
+        }
+        if settings["ExecStart", default: []].count > 1 {
+            found.append(
+                "a second ExecStart without an empty one before it, for which systemd may refuse the unit"
+            )
+        }
+        return found
+    }
+
+    private static let serviceKeys = [
+        "ExecStart", "Environment", "EnvironmentFile", "Restart", "RestartSec",
+    ]
+    private static let harmlessKeys = ["Description", "Documentation", "WantedBy"]
+
     /// What `systemctl status` calls the service.
     package var description: String { settings["Description"]?.last ?? Path.name(parts[0].path) }
 
@@ -80,8 +109,8 @@ package struct UnitFile: Sendable, Equatable {
         return (arguments, environment)
     }
 
-    /// The `NAME=value` lines of a text; a backslash at the end continues a line.
-    private static func assignments(_ text: String) -> [(String, String)] {
+    /// A backslash at the end continues a line.
+    private static func joinedLines(_ text: String) -> [Substring] {
         var lines: [Substring] = []
         for line in SavedText.lines(text) {
             if let last = lines.last, last.hasSuffix("\\") {
@@ -90,7 +119,12 @@ package struct UnitFile: Sendable, Equatable {
                 lines.append(line)
             }
         }
-        return lines.compactMap { line in
+        return lines
+    }
+
+    /// The `NAME=value` lines of a text.
+    private static func assignments(_ text: String) -> [(String, String)] {
+        joinedLines(text).compactMap { line in
             guard let sign = line.firstIndex(of: "="), !line.hasPrefix("#") else { return nil }
             return (
                 String(line[..<sign].filter { !$0.isWhitespace }),

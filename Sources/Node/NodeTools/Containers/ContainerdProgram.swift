@@ -17,6 +17,9 @@ struct ContainerdProgram: Applet {
         guard !runtime.isServing else {
             throw AppletFailure("listen unix \(NodeRuntime.socket): address already in use")
         }
+        if case let file = "/etc/containerd/config.toml", call.files.exists(file) {
+            call.simulation.gaps.note(.setting(file, owner: "containerd"))
+        }
         runtime.isServing = true
         defer { runtime.isServing = false }
         call.process.endOnRequest()

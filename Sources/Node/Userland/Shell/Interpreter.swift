@@ -251,9 +251,11 @@ final class Interpreter: Sendable {
                 workingDirectory: process.workingDirectory, shell: "/bin/sh")
         } catch {
             switch error {
-            case .noInterpreter where state.dialect.isBash:
+            case .noInterpreter(let path) where state.dialect.isBash:
+                let refusal = MissingPrograms.refusal(ofInterpreterOf: path, process)
                 throw ShellFailure(
-                    "\(name): cannot execute: required file not found", status: 127, isFatal: false)
+                    "\(name): \(refusal ?? "cannot execute: required file not found")", status: 127,
+                    isFatal: false)
             case .notInPath, .noSuchFile, .noInterpreter:
                 throw ShellFailure(
                     MissingPrograms.refusal(of: name, process) ?? state.dialect.notFound(name),
@@ -378,19 +380,25 @@ final class Interpreter: Sendable {
     /// Shows why a command failed.
     func complain(_ failure: ShellFailure, _ io: Descriptors) async {
         guard failure.namesLine else { return await complain(failure.message, io) }
-        await io.complain("\(state.dialect.name): \(failure.message)\n")
+        await show("\(state.dialect.name): \(failure.message)\n", io)
     }
 
     /// Prints an error of a builtin that is also a BusyBox program. In ash such errors begin with
     /// the shell's program name and have no line number.
     func complainAsProgram(_ message: String, _ io: Descriptors) async {
         if state.dialect.isBash { return await complain(message, io) }
-        await io.complain("sh: \(message)\n")
+        await show("sh: \(message)\n", io)
     }
 
     /// Shows one of the shell's own errors.
     func complain(_ message: String, _ io: Descriptors) async {
-        await io.complain(state.dialect.prefix(line: state.line) + message + "\n")
+        await show(state.dialect.prefix(line: state.line) + message + "\n", io)
+    }
+
+    /// The shell's own errors may go to another place than its process's, which would note a refusal.
+    private func show(_ error: String, _ io: Descriptors) async {
+        process.simulation.gaps.noteRefusals(in: error.bytes, on: process.machine.hostname)
+        await io.complain(error)
     }
 }
 

@@ -28,6 +28,8 @@ package struct LintFinding: Hashable, Sendable, CustomStringConvertible {
         case verdicts
         /// A scenario's set-up fails.
         case setUp
+        /// A scenario needs something that Kubarium lacks.
+        case gap
         /// It is worth knowing, and need not be mended.
         case remark
     }

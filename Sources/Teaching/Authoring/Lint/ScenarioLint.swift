@@ -1,8 +1,8 @@
 import Cluster
-import ContainerRuntime
 import Encoding
 import Labs
 import Session
+import Simulation
 import Tutor
 
 /// Plays a scenario once: its set-ups must work, and each checker must fail before its solution and pass after it.
@@ -21,23 +21,32 @@ struct ScenarioLint {
         for index in 0...lab.steps.count {
             findings += lab.setUp(stepAt: index, in: console).troubles.map {
                 finding(
-                    [.passedOver, .goesOn].contains($0.kind) ? .remark : .setUp,
+                    [.passedOver, .goesOn, .missingAsset].contains($0.kind) ? .remark : .setUp,
                     texts.troubleInSetUp($0))
             }
             guard let step = lab.step(at: index) else { break }
-            let (found, isDone) = play(step, on: console)
+            let (found, isDone) = play(step, on: console, session)
             findings += found.map {
                 finding($0.rule, texts.pick("step \(index + 1): ", "第 \(index + 1) 步：") + $0.text)
             }
             if !isDone { break }
         }
-        return findings
-            + session.cluster.images.takeMissed().map {
-                finding(.remark, texts.noSuchImage($0.familiar))
-            }
+        // A pod of the last set-up or solution may not have started yet.
+        session.letPodsSettle()
+        return findings + summary(of: session.simulation.gaps.entries())
     }
 
-    private func play(_ step: Lab.Step, on console: SessionConsole) -> (
+    /// A line for each gap. A missing image may be a part of the lesson, and a setting or a version may not matter.
+    private func summary(of gaps: [GapLog.Entry]) -> [LintFinding] {
+        gaps.map { entry in
+            switch entry.gap {
+            case .refusal, .package, .address: finding(.gap, texts.gap(entry))
+            case .version, .image, .setting: finding(.remark, texts.gap(entry))
+            }
+        }
+    }
+
+    private func play(_ step: Lab.Step, on console: SessionConsole, _ session: LearnerSession) -> (
         found: [(rule: LintFinding.Rule, text: String)], isDone: Bool
     ) {
         var found: [(rule: LintFinding.Rule, text: String)] = []
@@ -45,17 +54,25 @@ struct ScenarioLint {
         if step.checker != .reading, trial.reasons(in: console) == nil {
             found.append(
                 (.start, texts.pick("the checker passes before the solution", "还没有执行解答，检查脚本就通过了")))
-        } else if step.checker != .reading, step.solution.isEmpty {
+        } else if step.checker != .reading, step.solution.isEmpty, step.widerSolution.isEmpty {
             let text = texts.pick(
                 "there is no solution to type; put its commands into a fold called Solution",
                 "没有可以输入的解答；请把命令放进名为 Solution 的折叠块")
             return ([(.solution, text)], false)
         }
-        let failed = step.solution.flatMap { failures(typing: $0, on: console) }.prefix(3).map {
-            (LintFinding.Rule.remark, $0)
-        }
-        guard let reasons = trial.reasons(in: console, isPatient: true) else {
+        let failed = step.solution.flatMap { failures(typing: $0, on: console, session) }.prefix(3)
+            .map {
+                (LintFinding.Rule.remark, $0)
+            }
+        guard let reasons = trial.reasons(in: console, isPatient: true, namesGaps: false) else {
             return (found + failed, true)
+        }
+        for command in step.widerSolution { _ = failures(typing: command, on: console, session) }
+        if !step.widerSolution.isEmpty, trial.reasons(in: console, isPatient: true) == nil {
+            let note = texts.pick(
+                "the checker passes only with commands that have no {{exec}}",
+                "只有加上没有 {{exec}} 标记的命令，检查脚本才通过")
+            return (found + [(.remark, note)], true)
         }
         let text = texts.pick("the checker fails after the solution: ", "执行解答之后，检查脚本仍然失败：")
         return (
@@ -64,23 +81,31 @@ struct ScenarioLint {
     }
 
     /// Types the lines of a command of the solution; returns a sentence for each that fails with a message.
-    private func failures(typing command: ConsoleCommand, on console: SessionConsole) -> [String] {
+    private func failures(
+        typing command: ConsoleCommand, on console: SessionConsole, _ session: LearnerSession
+    ) -> [String] {
         var first: String?
         return command.input.compactMap { line in
             var typed = ConsoleCommand(
                 input: [line],
                 linesBeforeInterrupt: line == command.input.last
                     ? command.linesBeforeInterrupt : nil)
-            if first != nil { typed.pause = .zero }
+            if first == nil { session.letPodsSettle() } else { typed.pause = .zero }
             let result = console.run(typed)
             first = first ?? line
             guard result.prompt != "> ", let start = first.take(), typed.linesBeforeInterrupt == nil
             else { return nil }
             let message =
                 result.wasInterrupted
-                ? texts.hangs : result.exitCode ?? 0 == 0 ? nil : result.output.last { !$0.isEmpty }
+                ? texts.hangs : result.exitCode ?? 0 == 0 ? nil : Self.reason(in: result.output)
             return message.map { "`\(start)`: \($0)" }
         }
+    }
+
+    /// The last line of a command's errors, or the one before a text that says how to use the command.
+    private static func reason(in output: [String]) -> String? {
+        let lines = output.filter { !$0.isEmpty }
+        return lines.prefix { !$0.lowercased().hasPrefix("usage:") }.last ?? lines.first
     }
 
     private func finding(_ rule: LintFinding.Rule, _ text: String) -> LintFinding {

@@ -104,9 +104,14 @@ package struct Course: Sendable {
             _ path: String, _ kind: Entry.Kind, called: String, number: Int?, title: String? = nil
         ) {
             let number = number ?? (entries.map(\.number).max() ?? 0) + 1
-            let entry = Entry(
-                number: number, slug: Self.slug(called, most: 80), kind: kind, path: path,
-                title: title)
+            var slug = Self.slug(called, most: 80)
+            // Long paths may differ only in the part that is cut off.
+            if kind == .scenario, entries.contains(where: { $0.slug == slug && $0.path != path }) {
+                slug =
+                    Self.slug(called, most: 71) + "-"
+                    + Digest.sha256.hex(Array(path.utf8)).prefix(8)
+            }
+            let entry = Entry(number: number, slug: slug, kind: kind, path: path, title: title)
             guard let other = entries.first(where: { $0.number == number || $0.slug == entry.slug })
             else {
                 return entries.append(entry)
@@ -141,6 +146,9 @@ package struct Course: Sendable {
         }
         return (entries.sorted { $0.number < $1.number }, problems + list.problems)
     }
+
+    /// The folders of the scenarios that a `structure.json` leaves out.
+    package var unlistedScenarios: [String] { isLoose ? [] : ScenarioList(folder).unlisted }
 
     /// Two scenarios in folders of the same name must not share their progress.
     private var looseSlug: String {

@@ -1,4 +1,5 @@
 package import Session
+package import Simulation
 
 /// What has happened when a step was set up.
 package struct Opening {
@@ -9,10 +10,12 @@ package struct Opening {
     /// What has failed in a scenario's scripts. That does not close the step, since many a script ends
     /// with a command that may fail.
     package var troubles: [HostScript.Failure] = []
+    /// What those scripts have met that Kubarium lacks, unless `output` or `troubles` tell of it.
+    package var gaps: [GapLog.Entry] = []
 
     /// What to tell the learner.
     package func lines(_ texts: Texts) -> [String] {
-        output + troubles.map(texts.troubleInSetUp)
+        output + troubles.map(texts.troubleInSetUp) + gaps.map(texts.gap)
             + (failure.map { [texts.failedSetUp($0)] } ?? [])
     }
 }
@@ -26,6 +29,8 @@ extension Lab {
             let outcome = view.open(page)
             opening.output += outcome.output
             opening.troubles += outcome.failures
+            let shown = outcome.output + outcome.failures.map(\.message)
+            opening.gaps += outcome.gaps.filter { !$0.isShown(in: shown) }
         }
         return opening
     }

@@ -1,4 +1,5 @@
 package import Session
+import Simulation
 
 /// Judges a step with `trial:` lines or a checker by its outcome. That changes the cluster and takes its time, so it
 /// happens only when the learner asks.
@@ -20,25 +21,47 @@ package struct Trial {
 
     /// **Unit**: lines of a checker's output that are shown.
     private static let mostReasons = 20
+    /// **Unit**: gaps that are named with them.
+    private static let mostGaps = 5
 
     /// Why the step is not done, in lines; nil if it is. A checker runs once, unless the judge `isPatient`.
-    package func reasons(in view: any ClusterView, isPatient: Bool = false) -> [String]? {
+    ///
+    /// With `namesGaps`, the lines also tell a learner what Kubarium has lacked, and how to go on.
+    package func reasons(in view: any ClusterView, isPatient: Bool = false, namesGaps: Bool = true)
+        -> [String]?
+    {
         guard let checker = step.checker else { return failure(in: view).map { [$0] } }
         guard case .script(let script) = checker else { return nil }
-        var reasons = reasons(of: script, in: view)
+        var reasons = reasons(of: script, in: view, namesGaps: namesGaps)
         for pause in Self.pauses.prefix(isPatient ? 3 : 0) where reasons != nil {
             _ = view.runHidden("sleep \(pause)")
-            reasons = self.reasons(of: script, in: view)
+            reasons = self.reasons(of: script, in: view, namesGaps: namesGaps)
         }
         return reasons
     }
 
-    private func reasons(of script: HostScript, in view: any ClusterView) -> [String]? {
+    private func reasons(of script: HostScript, in view: any ClusterView, namesGaps: Bool)
+        -> [String]?
+    {
         guard let outcome = view.run(checker: script) else { return [texts.needsProof] }
         if outcome.status == 0 { return nil }
         let printed = Array(outcome.output.filter { !$0.isEmpty }.suffix(Self.mostReasons))
-        return printed.isEmpty || outcome.status == nil
+        let said =
+            printed.isEmpty || outcome.status == nil
             ? printed + outcome.failures.suffix(1).map(texts.sentence) : printed
+        guard namesGaps else { return said }
+        let refusals = outcome.newGaps.filter { entry in
+            if case .refusal = entry.gap { entry.place?.file == script.file } else { false }
+        }
+        if !refusals.isEmpty {
+            return [texts.cannotBeJudged] + refusals.prefix(Self.mostGaps).map(texts.gap)
+                + said.map { texts.pick("the checker says: ", "检查脚本的输出：") + $0 } + [
+                    texts.howToMoveOn
+                ]
+        }
+        guard !outcome.gaps.isEmpty else { return said }
+        return said + [texts.gapMayBeCause] + outcome.gaps.suffix(Self.mostGaps).map(texts.gap)
+            + [texts.howToMoveOn]
     }
 
     /// The same for a step with `trial:`.

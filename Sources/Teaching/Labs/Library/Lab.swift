@@ -100,6 +100,8 @@ package struct Lab: Sendable {
         /// What a scenario runs when the step opens.
         package var pages: [PageScripts] = []
         package var checker: Checker?
+        /// In a scenario, the solution together with the commands that its author has not marked; empty if there are none.
+        package var widerSolution: [ConsoleCommand] = []
         /// A scenario's own words about the solution, as Markdown.
         package var solutionText = ""
         /// What a learner can see of a cause; each clue is any one of its texts.

@@ -10,6 +10,9 @@ struct ScenarioAssets {
             host: 0, path: "/etc/killercoda/host", contents: Array("http://172.30.1.2:PORT\n".utf8))
     ]
 
+    /// Those that the index names, and that are not there.
+    private(set) var missing: [String] = []
+
     /// **Unit**: bytes of all assets together.
     private static let mostBytes = 64 << 20
 
@@ -29,12 +32,19 @@ struct ScenarioAssets {
                 let matching = names.filter {
                     Self.matches(pattern[...], $0.split(separator: "/")[...])
                 }
-                if matching.isEmpty, !entry.text("file").contains("*") {
-                    throw LabError(
-                        "\(index): the asset \(entry.text("file")) is not in the folder assets")
+                var found = matching.map { (name: $0, path: head + "assets/" + $0) }
+                if found.isEmpty, case let name = pattern.joined(separator: "/"),
+                    !name.contains("*")
+                {
+                    // Some authors keep an asset beside the index.
+                    if !pattern.contains(".."), folder.has(head + name) {
+                        found = [(name, head + name)]
+                    } else {
+                        missing.append(entry.text("file"))
+                    }
                 }
-                for name in matching {
-                    let contents = try folder.bytes(head + "assets/" + name)
+                for (name, path) in found {
+                    let contents = try folder.bytes(path)
                     size += contents.count
                     guard size <= Self.mostBytes else {
                         throw LabError("\(index): the assets may have \(Self.mostBytes >> 20) MiB")

@@ -10,12 +10,28 @@ struct ScenarioList {
 
     private(set) var items: [Item] = []
     private(set) var problems: [LabError] = []
+    /// The folders of the scenarios that a `structure.json` leaves out.
+    private(set) var unlisted: [String] = []
     private let folder: LabFolder
     private var visited: Set<String> = []
 
     init(_ folder: LabFolder) {
         self.folder = folder
         visit("", title: nil)
+        // They come last, so that the others keep their numbers.
+        let outer = items.map { $0.path.isEmpty ? "" : $0.path + "/" }
+        for file in folder.files(below: "") where file.hasSuffix("/index.json") {
+            let path = String(file.dropLast("/index.json".count))
+            guard !visited.contains(path), (try? Self.json(file, in: folder))?["details"] != nil
+            else {
+                continue
+            }
+            if let head = outer.first(where: path.hasPrefix) {
+                if !path.hasPrefix(head + "assets") { items.append(Item(path: path, title: nil)) }
+            } else {
+                unlisted.append(path)
+            }
+        }
     }
 
     /// The object in the file `name`.

@@ -48,15 +48,18 @@ struct ScenarioReader {
         }
         let profile = try backend.profile(profiles)
         var lab = Lab(
-            number: 0, name: "", title: index["title"].string ?? String(head.dropLast()),
+            number: 0, name: "",
+            title: index["title"].string.map(Entities.decode) ?? String(head.dropLast()),
             section: "", seed: 1,
             points: 0, format: 3, profile: profile, blocks: [], transcript: Transcript(), files: [:]
         )
         lab.file = folder.path(of: head + "index.json")
         let hosts = profile.topology.machines.map(\.address.description)
         var intro = try page(details["intro"], hosts, &lab)
-        intro.scripts.assets = try ScenarioAssets(details["assets"], below: head, in: folder).all
-        let opening = [index["description"].string, backend.remark(texts)].compactMap(\.self)
+        let assets = try ScenarioAssets(details["assets"], below: head, in: folder)
+        (intro.scripts.assets, intro.scripts.missingAssets) = (assets.all, assets.missing)
+        let opening = [index["description"].string.map(Entities.decode), backend.remark(texts)]
+            .compactMap(\.self)
         intro.text.prose = (opening + [intro.text.prose]).joined(separator: "\n\n")
         var pages = try details.list("steps").map { value throws(LabError) in
             try page(value, hosts, &lab)
@@ -93,18 +96,23 @@ struct ScenarioReader {
             own.checker == .reading ? (texts.goOnWhenRead, 0) : (texts.checkWhenDone, nil)
         step.hints = pages.flatMap(\.text.hints).map { Lab.Hint($0) }
         step.solutionText = pages.flatMap(\.text.solutions).joined(separator: "\n\n")
-        let codes = pages.flatMap { $0.text.commands + $0.text.solutionCommands }
-        for (place, code) in codes.enumerated() {
-            let isInterrupted = codes.dropFirst(place + 1).first?.mark == .interrupt
-            step.solution.append(
-                ConsoleCommand(input: code.typed, linesBeforeInterrupt: isInterrupted ? 1 : nil))
-        }
+        step.solution = Self.commands(pages.flatMap { $0.text.commands + $0.text.solutionCommands })
+        let wider = Self.commands(pages.flatMap(\.text.allCommands))
+        if wider != step.solution { step.widerSolution = wider }
         lab.blocks += Self.prose(of: pages) + [.step(step)]
+    }
+
+    private static func commands(_ codes: [ScenarioText.Code]) -> [ConsoleCommand] {
+        codes.enumerated().map { place, code in
+            let isInterrupted = codes.dropFirst(place + 1).first?.mark == .interrupt
+            return ConsoleCommand(input: code.typed, linesBeforeInterrupt: isInterrupted ? 1 : nil)
+        }
     }
 
     private static func prose(of pages: [Page]) -> [Lab.Block] {
         pages.map {
-            (($0.title.map { "### \($0.withoutControlCharacters)\n\n" } ?? "") + $0.text.prose)
+            (($0.title.map { "### \(Entities.decode($0).withoutControlCharacters)\n\n" } ?? "")
+                + $0.text.prose)
                 .trimmed
         }
         .filter { !$0.isEmpty }.map(Lab.Block.prose)

@@ -41,16 +41,28 @@ struct ScenarioScanner {
     }
 
     private mutating func take(_ line: Substring) {
-        guard let (ticks, indent, _) = fence else { return scan(line) }
+        guard let (ticks, indent, _) = fence else { return opensTildeFence(line) ? () : scan(line) }
         let content = line.dropFirst(min(indent, line.prefix { $0 == " " }.count))
         // Authors also close a fence at the end of its last line.
         guard let end = content.firstRange(of: ticks),
-            case let rest = content[end.upperBound...].drop(while: { $0 == "`" }),
+            case let rest = content[end.upperBound...].drop(while: { $0 == ticks.first }),
             rest.allSatisfy(\.isWhitespace) || rest.hasPrefix("{{") || rest.hasPrefix("<")
         else { return fence?.code.lines.append(String(content)) ?? () }
         let last = content[..<end.lowerBound]
         if !last.allSatisfy(\.isWhitespace) { fence?.code.lines.append(String(last)) }
         closeFence(before: rest)
+    }
+
+    private mutating func opensTildeFence(_ line: Substring) -> Bool {
+        let rest = line.drop { $0 == " " }
+        let tildes = rest.prefix { $0 == "~" }
+        guard tildes.count > 2, !isInComment else { return false }
+        let language = rest.dropFirst(tildes.count).drop(while: \.isWhitespace).prefix(
+            while: \.isLetter)
+        fence = (
+            tildes, line.count - rest.count, ScenarioText.Code(language: language.lowercased())
+        )
+        return true
     }
 
     private mutating func closeFence(before rest: Substring) {
@@ -71,7 +83,7 @@ struct ScenarioScanner {
                 (rest, isInComment) = (rest[end.upperBound...], false)
             }
             let plain = rest.prefix { $0 != "`" && $0 != "<" }
-            add(String(plain))
+            add(Entities.decode(String(plain)))
             rest = rest[plain.endIndex...]
             if rest.first == "<" {
                 takeTag(&rest, isInTable: line.first == "|")

@@ -14,6 +14,10 @@ struct ScenarioText {
         /// Without the prompts and outputs of a fence that shows a console.
         var typed: [String] {
             func command(_ line: String) -> String? {
+                // Behind `$ `, the same sign begins a continuation line or an output.
+                if lines[0].hasPrefix("> "), line.wholeMatch(of: /> [\w.-]+ +[^<].*/) != nil {
+                    return String(line.dropFirst(2))
+                }
                 guard let (prompt, rest) = line.splitOnce("$ "),
                     prompt.trimmed.allSatisfy({ $0.isLetter || $0.isNumber || "@:~/-".contains($0) }
                     ),
@@ -55,6 +59,8 @@ struct ScenarioText {
     /// What a click in `prose` runs.
     private(set) var commands: [Code] = []
     private(set) var solutionCommands: [Code] = []
+    /// Both of these, and between them the fences for a shell that have no mark.
+    private(set) var allCommands: [Code] = []
 
     init() {}
 
@@ -63,6 +69,8 @@ struct ScenarioText {
         let page = ScenarioScanner.fold(of: markdown)
         let (text, codes) = take(page, hidesFolds: hidesFolds)
         (prose, commands) = (text, codes.filter { $0.mark.runs && !$0.lines.isEmpty })
+        allCommands =
+            codes.filter { ($0.mark.runs || $0.isShell) && !$0.lines.isEmpty } + allCommands
     }
 
     /// Takes a whole file as a solution.
@@ -102,25 +110,33 @@ struct ScenarioText {
         return (text.trimmed, codes)
     }
 
-    /// Where the author has marked commands, other fences show outputs. A manifest is written into the file that
-    /// a later command names with `-f`; without one, it is applied unless commands before it may have made it.
+    /// Where the author has marked commands, other fences usually show outputs.
     private mutating func addSolution(_ text: String, _ codes: [Code]) {
         solutions.append(text)
-        let hasMarks = codes.contains(where: \.mark.runs)
+        solutionCommands += Self.commands(in: codes, onlyMarked: codes.contains(where: \.mark.runs))
+        allCommands += Self.commands(in: codes, onlyMarked: false)
+    }
+
+    /// A manifest is written into the file that a later command names with `-f`; without one, it is applied
+    /// unless commands before it may have made it.
+    private static func commands(in codes: [Code], onlyMarked: Bool) -> [Code] {
         func isCommand(_ code: Code) -> Bool {
-            !code.lines.isEmpty && !code.isManifest && (hasMarks ? code.mark.runs : code.isShell)
+            !code.lines.isEmpty && !code.isManifest
+                && (code.mark.runs || !onlyMarked && code.isShell)
         }
+        var commands: [Code] = []
         for (place, code) in codes.enumerated() {
-            if isCommand(code) { solutionCommands.append(code) }
+            if isCommand(code) { commands.append(code) }
             guard code.isManifest else { continue }
             let file = codes[(place + 1)...].prefix { !$0.isManifest }.filter(isCommand).compactMap(
                 \.manifestFile
             ).first
             guard file != nil || !codes[..<place].contains(where: isCommand) else { continue }
             let head = file.map { "cat > " + $0 } ?? "kubectl apply -f -"
-            solutionCommands.append(
+            commands.append(
                 Code(lines: [head + " <<'END_OF_MANIFEST'"] + code.lines + ["END_OF_MANIFEST"]))
         }
+        return commands
     }
 
     private enum Kind { case hint, solution, other }

@@ -24,6 +24,11 @@ package enum PlainMarkdown {
                 closeProse()
                 lines += table(rows)
                 rest = rest.dropFirst(rows.count)
+            } else if case let quote = rest.prefix(while: { $0.hasPrefix(">") }), !quote.isEmpty {
+                closeProse()
+                let inner = quote.map { inline($0.dropFirst()).trimmed }.joined(separator: "\n")
+                lines += TextWidth.paragraphs(inner).map { $0.isEmpty ? "" : "> " + $0 }
+                rest = rest.dropFirst(quote.count)
             } else {
                 let (words, hashes) = (inline(rest.removeFirst()), line.prefix { $0 == "#" })
                 let isHeading = !hashes.isEmpty && line.dropFirst(hashes.count).hasPrefix(" ")

@@ -1,4 +1,6 @@
+import Phrases
 package import Session
+package import Simulation
 
 /// The messages about scenarios and their scripts.
 extension Texts {
@@ -52,11 +54,37 @@ extension Texts {
                     "the script was stopped, since it never waits; a loop needs a sleep",
                     "脚本从不等待，已被终止；循环里需要 sleep")
             case .interrupted: pick("Ctrl-C has ended the script", "脚本已被 Ctrl-C 终止")
+            case .missingAsset:
+                pick(
+                    "this asset is not in the folder assets, so it is left out",
+                    "assets 文件夹中没有这个文件，已跳过")
             case .goesOn:
                 pick("the script has not ended after five minutes, and goes on", "脚本五分钟后仍未结束，将继续运行")
             }
         return ([place, what, failure.message].filter { !$0.isEmpty }).joined(
             separator: pick(": ", "："))
+    }
+
+    package func gap(_ entry: GapLog.Entry) -> String {
+        pick("gap: ", "缺口：") + entry.phrase.text(in: language)
+    }
+
+    var cannotBeJudged: String {
+        pick(
+            "This step cannot be judged here, because its checker needs something that Kubarium lacks. Your work may be right.",
+            "这一步在这里无法评判，因为它的检查脚本需要 Kubarium 没有的功能。你的做法可能是对的。")
+    }
+
+    var gapMayBeCause: String {
+        pick(
+            "Kubarium lacks something that was used here, which may be the cause:",
+            "这里用到了 Kubarium 没有的东西，这可能就是原因：")
+    }
+
+    var howToMoveOn: String {
+        pick(
+            "To go on without this step's points, type: skip anyway", "要放弃这一步的分数并继续，请输入：skip anyway"
+        )
     }
 
     package func troubleInSetUp(_ failure: HostScript.Failure) -> String {

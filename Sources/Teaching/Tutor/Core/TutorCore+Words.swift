@@ -119,7 +119,7 @@ extension TutorCore {
 
     private func skip() -> [TutorEvent] {
         withSolution { step, commands, points in
-            commands.isEmpty && step.checker != .reading
+            commands.isEmpty && step.widerSolution.isEmpty && step.checker != .reading
                 ? nil : [.notes([texts.skipping(step.name, points: points)]), .duty(.skip)]
         }
     }

@@ -44,6 +44,9 @@ package final class TutorCore {
     private var outputs: [[UInt8]] = []
     /// Images that no registry has, as the learner was told.
     private var missedImages: Set<String> = []
+    /// The gaps that the learner knows of, and the mark of the log when it was read last.
+    private var toldGaps: Set<Gap> = []
+    private var gapMark = 0
 
     var texts: Texts { workbench.texts }
     var console: SessionConsole { SessionConsole(session) }
@@ -209,9 +212,12 @@ package final class TutorCore {
 
     /// Keeps the remarks on images and settings from telling what the open step's set-up has done.
     func passOverSetUp() {
-        guard progress.active.step?.setUp != nil else { return }
+        // A scenario's page has named its gaps itself.
+        guard progress.active.step?.setUp != nil || progress.lab?.course?.kind == .scenario else {
+            return
+        }
         missedImages.formUnion(session.cluster.images.takeMissed().map(\.familiar))
-        _ = session.cluster.settingNotes.take()
+        _ = takeGaps()
     }
 
     func noteStart() {
@@ -277,7 +283,27 @@ package final class TutorCore {
                 remarks.append(texts.noSuchImage(name))
             }
         }
-        return remarks + session.cluster.settingNotes.take().map { texts.notSimulated($1, of: $0) }
+        let gaps = takeGaps().filter { !$0.isShown(in: ended.result.output) }
+        var settings: [(owner: String, names: [String])] = []
+        for case .setting(let name, let owner) in gaps.map(\.gap) {
+            if let place = settings.firstIndex(where: { $0.owner == owner }) {
+                settings[place].names.append(name)
+            } else {
+                settings.append((owner, [name]))
+            }
+        }
+        // In a drill, a gap of a pod could be a clue.
+        let others = progress.lab?.drill == nil ? gaps.filter { !$0.isToldElsewhere } : []
+        return remarks + settings.map { texts.notSimulated($1, of: $0) }
+            + others.prefix(5).map(texts.gap)
+    }
+
+    /// The gaps that have not been taken before.
+    private func takeGaps() -> [GapLog.Entry] {
+        let log = session.simulation.gaps
+        return log.entries(since: exchange(&gapMark, with: log.mark)).filter {
+            $0.place == nil && toldGaps.insert($0.gap).inserted
+        }
     }
 
     /// The first of `lines` that names an error, or else the last.

@@ -52,6 +52,11 @@ extension LabSession {
                 return play(command)
             }
             if isWhole, step.isJudgedOnRequest { askForCheck(of: step, at: index) }
+            guard isWhole, progress.active.stepIndex == index, !step.widerSolution.isEmpty else {
+                return
+            }
+            isWhole = step.widerSolution.allSatisfy { play($0.asTyped(in: step)) }
+            if isWhole { askForCheck(of: step, at: index) }
         }
         if lab.course != nil { feed(.courseTypes(false), to: "") }
         if isWhole { wait(for: step) }
@@ -123,6 +128,9 @@ extension LabSession {
     /// Types as fast as a person can, and waits for the next prompt. Returns false after the learner's Ctrl-C.
     private func press(_ input: SessionInput, at name: String) -> Bool {
         session.advance(until: { false }, limit: Session.Defaults.typingPause)
+        if progress.lab?.course?.kind == .scenario, session.existingTerminal(name)?.prompt != "> " {
+            session.letPodsSettle()
+        }
         feed(input, to: name)
         guard let terminal = session.existingTerminal(name) else { return true }
         var isInterrupted = false

@@ -42,7 +42,7 @@ enum KubectlRollout {
         ])
 
     @Sendable private static func status(_ invocation: Invocation) async throws(KubectlError) {
-        let selection = try await invocation.select()
+        let selection = try await invocation.select(orAll: true)
         let limit = invocation.flags.duration("timeout") ?? .zero
         let deadline = invocation.now.advanced(by: limit > .zero ? limit : .hours(24 * 7))
         try await invocation.forEach(selection) { (info) async throws(KubectlError) in
@@ -103,7 +103,7 @@ enum KubectlRollout {
     }
 
     @Sendable private static func restart(_ invocation: Invocation) async throws(KubectlError) {
-        let selection = try await invocation.select()
+        let selection = try await invocation.select(orAll: true)
         let time = CivilTime(invocation.now).rfc3339
         var report = try Report(invocation)
         try await invocation.forEach(selection) { (info) async throws(KubectlError) in
@@ -128,7 +128,7 @@ enum KubectlRollout {
     private static func setPaused(_ paused: Bool, _ invocation: Invocation)
         async throws(KubectlError)
     {
-        let selection = try await invocation.select()
+        let selection = try await invocation.select(orAll: true)
         var report = try Report(invocation)
         try await invocation.forEach(selection) { (info) async throws(KubectlError) in
             guard info.mapping.kind == "Deployment" else {

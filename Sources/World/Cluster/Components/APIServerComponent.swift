@@ -68,7 +68,8 @@ struct APIServerComponent: Component {
         for fields in UnsimulatedFields.all {
             server.registry.onNewSpec(of: fields.resource) {
                 [notes = cluster.settingNotes] object in
-                guard object["metadata"]["namespace"] != "kube-system" else { return }
+                // What Kubarium's own manifests have there is no news for a learner.
+                if ["kube-system", "csi"].contains(object["metadata"]["namespace"]) { return }
                 for name in fields.used(by: object) { notes.announce(name, of: fields.kind) }
             }
         }

@@ -91,6 +91,13 @@ package struct EtcdutlProgram: Program {
 
     package func run(_ process: Process) async -> Int32 {
         let machine = ProcessMachine(process: process)
+        // A restored etcd takes its members from its own flags, and always goes on above all earlier revisions.
+        for flag in process.arguments.map({ String($0.prefix { $0 != "=" }) })
+        where flag.hasPrefix("--initial-")
+            || ["--bump-revision", "--mark-compacted"].contains(flag)
+        {
+            process.simulation.gaps.note(.setting(flag, owner: "etcdutl"))
+        }
         return await EtcdutlCommand.run(
             arguments: Array(process.arguments.dropFirst()), output: process.output,
             error: process.error, files: machine, directories: machine)

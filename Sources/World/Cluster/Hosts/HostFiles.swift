@@ -53,7 +53,8 @@ struct HostFiles {
         for directory in [
             "/root", "/tmp", "/var/log", "/var/lib/etcd", "/etc/kubernetes/manifests",
             "/etc/cni/net.d", "/home", "/lib", "/media", "/mnt", "/opt", "/srv", "/usr/local/bin",
-            "/var/tmp", "/var/lib/kubelet", "/etc/bash_completion.d",
+            "/var/tmp", "/var/lib/kubelet", "/etc/bash_completion.d", "/etc/sysctl.d",
+            "/etc/modules-load.d", "/etc/apt/sources.list.d",
         ] {
             try files.makeDirectory(directory, withParents: true)
         }

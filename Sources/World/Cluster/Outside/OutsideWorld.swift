@@ -82,9 +82,14 @@ final class OutsideWorld: Sendable {
             }
             for host in hosts {
                 let name = host.site.name
-                serve(try host.namespace.listen(443), identity: host.identity) { [addOns] in
-                    PublicSite(addOns).answer($0.path, at: $0.headers["Host"] ?? name)
-                        ?? host.site.answer($0)
+                serve(try host.namespace.listen(443), identity: host.identity) {
+                    [addOns, gaps = simulation.gaps] request in
+                    let asked = request.headers["Host"] ?? name
+                    let response =
+                        PublicSite(addOns, gaps: gaps).answer(request.path, at: asked)
+                        ?? host.site.answer(request)
+                    if response.status == 404 { gaps.note(.address(asked + request.path)) }
+                    return response
                 }
                 serve(try host.namespace.listen(80), identity: nil) { request in
                     HTTPResponse(
@@ -125,11 +130,21 @@ final class OutsideWorld: Sendable {
 
     // MARK: - Names
 
+    /// Whether the real Internet may have `name`. The names that RFC 2606 keeps for examples do not count.
+    private static func isPublic(_ name: String) -> Bool {
+        let labels = name.split(separator: ".").suffix(2)
+        return labels.count == 2 && labels.first != "example"
+            && ["com", "org", "net", "io", "dev", "sh", "app", "cn", "de", "ch", "edu"].contains(
+                labels.last)
+    }
+
     private func resolve(_ datagram: [UInt8]) -> [UInt8]? {
         guard let query = try? DNSMessage(bytes: datagram), !query.isResponse,
             let question = query.questions.first
         else { return nil }
         guard let addresses = addresses(of: question.name.description) else {
+            let name = question.name.description.lowercased()
+            if Self.isPublic(name) { simulation.gaps.note(.address(name)) }
             return query.reply(.nameError).bytes
         }
         var reply = query.reply()

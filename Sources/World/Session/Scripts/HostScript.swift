@@ -1,3 +1,5 @@
+package import Simulation
+
 /// A shell script of a scenario. It runs as root on the master, with the learner's files and kubeconfig.
 package struct HostScript: Hashable, Sendable {
     /// What messages call it.
@@ -15,6 +17,10 @@ package struct HostScript: Hashable, Sendable {
         /// The first commands that have failed with a message, and last the one at which the script
         /// has ended with an error, or still stands.
         package let failures: [Failure]
+        /// For a checker, all gaps that the cluster has met so far.
+        package var gaps: [GapLog.Entry] = []
+        /// Those of them that were met while it ran.
+        package var newGaps: [GapLog.Entry] = []
     }
 
     /// A command that has failed.
@@ -31,6 +37,8 @@ package struct HostScript: Hashable, Sendable {
             case interrupted
             /// A background script is still at the command.
             case goesOn
+            /// `message` names an asset that the scenario does not have.
+            case missingAsset
         }
 
         package let file: String
@@ -58,6 +66,8 @@ package struct PageScripts: Hashable, Sendable {
     }
 
     package var assets: [Asset] = []
+    /// The assets that the scenario names and does not have.
+    package var missingAssets: [String] = []
     /// Runs unseen.
     package var background: HostScript?
     /// Its output is shown, and the learner's shell gets what it defines.
@@ -77,6 +87,8 @@ package struct PageScripts: Hashable, Sendable {
     package struct Outcome: Sendable {
         package var output: [String] = []
         package var failures: [HostScript.Failure] = []
+        /// Those that were met while the scripts ran.
+        package var gaps: [GapLog.Entry] = []
 
         package init() {}
     }

@@ -1,3 +1,4 @@
+import API
 import Cluster
 import Machine
 import Simulation
@@ -10,9 +11,13 @@ extension LearnerSession {
     /// Runs a checker to its end, or stops it after `Defaults.scenarioScriptLimit`.
     func run(checker: HostScript) -> HostScript.Outcome {
         hiding {
-            let run = ScriptRun(checker, on: master)
+            let (mark, run) = (simulation.gaps.mark, ScriptRun(checker, on: master))
             run.stop(because: wait(for: [run]) ? .unfinished : .interrupted)
-            return run.outcome
+            var outcome = run.outcome
+            (outcome.gaps, outcome.newGaps) = (
+                simulation.gaps.entries(), simulation.gaps.entries(since: mark)
+            )
+            return outcome
         }
     }
 
@@ -21,9 +26,39 @@ extension LearnerSession {
     /// Differs: the learner gets the prompt when a scenario's scripts have ended. After five minutes the
     /// foreground script is stopped, and the background script goes on alone. Ctrl-C does the same at once.
     func open(_ page: PageScripts) -> PageScripts.Outcome {
+        let mark = simulation.gaps.mark
+        var outcome = runScripts(of: page)
+        outcome.gaps = simulation.gaps.entries(since: mark)
+        return outcome
+    }
+
+    /// Lets the cluster go on while a pod on a node is starting or ending, as a person waits before the next command.
+    package func letPodsSettle() {
+        func isUnderWay(_ pod: Value) -> Bool {
+            let isReady = (pod["status"]["conditions"].array ?? []).contains {
+                $0.text("type") == "Ready" && $0.text("status") == "True"
+            }
+            return pod["metadata"]["deletionTimestamp"] != nil
+                || pod["spec"]["nodeName"] != nil && !isReady
+                    && ["Pending", "Running"].contains(pod["status"]["phase"].string)
+        }
+        for _ in 0..<Defaults.settlingSeconds {
+            advance(until: { false }, limit: .seconds(1))
+            let pods = ResourceCatalog.shared.resource(called: "pods").map {
+                cluster.cachedObjects($0)
+            }
+            if pods?.contains(where: isUnderWay) != true { return }
+        }
+    }
+
+    private func runScripts(of page: PageScripts) -> PageScripts.Outcome {
         hiding {
             var outcome = PageScripts.Outcome()
-            outcome.failures = page.assets.compactMap(layOut)
+            outcome.failures =
+                page.missingAssets.map {
+                    HostScript.Failure(
+                        file: "index.json", line: 0, kind: .missingAsset, message: $0)
+                } + page.assets.compactMap(layOut)
             let startFile = home.contents(of: ".bashrc")
             let background = page.background.map { ScriptRun($0, on: master) }
             let foreground = page.foreground.map {

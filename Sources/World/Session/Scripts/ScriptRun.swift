@@ -55,7 +55,10 @@ final class ScriptRun: Program, Sendable {
                     .init(file: file, line: line, kind: .passedOver, message: message))
             }
         }
-        let status = await shell.run(text: script.text)
+        let place: @Sendable () -> GapLog.Place = { [file = script.file] in
+            GapLog.Place(file: file, line: shell.line)
+        }
+        let status = await GapLog.$script.withValue(place) { await shell.run(text: script.text) }
         let ending = failure(.ended(status: status))
         await shell.close()
         if status != 0, !state.value.isStopped {

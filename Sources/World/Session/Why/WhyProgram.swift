@@ -47,10 +47,11 @@ struct WhyProgram: Applet {
         let isElsewhere = !options.has("n") && !["", "default"].contains(subject.namespace)
         let heading = isElsewhere ? ["\(subject) in namespace \(subject.namespace):"] : []
         let entries = CausalChain(reader.history).entries(leadingTo: subject)
-        return try await say(
+        let told =
             heading
-                + story.lines(entries, height: isShort ? Self.storyHeight - heading.count : .max)
-                + lines(of: examiner.conclusion(about: subject)), call)
+            + story.lines(entries, height: isShort ? Self.storyHeight - heading.count : .max)
+            + lines(of: examiner.conclusion(about: subject))
+        return try await say(told + gaps(call) { $0.host == subject.name }, call)
     }
 
     private func explainLastFailure(_ story: HistoryText, _ call: Call) async throws -> Int32 {
@@ -61,7 +62,7 @@ struct WhyProgram: Applet {
                 "No request or connection of yours has failed. For an object: why KIND/NAME",
                 "你的请求和连接都没有失败。要了解某个对象，请输入：why KIND/NAME")
             return try await say(
-                examiner.outage.map(lines(of:)) ?? [none.text(in: control.language)],
+                (examiner.outage.map(lines(of:)) ?? [none.text(in: control.language)]) + gaps(call),
                 call)
         }
         let typed =
@@ -72,7 +73,17 @@ struct WhyProgram: Applet {
             "This is how it was when the command failed. The cluster has changed since.",
             "这是命令失败时的情况，集群此后已经变化。")
         let note = then.cause == conclusion.cause ? [] : [earlier.text(in: control.language)]
-        return try await say(typed + lines(of: then) + note, call)
+        return try await say(typed + lines(of: then) + note + gaps(call), call)
+    }
+
+    /// The last few things that Kubarium has lacked.
+    private func gaps(_ call: Call, where fits: (GapLog.Entry) -> Bool = { _ in true }) -> [String]
+    {
+        guard !control.explainsAsRelease3 else { return [] }
+        return call.simulation.gaps.entries().filter { !$0.isToldElsewhere && fits($0) }.suffix(3)
+            .map {
+                (Phrase("gap    ", "缺口   ") + $0.phrase).text(in: control.language)
+            }
     }
 
     private func lines(of conclusion: Conclusion) -> [String] {

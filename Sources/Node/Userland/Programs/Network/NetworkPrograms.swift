@@ -101,6 +101,7 @@ enum NetworkPrograms {
             guard let port = try options.number("p") ?? options.operands.last.flatMap(Int.init),
                 (1...65_535).contains(port)
             else { throw AppletFailure("", showsUsage: true) }
+            if options.has("q") { call.simulation.gaps.note(.setting("-q with -l", owner: "nc")) }
             while options.has("k") { _ = try await listen(call, port) }
             return try await listen(call, port)
         }
@@ -131,7 +132,7 @@ enum NetworkPrograms {
                 connection.close()
                 return 0
             }
-            return try await relay(call, connection)
+            return try await relay(call, connection, quitsAfter: options.number("q"))
         case .failure(.cancelled): throw CancellationError()
         case .failure(let error): throw AppletFailure("\(host) (\(address):\(port)): \(error.text)")
         case nil: throw AppletFailure("\(host) (\(address):\(port)): Connection timed out")
@@ -172,7 +173,9 @@ enum NetworkPrograms {
     }
 
     /// Carries standard input to the connection and the connection to standard output.
-    private static func relay(_ call: Call, _ connection: Connection) async throws -> Int32 {
+    private static func relay(
+        _ call: Call, _ connection: Connection, quitsAfter seconds: Int? = nil
+    ) async throws -> Int32 {
         defer { connection.close() }
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask {
@@ -183,8 +186,10 @@ enum NetworkPrograms {
                     }
                 }
                 connection.closeWriting()
-                // Waits for the other end, whose task ends the group.
-                try await call.simulation.sleep(for: .hours(24 * 365))
+                // Without `-q` it waits for the other end, whose task ends the group.
+                let year = 365 * 24 * 3600
+                try await call.simulation.sleep(
+                    for: .seconds(seconds.flatMap { $0 < 0 ? nil : min($0, year) } ?? year))
             }
             group.addTask {
                 while let bytes = try await connection.read() {

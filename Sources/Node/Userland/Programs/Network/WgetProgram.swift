@@ -144,7 +144,9 @@ struct WgetProgram: Applet {
             + (last == "/" || last.isEmpty ? "index.html" : last)
         var sink: any ByteSink = call.process.output
         if name != "-" {
-            if options["O"] == nil, call.files.exists(call.process.resolve(name)) {
+            // The simulated servers send no part of a file, so `-c` fetches it again.
+            if options["O"] == nil, !options.has("c"), call.files.exists(call.process.resolve(name))
+            {
                 throw AppletFailure("can't open '\(name)': File exists")
             }
             sink = try call.attempt("can't open '\(name)'") { () throws(FileError) in

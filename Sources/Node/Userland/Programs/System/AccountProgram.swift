@@ -1,3 +1,4 @@
+import Simulation
 import Encoding
 import Machine
 
@@ -26,6 +27,10 @@ struct AccountProgram: Applet {
         let id = try add(
             name, id: options["uid"], to: "/etc/passwd", call,
             rest: "\(group)::\(home):\(options["shell"] ?? "/bin/sh")")
+        if !call.process.machine.isContainer {
+            call.simulation.gaps.note(
+                .setting("logins of \(name); all that runs on a host is root's", owner: call.name))
+        }
         if options.has("no-create-home") { return 0 }
         try call.attempt(home) { () throws(FileError) in
             try call.files.makeDirectory(home, withParents: true)

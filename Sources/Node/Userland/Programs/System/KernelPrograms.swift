@@ -98,6 +98,7 @@ enum KernelPrograms {
                     try call.files.put(path, new + "\n")
                 }
                 if new != standard[name] {
+                    call.simulation.gaps.note(.setting(name, owner: "sysctl"))
                     try await call.warn("the effect of \(name)=\(new) is not simulated")
                 }
             }

@@ -1,4 +1,5 @@
 import Machine
+import Simulation
 
 /// Programs that courses use and Kubarium lacks. The shell says so, and what to use instead.
 ///
@@ -40,6 +41,7 @@ enum MissingPrograms {
             "its packages need no keys or repositories; use apt-get install"
         ),
         ("tmux screen", "open a second terminal with: terminal NAME"),
+        ("trivy falco kube-bench kubesec runsc", "it has no security scanners or sandboxes"),
         ("cfssl", "use openssl"), ("ab hey", "run curl in a loop"),
     ].reduce(into: [:]) { table, entry in
         for name in entry.0.split(separator: " ") { table[String(name)] = entry.1 }
@@ -55,11 +57,21 @@ enum MissingPrograms {
         """.split(whereSeparator: \.isWhitespace))
 
     /// What to say instead of "not found"; nil if the real machine would not have `name` either.
-    static func refusal(of name: String, _ process: Process) -> String? {
+    static func refusal(of command: String, _ process: Process) -> String? {
+        let name =
+            ["/usr/bin", "/bin"].contains(Path.parent(command)) ? Path.name(command) : command
         guard !process.machine.isContainer, advice[name] != nil || usual.contains(name[...]) else {
             return nil
         }
         return "\(name): not supported by Kubarium" + (advice[name].map { "; " + $0 } ?? "")
+    }
+
+    /// The same for the program that the first line of the script at `path` names.
+    static func refusal(ofInterpreterOf path: String, _ process: Process) -> String? {
+        let start =
+            TypedWork.apart { try? process.files.read(path) }?.prefix(256).dropFirst(2) ?? []
+        let words = String(decoding: start.prefix { $0 != 10 }, as: UTF8.self).split(separator: " ")
+        return words.first.flatMap { refusal(of: String($0), process) }
     }
 
     /// For the files that data folders of earlier releases have.

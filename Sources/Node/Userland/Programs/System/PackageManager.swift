@@ -1,3 +1,4 @@
+import Simulation
 import Machine
 
 /// `apt-get`, `apt`, `yum`, `dnf` and `apk`: install the programs that Kubarium has.
@@ -89,6 +90,7 @@ struct PackageManager: Applet {
         guard programs.allSatisfy({ call.process.machine.programs[$0] != nil }),
             MissingPrograms.advice[package] == nil
         else {
+            call.simulation.gaps.note(.package(package), on: call.process.machine.hostname)
             throw AppletFailure(
                 "Unable to locate package \(package); Kubarium has only those of: \(call.name) list",
                 status: 100)

@@ -1,0 +1,142 @@
+"""What Kubarium lacks is named, however a script hides the message about it."""
+
+import itertools
+import json
+import re
+
+from teacher import InFolder
+
+STEP = {"text": "step.md", "verify": "verify.sh"}
+# A command that meets a gap, and what must be said of it.
+KINDS = {
+    "refusal": ("helm pull oci://example.org/c", "OCI registries are not supported by Kubarium"),
+    "program": ("python3 -c 1", "python3: not supported by Kubarium"),
+    "path": ("/usr/bin/perl -e 1", "perl: not supported by Kubarium"),
+    "syntax": ("echo ${HOME@A}", "the operator @A is not supported by Kubarium"),
+    "host": ("helm repo add t https://traefik.github.io/charts", "traefik.github.io is not in Kubarium's simulated"),
+    "file": ("curl -s https://raw.githubusercontent.com/a/b/c/d.yaml", "a/b/c/d.yaml is not in Kubarium's simulated"),
+    "chart": ("helm pull kafka --repo https://charts.bitnami.com/bitnami", "bitnami/kafka is not in Kubarium's"),
+    "package": ("apt-get install -y cowsay", "package cowsay"),
+    "image": ("docker pull tea/pot", "tea/pot is not in Kubarium's registries"),
+    "setting": ("sysctl -w net.ipv4.ip_forward=0", "net.ipv4.ip_forward"),
+    "version": (
+        "curl -s https://raw.githubusercontent.com/projectcalico/calico/v3.99.0/manifests/calico.yaml",
+        "has delivered version 3.25.0",
+    ),
+}
+HIDINGS = {
+    "redirection": "eval '{}' >/dev/null 2>&1; true",
+    "or-true": "eval '{}' 2>/dev/null >/dev/null || true",
+    "subshell": "x=$(eval '{}' 2>&1); (exit 0)",
+    "job": "(sleep 1; eval '{}') &>/dev/null & wait",
+    "script": "echo '{}' > /tmp/s; echo true >> /tmp/s; bash /tmp/s &>/tmp/log; true",
+}
+IN_PODS = {
+    "python:3.12 -- python3 /app/server.py": "on p0: python programs are not supported by Kubarium",
+    "busybox -- sh -c 'ln a b 2>/dev/null; sleep 99'": "on p1: ln: hard links are not supported by Kubarium",
+    "busybox -- sh -c 'wget -q http://info.cern.ch 2>&-; sleep 99'": "info.cern.ch is not in Kubarium's simulated",
+    "tea/pot": "tea/pot is not in Kubarium's registries",
+}
+
+
+def in_one_line(shown: str) -> str:
+    return re.sub(r"\n## +", " ", shown)
+
+
+class GapTests(InFolder):
+    def test_each_kind_of_gap_is_named_behind_each_way_of_hiding_it(self):
+        for hiding, form in HIDINGS.items():
+            script = "\n".join(form.format(command) for command, _ in KINDS.values())
+            self.scenario(hiding, {"setup.sh": script}, intro={"background": "setup.sh"})
+            opened, linted = self.kubarium("run", hiding), self.kubarium("lint", hiding, code=1)
+            for (kind, (_, words)), shown in itertools.product(KINDS.items(), [opened, linted]):
+                with self.subTest(hiding=hiding, kind=kind):
+                    self.assertRegex(in_one_line(shown), f"gap: .*{re.escape(words)}")
+
+    def test_a_gap_of_a_pod_is_named_at_the_prompt_by_why_by_check_and_by_lint(self):
+        script = "\n".join(f"kubectl run p{place} --image={pod}" for place, pod in enumerate(IN_PODS))
+        files = {"setup.sh": script, "step.md": "Do it.", "verify.sh": "echo no answer; exit 1"}
+        self.scenario("s", files, intro={"background": "setup.sh"}, steps=[STEP])
+        shown = in_one_line(self.kubarium("run", "s", typed=["sleep 30", "why pod/p1", "check"]))
+        waited, why, checked = re.split(r"\$ (?:why pod/p1|check)", shown)
+        for words, text in itertools.product(IN_PODS.values(), [waited, checked, self.kubarium("lint", "s", code=1)]):
+            self.assertIn(words, text)
+        self.assertRegex(why, "gap +on p1: ln: hard links")
+        self.assertNotIn("python", why)
+        self.assertRegex(checked, "no answer.*may be the cause")
+
+    def test_a_checker_that_meets_a_gap_does_not_blame_the_learner_who_can_go_on(self):
+        checker = "true\npython3 -c 'print(1)' >/dev/null 2>&1 || { echo Your file is wrong; exit 1; }"
+        files = {"step.md": "Write it.", "verify.sh": checker, "two.sh": "true"}
+        self.scenario("s", files, steps=[STEP, {"title": "Two", "verify": "two.sh"}])
+        shown = in_one_line(self.kubarium("run", "s", typed=["check", "skip anyway", "check"]))
+        self.assertRegex(shown, "cannot be judged here.*verify.sh, line 2: python3: not supported.*skip anyway")
+        self.assertIn("5/10 points", shown)
+
+    def test_the_prompt_names_a_hidden_gap_once_and_does_not_repeat_a_message_on_the_screen(self):
+        typed = ["perl -v", "ruby -v 2>/dev/null", "ruby -v 2>/dev/null", "curl -s shop.example.com", "nosuch 2>&-"]
+        shown = in_one_line(self.kubarium("--no-state", typed=typed, code=127))
+        self.assertEqual(re.findall(r"gap: (\S+ \S+)", shown), ["on server4-master:"])
+        self.assertIn("ruby: not supported by Kubarium", shown)
+
+    def test_what_does_not_act_on_a_node_is_named(self):
+        folder = "/etc/systemd/system/kubelet.service.d"
+        drop_in = f"mkdir -p {folder}; printf '{{}}' > {folder}/x.conf"
+        restart = "; systemctl daemon-reload; systemctl restart kubelet"
+        container = "{name: c, image: nginx, envFrom: [{secretRef: {name: a}}]}"
+        static = "{apiVersion: v1, kind: Pod, metadata: {name: s}, spec: {containers: [" + container + "]}}"
+        cases = {
+            drop_in.format(r"[Service]\nExecStartPre=/bin/false\nUser=nobody\n") + restart: "ExecStartPre, User",
+            drop_in.format(r"Environment=A=1\n") + restart: "Environment outside [Service]",
+            "cd /etc/kubernetes/manifests; cp etcd.yaml etcd.yaml.bak; sleep 30": "etcd.yaml.bak, a second file",
+            f"echo '{static}' > s.yaml; sleep 30": "an API object",
+            "mkdir /etc/containerd; touch /etc/containerd/config.toml; systemctl restart containerd": "/etc/containerd",
+            "etcdutl snapshot restore none --initial-cluster=a=b": "--initial-cluster",
+            "useradd ann": "logins of ann",
+            drop_in.format(r"[Service]\nExecStart=/usr/bin/kubelet\n") + restart: "a second ExecStart",
+        }
+        parts = in_one_line(self.kubarium("--no-state", typed=cases)).split("]$ ")[1:]
+        for part, words in zip(parts, cases.values(), strict=True):
+            self.assertIn("accepted, not simulated: " + words, part)
+
+    def test_a_line_number_counts_here_documents(self):
+        script = "cat >/dev/null <<A <<B\na\nA\nb\nB\nx=$(cat <<E\n\nE\n)\nkubectl get nothing\n"
+        self.scenario("s", {"setup.sh": script}, intro={"background": "setup.sh"})
+        self.assertIn("setup.sh, line 10: ", self.kubarium("run", "s"))
+
+
+class ReadingTests(InFolder):
+    def test_course_add_takes_nested_scenarios_long_paths_and_loose_assets_and_names_what_it_leaves_out(self):
+        long = "repo/part-1-workloads-scheduling-and-day-two-operations/lesson-07-rolling-update-of-a-shop-"
+        for name in ["repo", "repo/one", long + "easy", long + "hard"]:
+            self.scenario(name, {})
+        assets = {"host01": [{"file": name, "target": "~"} for name in ["beside.txt", "absent.txt"]]}
+        self.scenario("repo/two", {"beside.txt": "found\n", "assets/oci/index.json": '{"details": 1}'}, assets=assets)
+        self.assertEqual(len(re.findall(r"(?m)^repo/\d", self.kubarium("course", "add", "repo"))), 5)
+        shown = in_one_line(self.kubarium("run", "repo.two", typed=["cat beside.txt"]))
+        self.assertRegex(shown, r"(?s)left out: absent.txt.*\nfound")
+        self.scenario("listed/a", {})
+        self.scenario("listed/draft", {})
+        self.write({"listed/structure.json": json.dumps({"items": [{"path": "a"}]})})
+        self.assertIn("no structure.json lists the scenario draft", self.kubarium("course", "add", "listed"))
+
+    def test_lint_and_skip_wait_for_pods_and_try_the_commands_without_a_mark(self):
+        solution = """<details><summary>Solution</summary>
+
+~~~bash
+> kubectl create ns shop
+~~~
+
+`kubectl -n shop run p --image=nginx`{{exec}} `kubectl -n shop exec p -- touch /tmp/a`{{exec}}
+</details>"""
+        files = {"step.md": solution, "verify.sh": "kubectl -n shop exec p -- ls /tmp/a"}
+        self.scenario("s", files, steps=[STEP])
+        self.assertRegex(self.kubarium("lint", "s"), r"passes only with commands that have no \{\{exec\}\}\ns: good")
+        self.assertIn("step 1 done", self.kubarium("run", "s", typed=["skip"]))
+
+    def test_a_page_has_entities_quotes_and_tilde_fences(self):
+        text = "A &mdash; B &lt;x&gt; &amp; &#8594; &nosuch; `&amp;`\n> a quote\n> goes on\n\n~~~\nls  -l\n~~~\n"
+        self.scenario("s", {"step.md": text}, steps=[{"title": "Tea &amp; milk", "text": "step.md"}])
+        shown = self.kubarium("run", "s")
+        self.assertIn("Tea & milk", shown)
+        self.assertRegex(shown, r"## A — B <x> & → &nosuch; `&amp;`\n## > a quote goes on\n## \n## +ls  -l\n")
