@@ -126,7 +126,7 @@ class PresenterTests(PageCase):
                 page.sees("#result", "put colour blue OK$")
                 page.sees("#wall", "5 of 5")
             os.write(terminal, b"t")
-            page.sees("#card", "Detour")
+            page.sees("#card", "Esc returns")
             os.write(terminal, b"echo from the terminal\r")
             page.sees("#result", "terminal from the terminal$")
             os.write(terminal, b"resume\r")

@@ -14,7 +14,7 @@ package enum Gap: Hashable, Sendable {
 
 /// The gaps that a cluster has met, whoever met them and wherever the messages about them went.
 ///
-/// **Invariant**: a gap has one entry for each script that has met it, so a loop cannot push others out.
+/// A gap has one entry for each script that has met it, however often that was. Past `mostEntries`, the oldest gives way.
 package final class GapLog: Sendable {
     /// A line of a scenario's script.
     package struct Place: Hashable, Sendable {
@@ -24,7 +24,7 @@ package final class GapLog: Sendable {
         package init(file: String, line: Int) { (self.file, self.line) = (file, line) }
     }
 
-    /// A gap, and where it was met last.
+    /// A gap, and where it was first met.
     package struct Entry: Hashable, Sendable {
         package let gap: Gap
         /// The name of the machine or pod; empty if it is not known.
