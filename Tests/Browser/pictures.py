@@ -88,7 +88,7 @@ class Pictures(PageCase):
                 learner.send("lab", 0)
                 learner.output("First steps")
                 learner.run(line)
-            page.resize(1280, 1040)
+            page.resize(1280, 1180)
             page.press("Watch: Bo")
             page.sees(".xterm-rows", re.escape(PROMPT))
             page.shows("pod/hello", "bad")
