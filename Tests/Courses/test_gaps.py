@@ -17,6 +17,9 @@ KINDS = {
     "file": ("curl -s https://raw.githubusercontent.com/a/b/c/d.yaml", "a/b/c/d.yaml is not in Kubarium's simulated"),
     "chart": ("helm pull kafka --repo https://charts.bitnami.com/bitnami", "bitnami/kafka is not in Kubarium's"),
     "package": ("apt-get install -y cowsay", "package cowsay"),
+    "unknown": ("conftest --version", "program or package conftest"),
+    "guard": ("command -v ruby", "program or package ruby"),
+    "which": ("which bats", "program or package bats"),
     "image": ("docker pull tea/pot", "tea/pot is not in Kubarium's registries"),
     "setting": ("sysctl -w net.ipv4.ip_forward=0", "net.ipv4.ip_forward"),
     "version": (
@@ -72,6 +75,15 @@ class GapTests(InFolder):
         shown = in_one_line(self.kubarium("run", "s", typed=["check", "skip anyway", "check"]))
         self.assertRegex(shown, "cannot be judged here.*verify.sh, line 2: python3: not supported.*skip anyway")
         self.assertIn("5/10 points", shown)
+
+    def test_a_late_job_and_a_checker_that_passes_name_their_gaps_and_a_learners_own_is_no_cause(self):
+        files = {"setup.sh": "(sleep 20; perl -v) &>/dev/null &", "verify.sh": "! python3 -V 2>&-", "step.md": "Go."}
+        self.scenario("late", files, intro={"background": "setup.sh"}, steps=[STEP])
+        shown = in_one_line(self.kubarium("run", "late", typed=["sleep 30", "check"]))
+        self.assertRegex(shown, r"(?s)sleep 30 gap: setup.sh.*perl.*check The checker has passed, but.*python3")
+        self.assertIn("perl: not supported", self.kubarium("lint", "late", code=1))
+        self.scenario("sound", {"step.md": "Go.", "verify.sh": "false"}, steps=[STEP])
+        self.assertNotIn("gap", self.kubarium("run", "sound", typed=["python3 -V", "check"]))
 
     def test_the_prompt_names_a_hidden_gap_once_and_does_not_repeat_a_message_on_the_screen(self):
         typed = ["perl -v", "ruby -v 2>/dev/null", "ruby -v 2>/dev/null", "curl -s shop.example.com", "nosuch 2>&-"]

@@ -23,7 +23,9 @@ extension GapLog.Entry {
                 "for \(address), Kubarium's simulated Internet has delivered version \(delivered)",
                 "对于 \(address)，Kubarium 的模拟互联网提供的是 \(delivered) 版")
         case .package(let name):
-            Phrase("Kubarium's hosts do not have the package \(name)", "Kubarium 的主机没有软件包 \(name)")
+            Phrase(
+                "Kubarium's hosts do not have the program or package \(name)",
+                "Kubarium 的主机没有程序或软件包 \(name)")
         case .image(let name):
             Phrase(
                 "\(name) is not in Kubarium's registries, though the real ones may have it",
@@ -48,6 +50,22 @@ extension GapLog.Entry {
         case .package(let name): output.contains { $0.contains("locate package \(name);") }
         case .setting(let name, _): output.contains { $0.contains("the effect of \(name)=") }
         case .address, .version, .image: false
+        }
+    }
+}
+
+extension [GapLog.Entry] {
+    /// Without the programs whose refusal is among them, too.
+    package var withoutRepeats: Self {
+        filter { entry in
+            guard case .package(let name) = entry.gap else { return true }
+            return !contains {
+                if case .refusal(let line) = $0.gap {
+                    line.contains("\(name): not supported")
+                } else {
+                    false
+                }
+            }
         }
     }
 }

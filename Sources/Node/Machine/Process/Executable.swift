@@ -88,7 +88,17 @@ extension SimulatedMachine {
             if status.mode & 0o111 != 0 { return candidate }
             isForbidden = true
         }
+        if !isForbidden { noteMissing(command) }
         throw isForbidden ? .permissionDenied(command) : .notInPath(command)
+    }
+
+    /// Notes a gap if a scenario's script misses `program` on a host.
+    ///
+    /// A person may have mistyped the name, but a script was written on a host that had the program.
+    package func noteMissing(_ program: String) {
+        if !isContainer, GapLog.script != nil {
+            simulation.gaps.note(.package(program), on: hostname)
+        }
     }
 
     private func load(

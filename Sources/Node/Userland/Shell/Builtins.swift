@@ -188,10 +188,11 @@ enum Builtins {
         if table[name] != nil, refused[name] == nil {
             found.append(("builtin", "a shell builtin", name))
         }
+        found += shell.process.programs(named: name, path: shell.state.value("PATH") ?? "").map {
+            ("file", $0, $0)
+        }
+        if found.isEmpty { shell.process.machine.noteMissing(name) }
         return found
-            + shell.process.programs(named: name, path: shell.state.value("PATH") ?? "").map {
-                ("file", $0, $0)
-            }
     }
 
     private static let type: Builtin = { shell, arguments, io in

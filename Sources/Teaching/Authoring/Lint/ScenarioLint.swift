@@ -31,15 +31,21 @@ struct ScenarioLint {
             }
             if !isDone { break }
         }
-        // A pod of the last set-up or solution may not have started yet.
-        session.letPodsSettle()
-        return findings + summary(of: session.simulation.gaps.entries())
+        // A pod or a job of the last set-up or solution may not have started yet.
+        session.advance(until: { false }, limit: .seconds(60))
+        return findings + summary(of: session.simulation.gaps.entries().withoutRepeats)
     }
 
     /// A line for each gap. A missing image may be a part of the lesson, and a setting or a version may not matter.
     private func summary(of gaps: [GapLog.Entry]) -> [LintFinding] {
-        gaps.map { entry in
+        let checkers = lab.steps.compactMap { step -> String? in
+            if case .script(let script)? = step.checker { script.file } else { nil }
+        }
+        return gaps.map { entry in
             switch entry.gap {
+            // Before the solution, a checker may look for a program that the learner is to make.
+            case .package where checkers.contains(entry.place?.file ?? ""):
+                finding(.remark, texts.gap(entry))
             case .refusal, .package, .address: finding(.gap, texts.gap(entry))
             case .version, .image, .setting: finding(.remark, texts.gap(entry))
             }

@@ -71,8 +71,14 @@ extension Texts {
 
     var cannotBeJudged: String {
         pick(
-            "This step cannot be judged here, because its checker needs something that Kubarium lacks. Your work may be right.",
-            "这一步在这里无法评判，因为它的检查脚本需要 Kubarium 没有的功能。你的做法可能是对的。")
+            "This step cannot be judged here, because its checker needs something that Kubarium lacks. Your work may be right. If you see a mistake in it, mend that and check again.",
+            "这一步在这里无法评判，因为它的检查脚本需要 Kubarium 没有的功能。你的做法可能是对的。如果你发现了错误，请改正后再检查一次。")
+    }
+
+    package var passedWithGap: String {
+        pick(
+            "The checker has passed, but it met something that Kubarium lacks, so it may not have seen your work:",
+            "检查脚本通过了，但它遇到了 Kubarium 没有的东西，因此可能并没有真正检查你的操作：")
     }
 
     var gapMayBeCause: String {

@@ -1,3 +1,4 @@
+import Simulation
 import Cluster
 import ContainerRuntime
 import Evidence
@@ -57,11 +58,19 @@ extension TutorCore {
 
     private func check(hasNews: Bool) -> [TutorEvent] {
         let (terminal, step) = (session.terminal(session.control.terminal), progress.stepIndex)
+        let checker = progress.step?.checker
         var events = stamping(
             progress.active.report(
                 texts, hasNews: hasNews, files: { terminal.text(ofFile: $0) }, in: console))
         noteStart()
-        guard progress.stepIndex == step else { return events + end(after: step) }
+        // A checker that fails names its gaps itself, and so does the next page.
+        let gaps = checker == nil ? [] : takeGaps()
+        guard progress.stepIndex == step else {
+            guard case .script(let script)? = checker else { return events + end(after: step) }
+            let own = gaps.filter { $0.place?.file == script.file }.prefix(5).map(texts.gap)
+            let doubt = own.isEmpty ? [] : [texts.passedWithGap] + own
+            return .of(TutorEvent.notes, doubt) + events + end(after: step)
+        }
         if progress.step?.isJudgedOnRequest == true {
             events += stumble(.error, over: progress.standing.goals?.sentences ?? [], at: step)
         }

@@ -299,10 +299,10 @@ package final class TutorCore {
     }
 
     /// The gaps that have not been taken before.
-    private func takeGaps() -> [GapLog.Entry] {
+    func takeGaps() -> [GapLog.Entry] {
         let log = session.simulation.gaps
-        return log.entries(since: exchange(&gapMark, with: log.mark)).filter {
-            $0.place == nil && toldGaps.insert($0.gap).inserted
+        return log.entries(since: exchange(&gapMark, with: log.mark)).withoutRepeats.filter {
+            toldGaps.insert($0.gap).inserted
         }
     }
 

@@ -72,7 +72,7 @@ struct RolloutHistory {
 
 extension KubectlRollout {
     @Sendable static func history(_ invocation: Invocation) async throws(KubectlError) {
-        let selection = try await invocation.select()
+        let selection = try await invocation.select(orAll: true)
         let wanted = invocation.flags.int("revision") ?? 0
         try await invocation.forEach(selection) { (info) async throws(KubectlError) in
             guard
@@ -114,7 +114,7 @@ extension KubectlRollout {
     }
 
     @Sendable static func undo(_ invocation: Invocation) async throws(KubectlError) {
-        let selection = try await invocation.select()
+        let selection = try await invocation.select(orAll: true)
         let wanted = invocation.flags.int("to-revision") ?? 0
         let dryRun = try invocation.dryRun()
         var report = try Report(invocation)

@@ -17,7 +17,7 @@ package struct HostScript: Hashable, Sendable {
         /// The first commands that have failed with a message, and last the one at which the script
         /// has ended with an error, or still stands.
         package let failures: [Failure]
-        /// For a checker, all gaps that the cluster has met so far.
+        /// For a checker, the gaps that scripts and pods have met so far.
         package var gaps: [GapLog.Entry] = []
         /// Those of them that were met while it ran.
         package var newGaps: [GapLog.Entry] = []

@@ -14,9 +14,12 @@ extension LearnerSession {
             let (mark, run) = (simulation.gaps.mark, ScriptRun(checker, on: master))
             run.stop(because: wait(for: [run]) ? .unfinished : .interrupted)
             var outcome = run.outcome
-            (outcome.gaps, outcome.newGaps) = (
-                simulation.gaps.entries(), simulation.gaps.entries(since: mark)
-            )
+            outcome.newGaps = simulation.gaps.entries(since: mark).withoutRepeats
+            // What the learner has tried on a host is no part of the scenario.
+            let hosts = cluster.machines.map(\.plan.name)
+            outcome.gaps = simulation.gaps.entries().withoutRepeats.filter {
+                $0.place != nil || !hosts.contains($0.host)
+            }
             return outcome
         }
     }
@@ -28,7 +31,7 @@ extension LearnerSession {
     func open(_ page: PageScripts) -> PageScripts.Outcome {
         let mark = simulation.gaps.mark
         var outcome = runScripts(of: page)
-        outcome.gaps = simulation.gaps.entries(since: mark)
+        outcome.gaps = simulation.gaps.entries(since: mark).withoutRepeats
         return outcome
     }
 

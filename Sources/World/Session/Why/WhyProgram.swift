@@ -80,7 +80,9 @@ struct WhyProgram: Applet {
     private func gaps(_ call: Call, where fits: (GapLog.Entry) -> Bool = { _ in true }) -> [String]
     {
         guard !control.explainsAsRelease3 else { return [] }
-        return call.simulation.gaps.entries().filter { !$0.isToldElsewhere && fits($0) }.suffix(3)
+        return call.simulation.gaps.entries().withoutRepeats.filter {
+            !$0.isToldElsewhere && fits($0)
+        }.suffix(3)
             .map {
                 (Phrase("gap    ", "缺口   ") + $0.phrase).text(in: control.language)
             }

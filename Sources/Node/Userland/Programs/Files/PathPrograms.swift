@@ -49,6 +49,7 @@ enum PathPrograms {
         for name in options.operands {
             let paths = call.process.programs(
                 named: name, path: call.process.environment["PATH"] ?? "")
+            if paths.isEmpty { call.process.machine.noteMissing(name) }
             if paths.isEmpty { status = 1 }
             try await call.print(options.has("a") ? paths : Array(paths.prefix(1)))
         }
