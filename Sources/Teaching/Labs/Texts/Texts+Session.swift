@@ -80,7 +80,6 @@ extension Texts {
             "现在 pod 可以使用 \(name)，其行为与 \(model) 相同")
     }
 
-    /// Said before a demo with a picture starts.
     package func noStamp(_ lab: Lab) -> String {
         pick(
             "this step was too long for a stamp; in place of this screen, hand in the file that `kubarium submit \(lab.label)` writes",
@@ -97,12 +96,12 @@ extension Texts {
             "当前 shell 运行在容器中，容器里没有 kubectl；输入 exit 返回")
     }
 
-    /// Asked before a lab with an unfinished attempt is opened.
     package var goBackToFinished: String {
         pick(
             "You have finished this lab. Return to its cluster and files? No starts it again, and your points stay. [Y/n] ",
             "你已完成此实验。回到它的集群和文件吗？选“否”会重新开始，已得的分数会保留。[Y/n] ")
     }
+    /// Asked before a lab with an unfinished attempt is opened.
     package var goOn: String {
         pick(
             "You have an unfinished session of this lab. Go on where you were? [Y/n] ",

@@ -32,12 +32,12 @@ extension LabSession {
             return remindOfTask()
         }
         save()
-        // After a click in the course, no typed line names the lab.
         let attempts = store?.attempts(at: lab)
         let unfinished = lab.isExam ? attempts?.numbers.last : attempts?.unfinished
         // One click must not look as if it had thrown a finished lab away.
         let finished =
             texts.isBesideLesson && asks && lab.drill == nil ? attempts?.numbers.last : nil
+        // After a click in the course, no typed line names the lab.
         let question =
             (texts.isBesideLesson ? lab.name + ": " : "")
             + (unfinished == nil ? texts.goBackToFinished : texts.goOn)

@@ -38,18 +38,14 @@ extension LearnerSession {
     /// Lets the cluster go on while a pod on a node is starting or ending, as a person waits before the next command.
     package func letPodsSettle() {
         func isUnderWay(_ pod: Value) -> Bool {
-            let isReady = (pod["status"]["conditions"].array ?? []).contains {
-                $0.text("type") == "Ready" && $0.text("status") == "True"
-            }
-            return pod["metadata"]["deletionTimestamp"] != nil
-                || pod["spec"]["nodeName"] != nil && !isReady
+            pod["metadata"]["deletionTimestamp"] != nil
+                || pod["spec"]["nodeName"] != nil && !Pod(pod).isReady
                     && ["Pending", "Running"].contains(pod["status"]["phase"].string)
         }
+        let resource = ResourceCatalog.shared.resource(called: "pods")
         for _ in 0..<Defaults.settlingSeconds {
             advance(until: { false }, limit: .seconds(1))
-            let pods = ResourceCatalog.shared.resource(called: "pods").map {
-                cluster.cachedObjects($0)
-            }
+            let pods = resource.map { cluster.cachedObjects($0) }
             if pods?.contains(where: isUnderWay) != true { return }
         }
     }
