@@ -26,7 +26,10 @@ export function openEditor(link, run) {
   });
   /** The file in the editor, and its text as the master had it last. */
   let open = { name: "", text: "" };
-  /** @type {Map<string, string>} Unsaved texts of other files. A reload keeps them, and that of the open file. */
+  /**
+   * Unsaved texts of other files, each with the text that it began from. A reload keeps them, and that of the open file.
+   * @type {Map<string, { text: string, base: string }>}
+   */
   const drafts = new Map(JSON.parse(sessionStorage.drafts ?? "[]"));
   /** @type {Set<string>} The files whose text the editor has shown. Only these may be replaced. */
   const known = new Set();
@@ -41,6 +44,7 @@ export function openEditor(link, run) {
   /** @type {(() => void)[]} */
   let erasers = [];
   const isChanged = () => editor.getValue() !== open.text;
+  const draft = () => ({ text: editor.getValue(), base: open.text });
 
   function showState() {
     $("#file-state").textContent = isChanged()
@@ -48,7 +52,7 @@ export function openEditor(link, run) {
       : files.includes(open.name) || known.has(open.name)
         ? say("saved")
         : "";
-    sessionStorage.drafts = JSON.stringify([...drafts, ...(isChanged() ? [[open.name, editor.getValue()]] : [])]);
+    sessionStorage.drafts = JSON.stringify([...drafts, ...(isChanged() ? [[open.name, draft()]] : [])]);
     for (const erase of erasers) erase();
     erasers = [];
   }
@@ -63,14 +67,20 @@ export function openEditor(link, run) {
   }
 
   /** @param {string} name */
+  function showDraft(name) {
+    const { text, base } = drafts.get(name) ?? { text: "", base: "" };
+    drafts.delete(name);
+    show({ name, text: base }, text);
+  }
+
+  /** @param {string} name */
   function choose(name) {
     if (name === open.name) return;
     // A new name for a text that has no file yet names that text.
     if (isChanged() && !known.has(open.name) && !files.includes(name) && !known.has(name) && !drafts.has(name))
       return show({ name, text: "" }, editor.getValue());
-    if (isChanged()) drafts.set(open.name, editor.getValue());
-    show({ name, text: "" }, drafts.get(name));
-    drafts.delete(name);
+    if (isChanged()) drafts.set(open.name, draft());
+    showDraft(name);
     $("#verdict").textContent = "";
     link.send("read", name);
   }
@@ -146,8 +156,7 @@ export function openEditor(link, run) {
       if (name !== open.name) return;
       known.add(name);
       if (file.text === open.text) return;
-      if (isChanged() && open.text)
-        notice(say("A command has changed {0}. Saving your text will replace that change.", name));
+      if (isChanged()) notice(say("A command has changed {0}. Saving your text will replace that change.", name));
       show(file, isChanged() ? editor.getValue() : file.text);
     },
     saved(file) {
@@ -180,11 +189,7 @@ export function openEditor(link, run) {
   return () => {
     if (unsaved !== undefined) $("#file").value = unsaved;
     if (unsaved) choose(unsaved);
-    else if (unsaved === "") {
-      const text = drafts.get("");
-      drafts.delete("");
-      show(open, text);
-    }
+    else if (unsaved === "") showDraft("");
     unsaved = undefined;
     editor.refresh();
     refresh();

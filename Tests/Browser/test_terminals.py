@@ -158,6 +158,25 @@ class TerminalTests(PageCase):
         page.click("#apply")
         page.sees(".xterm-rows", "error validating")
 
+    def test_the_editor_warns_if_a_command_has_changed_the_file_of_a_text_that_was_put_aside(self):
+        page = self.web(browser=self.browser)
+        page.click("#enter")
+        page.run("echo one > a.yaml; echo two > b.yaml; echo made$?", "made0")
+        page.click("#tools button", "Editor")
+        page.click("#files button", "a.yaml")
+        page.sees("#source", "one")
+        page.click("#source .CodeMirror")
+        page.keys("mine")
+        for name, text in [("b.yaml", "two"), ("a.yaml", "mine"), ("b.yaml", "two")]:
+            page.click("#files button", name)
+            page.sees("#source", text)
+        self.assertNotIn("has changed", page.text("#notice"))
+        page.type("echo three > a.yaml; echo wrote$?")
+        page.sees(".xterm-rows", "wrote0")
+        page.click("#files button", "a.yaml")
+        page.sees("#notice", "A command has changed a.yaml")
+        page.sees("#source", "mine")
+
 
 @unittest.skipUnless(GECKODRIVER, "geckodriver is not on the PATH")
 class FirefoxTests(TerminalTests):
