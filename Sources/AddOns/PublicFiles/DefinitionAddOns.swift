@@ -2,7 +2,7 @@ import API
 package import AddOnSupport
 
 /// Differs: cert-manager and the VerticalPodAutoscaler have only their kinds, without
-/// schemas; no controller acts on their objects. Flannel's pods are stand-ins beside Calico.
+/// schemas; no controller acts on their objects.
 extension AddOn {
     /// The add-ons that exercises install for their objects alone.
     package static let withoutControllers = [
@@ -18,11 +18,13 @@ extension AddOn {
             url:
                 "https://raw.githubusercontent.com/kubernetes/autoscaler/master/vertical-pod-autoscaler/deploy/vpa-v1-crd-gen.yaml",
             manifest: kinds(of: "autoscaling.k8s.io", ["VerticalPodAutoscaler vpa"])),
-        AddOn(
-            "flannel",
-            url: "https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml",
-            manifest: Embedded.flannel),
     ]
+
+    /// Its program needs the node, and is therefore one of the cluster's own.
+    package static let flannel = AddOn(
+        "flannel",
+        url: "https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml",
+        manifest: Embedded.flannel)
 
     /// The kinds of NGINX Gateway Fabric 2.x, which its guide installs first.
     package static let gatewayFabric2Kinds = AddOn(

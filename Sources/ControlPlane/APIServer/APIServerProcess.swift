@@ -44,7 +44,7 @@ package final class APIServerProcess: APITransport {
     package init(
         simulation: Simulation, store: any KeyValueStore, configuration: Configuration,
         kubelets: any KubeletConnection = NoKubelets(),
-        webhooks: any WebhookTransport = NoWebhooks()
+        webhooks: any WebhookTransport = NoWebhooks(), traces: TraceRecorder? = nil
     ) {
         (self.simulation, self.store, self.configuration) = (simulation, store, configuration)
         let registry = Registry(
@@ -80,7 +80,7 @@ package final class APIServerProcess: APITransport {
         let authorizer = AuthorizerUnion(
             configuration.authorizationModes.map { $0.authorizer(registry, index) })
         self.authorizer = authorizer
-        traces = TraceRecorder(simulation)
+        self.traces = traces ?? TraceRecorder(simulation)
         registry.setAdmission(
             configuration.extensionDefinitions != nil
                 ? []
@@ -111,7 +111,7 @@ package final class APIServerProcess: APITransport {
             discovery: DiscoveryCache(
                 registry, serverAddress: "\(configuration.advertiseAddress):\(configuration.port)"))
         service = KubernetesService(
-            registry: registry, configuration: configuration,
+            registry: registry, store: store, configuration: configuration,
             clusterIP: serviceRange?.first ?? "10.96.0.1")
         isReady = Confined(simulation, false)
         readiness = WaitQueue(simulation)
@@ -148,6 +148,9 @@ package final class APIServerProcess: APITransport {
     package func waitUntilReady() async throws(CancellationError) {
         while !isReady.value { try await readiness.wait() }
     }
+
+    /// Whether its caches follow etcd. They stop when its member of etcd has no leader.
+    package var followsStore: Bool { registry.feed.isRunning }
 
     /// The objects that every cluster has; tried again until the store takes them.
     private func bootstrap() async {

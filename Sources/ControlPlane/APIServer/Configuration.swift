@@ -6,6 +6,10 @@ extension APIServerProcess {
     package struct Configuration: Sendable {
         /// DER of the CAs that client certificates are checked against.
         package var clientAuthorities: [[UInt8]]
+        /// DER of further CAs for clients, which no object of the cluster shows.
+        package var hiddenAuthorities: [[UInt8]] = []
+        /// Whether other API servers may use the same etcd.
+        package var hasPeers = false
         /// Signs service-account tokens.
         package var tokenKey: SignedTokenKey
         /// The public keys whose service-account tokens are accepted.

@@ -246,6 +246,17 @@ package final class LeaderElector: Sendable {
 
     /// Leaves a Lease that is free at once; a server that does not answer leaves it as it was.
     private func release() async {
+        await withTaskGroup(of: Void.self) { group in
+            group.addTask { [self] in await giveBack() }
+            group.addTask { [simulation] in
+                try? await simulation.sleep(for: Defaults.renewDeadline / 2)
+            }
+            await group.next()
+            group.cancelAll()
+        }
+    }
+
+    private func giveBack() async {
         guard isLeader,
             var lease: Lease = try? await client.get(
                 namespace: Self.namespace, name: configuration.lease),

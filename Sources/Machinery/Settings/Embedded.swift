@@ -8,6 +8,7 @@ enum Embedded {
 --initial-advertise-peer-urls:urls --initial-cluster --key-file --listen-client-urls:urls
 --listen-metrics-urls:urls --listen-peer-urls:urls --name --peer-cert-file --peer-key-file
 --peer-trusted-ca-file --quota-backend-bytes:int --trusted-ca-file --version:bool --help:bool
+--initial-cluster-state --initial-cluster-token
 [accepted]
 --auth-token --auth-token-ttl:int --auto-compaction-mode --auto-compaction-retention
 --auto-tls:bool=false --backend-batch-interval:duration --backend-batch-limit:int
@@ -23,7 +24,7 @@ enum Embedded {
 --feature-gates=InitialCorruptCheck=true --force-new-cluster:bool
 --grpc-keepalive-interval:duration --grpc-keepalive-min-time:duration
 --grpc-keepalive-timeout:duration --heartbeat-interval:int --host-whitelist
---initial-cluster-state=new --initial-cluster-token --initial-election-tick-advance:bool
+--initial-election-tick-advance:bool
 --listen-client-http-urls:urls --log-format --log-level --log-outputs --logger=zap
 --max-concurrent-streams:int --max-learners:int --max-request-bytes:int --max-snapshots:int
 --max-txn-ops:int --max-wals:int --metrics --peer-auto-tls:bool=false --peer-cert-allowed-cn
@@ -276,12 +277,13 @@ authentication.x509.clientCAFile authorization.mode clusterDNS:list clusterDomai
 containerRuntimeEndpoint evictionHard:map evictionPressureTransitionPeriod:duration
 fileCheckFrequency:duration httpCheckFrequency:duration logging.verbosity:int maxPods:int
 registerWithTaints:list rotateCertificates:bool staticPodPath staticPodURL
+--cgroup-driver>cgroupDriver --fail-swap-on:bool>failSwapOn cgroupDriver failSwapOn:bool
 [accepted]
 --address:ip --allowed-unsafe-sysctls:list --application-metrics-count-limit:int
 --authentication-token-webhook-cache-ttl:duration
 --authorization-webhook-cache-authorized-ttl:duration
 --authorization-webhook-cache-unauthorized-ttl:duration --boot-id-file --cert-dir
---cgroup-driver=systemd --cgroup-root --cgroups-per-qos:bool --cloud-provider --config-dir
+--cgroup-root --cgroups-per-qos:bool --cloud-provider --config-dir
 --container-hints --container-log-max-files:int --container-log-max-size --containerd
 --containerd-namespace --contention-profiling:bool --cpu-cfs-quota:bool
 --cpu-cfs-quota-period:duration --cpu-manager-policy --cpu-manager-policy-options:map
@@ -291,7 +293,7 @@ registerWithTaints:list rotateCertificates:bool staticPodPath staticPodURL
 --event-storage-event-limit --eviction-max-pod-grace-period:int
 --eviction-minimum-reclaim:map --eviction-soft:map --eviction-soft-grace-period:map
 --exit-on-lock-contention:bool --experimental-allocatable-ignore-eviction:bool
---experimental-mounter-path --fail-cgroupv1:bool --fail-swap-on:bool=false
+--experimental-mounter-path --fail-cgroupv1:bool
 --feature-gates:map --global-housekeeping-interval:duration --hairpin-mode
 --healthz-bind-address:ip --healthz-port:int --hostname-override
 --housekeeping-interval:duration --image-credential-provider-bin-dir
@@ -320,7 +322,7 @@ registerWithTaints:list rotateCertificates:bool staticPodPath staticPodURL
 --topology-manager-policy-options:map --topology-manager-scope --vmodule --volume-plugin-dir
 --volume-stats-agg-period:duration address=0.0.0.0 allowedUnsafeSysctls
 authentication.webhook.cacheTTL authorization.webhook.cacheAuthorizedTTL
-authorization.webhook.cacheUnauthorizedTTL cgroupDriver=systemd cgroupRoot cgroupsPerQOS
+authorization.webhook.cacheUnauthorizedTTL cgroupRoot cgroupsPerQOS
 configMapAndSecretChangeDetectionStrategy containerLogMaxFiles containerLogMaxSize
 containerLogMaxWorkers containerLogMonitorInterval contentType cpuCFSQuota cpuCFSQuotaPeriod
 cpuManagerPolicy cpuManagerPolicyOptions cpuManagerReconcilePeriod crashLoopBackOff
@@ -328,7 +330,7 @@ enableContentionProfiling enableControllerAttachDetach enableDebugFlagsHandler
 enableDebuggingHandlers enableProfilingHandler enableServer=true enableSystemLogHandler
 enableSystemLogQuery enforceNodeAllocatable eventBurst eventRecordQPS
 evictionMaxPodGracePeriod evictionMinimumReclaim evictionSoft evictionSoftGracePeriod
-failCgroupV1 failSwapOn=false featureGates hairpinMode healthzBindAddress=127.0.0.1
+failCgroupV1 featureGates hairpinMode healthzBindAddress=127.0.0.1
 healthzPort=10248 imageGCHighThresholdPercent imageGCLowThresholdPercent imageMaximumGCAge
 imageMinimumGCAge imagePullCredentialsVerificationPolicy imageServiceEndpoint
 iptablesDropBit iptablesMasqueradeBit kernelMemcgNotification kubeAPIBurst kubeAPIQPS

@@ -797,6 +797,8 @@ docker.elastic.co/beats/filebeat: {from: .agent, tags: '[6-9].[0-19].[0-28]'}
 flannel-io/flannel:
   from: .agent
   tags: 'v0.[20-27].[0-7]'
+  is: Flannel, if its command is `flanneld`; otherwise a stand-in that keeps running
+  bin: flanneld pause /bin/bash
   start: |
     echo 'flannel is a stand-in in Kubarium: the pod network is provided already.'
     exec pause

@@ -8,8 +8,8 @@ package import Simulation
 /// ```
 /// Upstream: Calico's IPAM with its default block size of /26.
 package final class IPAM: Sendable {
-    package let pool: IPv4Block
     private struct State {
+        var pool: IPv4Block
         /// A node's own, the first one chosen by the cluster.
         var blocks: [String: [IPv4Block]] = [:]
         var owned: Set<IPv4Block> = []
@@ -22,8 +22,13 @@ package final class IPAM: Sendable {
     private let state: Confined<State>
 
     package init(_ simulation: Simulation, pool: IPv4Block) {
-        self.pool = pool
-        state = Confined(simulation, State())
+        state = Confined(simulation, State(pool: pool))
+    }
+
+    /// Another pool takes all blocks away from the nodes.
+    package var pool: IPv4Block {
+        get { state.value.pool }
+        set { if newValue != pool { state.value = State(pool: newValue) } }
     }
 
     /// Makes `block` the node's own; Calico chooses one by a hash, the cluster chooses it here.
@@ -31,6 +36,12 @@ package final class IPAM: Sendable {
         state.value.blocks[node] = [block]
         state.value.owned.insert(block)
         state.value.next[node] = firstOffset
+    }
+
+    /// Gives a node without a block the first free one, of 64 addresses at most.
+    package func admit(_ node: String) {
+        let size = IPv4Block(pool.base, prefixLength: max(26, pool.prefixLength))
+        if blocks(of: node).isEmpty, let block = freeBlock(like: size) { assign(block, to: node) }
     }
 
     /// The next free address of the node's blocks, or of a further one; nil when the pool is empty.

@@ -41,6 +41,8 @@ package struct Journey: Sendable {
         case hostDown(host: String)
         case cut(host: String, from: String)
         case noWayBack(host: String)
+        /// The host has `net.ipv4.ip_forward` off.
+        case notForwarded(host: String)
         case egressPolicy(host: String)
         case ingressPolicy(host: String)
 
@@ -50,7 +52,8 @@ package struct Journey: Sendable {
             case .accepted(let host, _), .nobodyListens(let host, _), .rejected(let host, _),
                 .dropped(let host, _), .unknownAddress(let host), .hostDown(let host),
                 .cut(let host, _),
-                .noWayBack(let host), .egressPolicy(let host), .ingressPolicy(let host):
+                .noWayBack(let host), .notForwarded(let host), .egressPolicy(let host),
+                .ingressPolicy(let host):
                 host
             }
         }

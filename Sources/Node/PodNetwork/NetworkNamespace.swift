@@ -20,6 +20,7 @@ package final class NetworkNamespace: Sendable {
         var datagramServers: [Endpoint: DatagramHandler] = [:]
         var nextEphemeralPort = 32_768
         var isUp = true
+        var isForwarding: (@Sendable () -> Bool)?
         var connections: [Int: Socket] = [:]
         var lastConnection = 0
     }
@@ -47,6 +48,12 @@ package final class NetworkNamespace: Sendable {
     package var isUp: Bool {
         get { state.value.isUp }
         set { state.value.isUp = newValue }
+    }
+
+    /// Tells whether a host passes on packets that are not its own; nil if it always does.
+    package var isForwarding: (@Sendable () -> Bool)? {
+        get { state.value.isForwarding }
+        set { state.value.isForwarding = newValue }
     }
 
     /// The interfaces, in the order of their indexes.

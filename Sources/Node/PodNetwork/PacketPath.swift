@@ -134,6 +134,9 @@ struct PacketPath {
             }
         }
         if !host.owns(walk.packet.destination.address) {
+            if host !== source, host.isForwarding?() == false {
+                throw lost(.notForwarded(host: host.name))
+            }
             hop = try self.hop(from: host, to: walk.packet.destination.address)
             let address = hop?.link.addresses.first?.address ?? host.addresses.first ?? .any
             try filter(&walk, on: host) { walk throws(SocketError) in

@@ -162,6 +162,12 @@ package final class SimulatedNetwork: Sendable {
         if isCut { state.value.cuts.insert(cut) } else { state.value.cuts.remove(cut) }
     }
 
+    /// Ends all cuts between the hosts of these names.
+    package func removeCuts(among names: [String]) {
+        let names = Set(names)
+        state.value.cuts = state.value.cuts.filter { !names.isSuperset(of: [$0.from, $0.to]) }
+    }
+
     // MARK: - Carrying
 
     /// Where a packet from `source` to `remote` ends up, and how long it takes one way.
@@ -275,6 +281,12 @@ package final class SimulatedNetwork: Sendable {
         try await sleep(route.latency)
         path.captured.show("", answer, isReply: true)
         return answer
+    }
+
+    /// Whether the hosts of both have power, and packets pass between them both ways.
+    package func connects(_ one: NetworkNamespace, _ other: NetworkNamespace) -> Bool {
+        let (one, other) = (one.host ?? one, other.host ?? other)
+        return one.isUp && other.isUp && !isCut(between: one, and: other)
     }
 
     /// Whether packets from the host `from` to the host `to` vanish.

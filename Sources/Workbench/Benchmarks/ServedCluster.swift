@@ -34,7 +34,8 @@ final class ServedCluster: Sendable {
         simulation.advance(to: RealTimeDriver.wallClock)
         let driver = RealTimeDriver(simulation)
         let listener = try GatewayListener(
-            simulation: simulation, driver: driver, identity: cluster.pki.apiServer, port: 0
+            simulation: simulation, driver: driver,
+            identity: try cluster.pki.apiServer(of: cluster.topology), port: 0
         ) { cluster.apiHandler }
         defer { listener.close() }
         guard let admin = cluster.pki.client("admin") else {

@@ -1,3 +1,4 @@
+import APIServer
 import API
 import AddOnSupport
 import Client
@@ -16,27 +17,29 @@ struct AddOnInstaller: Sendable {
         try await waitForServer()
         guard cluster.topology.hasNodes else { return }
         try await markControlPlane(client)
+        let topology = cluster.topology
+        let kubeadm = KubeadmObjects(
+            configuration: KubeadmConfiguration(topology), topology: topology)
         let texts =
-            [
-                KubeadmManifests.yaml(
-                    cluster.topology, authorityPEM: cluster.pki.authority.certificatePEM),
-                AddOnManifests.yaml(cluster.topology),
-            ]
-            + (try addOnNames().map {
-                try AddOns.named($0).fitting(cluster.topology).manifest()
-            })
-        let objects = try Manifest.documents(texts.joined(separator: "---\n"))
+            [Embedded.calico.replacing("250m", with: topology.systemRequest(250))]
+            + (try addOnNames().map { try AddOns.named($0).fitting(topology).manifest() })
+        var objects =
+            [kubeadm.clusterConfiguration]
+            + (topology.isStacked ? [kubeadm.kubeletConfiguration] : [])
+        objects += try kubeadm.clusterInfo(authorityPEM: cluster.pki.authority.certificatePEM)
+        objects += try Manifest.documents(Embedded.addOnAccess) + kubeadm.dns() + kubeadm.proxy()
+        objects += try Manifest.documents(texts.joined(separator: "---\n"))
         let definitions = objects.filter { $0.text("kind") == "CustomResourceDefinition" }
         let isCustom = { (object: Value) in
             ResourceCatalog.shared.resource(of: Self.kind(of: object)) == nil
         }
-        for object in objects where !isCustom(object) { try await create(object, client) }
+        for object in objects where !isCustom(object) { try await client.createIfMissing(object) }
         // The server needs a moment until it serves a new kind.
         if objects.contains(where: isCustom) {
             try await cluster.simulation.sleep(for: .seconds(1))
         }
         for object in objects.filter(isCustom) {
-            try await create(object, client, definedBy: definitions)
+            try await client.createIfMissing(object, definedBy: definitions)
         }
     }
 
@@ -51,7 +54,7 @@ struct AddOnInstaller: Sendable {
     func furnish(as profile: Profile) async throws {
         let client = cluster.client("owner", userAgent: "kubectl/v1.36.4")
         for object in profile.objects {
-            do { try await create(object, client) } catch let status as Status {
+            do { try await client.createIfMissing(object) } catch let status as Status {
                 throw ClusterError(
                     "the profile's \(object.text("kind")) \(object["metadata"]?.text("name") ?? ""): \(status.message)"
                 )
@@ -110,37 +113,25 @@ struct AddOnInstaller: Sendable {
         }
     }
 
-    /// A kubelet may not give itself a role; kubeadm does, with the first node.
+    /// A node of a kept cluster that has its role keeps the taints that it has.
     private func markControlPlane(_ client: KubeClient) async throws {
-        let labels: Value = [
-            "node-role.kubernetes.io/control-plane": "",
-            "node.kubernetes.io/exclude-from-external-load-balancers": "",
-        ]
-        for node in cluster.nodes where node.plan.isControlPlane {
+        let taints = KubeadmConfiguration(cluster.topology).taints
+        for name in cluster.topology.controlPlanes.map(\.name) {
             while true {
+                let node =
+                    cluster.apiServer?.registry.cached(Node.resource, name: name).map { Node($0) }
+                    ?? Node(name: name)
+                let isMarked = node.metadata.label(KubeClient.controlPlaneLabels[0]) != nil
                 do {
-                    try await client.patch(
-                        Node.self, name: node.plan.name, ["metadata": ["labels": labels]])
+                    try await client.markControlPlane(node, taints: isMarked ? [] : taints)
                     break
                 } catch {
-                    guard error.reason == .notFound else { throw error }
+                    guard error.reason == .notFound || error.reason == .conflict else {
+                        throw error
+                    }
                     try await cluster.simulation.sleep(for: Defaults.bootPoll)
                 }
             }
-        }
-    }
-
-    /// Looks first: a Service that is there would be refused for its address, not for its name.
-    private func create(_ object: Value, _ client: KubeClient, definedBy definitions: [Value] = [])
-        async throws
-    {
-        let collection = try Self.path(for: object, definitions)
-        let name = object["metadata"]["name"].string ?? ""
-        do {
-            _ = try await client.value("GET", collection + "/" + name)
-        } catch {
-            guard error.reason == .notFound else { throw error }
-            _ = try await client.value("POST", collection, body: object)
         }
     }
 
@@ -159,27 +150,6 @@ struct AddOnInstaller: Sendable {
 
     private static func kind(of object: Value) -> GroupVersionKind {
         GroupVersionKind(apiVersion: object.text("apiVersion"), kind: object.text("kind"))
-    }
-
-    /// The collection that an object is posted to.
-    private static func path(for object: Value, _ definitions: [Value]) throws -> String {
-        let kind = kind(of: object)
-        let defined = definitions.map { $0["spec"] }.first {
-            $0["group"].string == kind.group && $0["names"]["kind"].string == kind.kind
-        }
-        guard
-            let plural = ResourceCatalog.shared.resource(of: kind)?.name
-                ?? (defined ?? nil)["names"]["plural"].string
-        else {
-            throw ClusterError(
-                "no resource for \(kind)")
-        }
-        var path = kind.group.isEmpty ? "/api/" : "/apis/\(kind.group)/"
-        path += kind.version
-        if let namespace = object["metadata"]["namespace"].string {
-            path += "/namespaces/\(namespace)"
-        }
-        return path + "/" + plural
     }
 
     /// Waits until every node is Ready and every pod of kube-system Running and ready.
@@ -241,8 +211,9 @@ struct AddOnInstaller: Sendable {
             names.contains($0.metadata.name)
         }
         // Static pods, two of DNS, Calico's controllers, and two daemons for each node.
-        let expected =
-            StaticPods.components(cluster.topology).count + 2 + 1 + 2 * cluster.nodes.count
+        let staticPods =
+            (cluster.topology.etcdHosts.isEmpty ? 4 : 3) * cluster.topology.controlPlanes.count
+        let expected = staticPods + 2 + 1 + 2 * cluster.nodes.count
         let readyNodes = nodes.count { $0.status[condition: "Ready"]?.status == "True" }
         let total = 2 * cluster.nodes.count + expected
         if readyNodes < cluster.nodes.count { onProgress(nodes.count + readyNodes, total) }

@@ -23,7 +23,7 @@ package enum AddOns {
                 url:
                     "https://raw.githubusercontent.com/projectcalico/calico/v3.25.0/manifests/calico.yaml",
                 manifest: Embedded.calico),
-        ] + AddOn.withoutControllers + [.gatewayAPI, .gatewayFabric]
+        ] + AddOn.withoutControllers + [.flannel, .gatewayAPI, .gatewayFabric]
 
     /// The add-on of this name. **Throws** a sentence that lists the names.
     package static func named(_ name: String) throws(ClusterError) -> AddOn {
@@ -33,6 +33,16 @@ package enum AddOns {
             )
         }
         return addOn
+    }
+
+    /// Where hosts with repositories get the keys for them.
+    static let packageSite = OutsideWorld.Site(
+        name: "pkgs.k8s.io", aliases: ["download.docker.com"],
+        address: IPv4Address(34, 107, 204, 206),
+        distance: .milliseconds(21)
+    ) { request in
+        ["/Release.key", "/gpg"].contains(where: request.path.hasSuffix)
+            ? .text(AptSources.key.armored) : .text("404: Not Found", status: 404)
     }
 
     /// The server behind all hosts of `PublicSite`.
@@ -46,6 +56,10 @@ package enum AddOns {
 extension AddOn {
     /// The add-on with the manifest that a cluster of `topology` gets.
     package func fitting(_ topology: Topology) -> AddOn {
-        topology.earlierManifests[name].map(with(manifest:)) ?? self
+        // A ready cluster has Calico's roles from the start.
+        if name == "calico", topology.isStacked {
+            return with(manifest: KubeadmObjects.access(ofAddOn: name) + manifest())
+        }
+        return topology.earlierManifests[name].map(with(manifest:)) ?? self
     }
 }

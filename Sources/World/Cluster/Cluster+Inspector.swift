@@ -31,7 +31,8 @@ extension Cluster {
             try files.put(folder + "/config", real.cluster.kubeconfig)
         } else if let admin = pki.client("owner") {
             let config = KubeconfigText(
-                server: topology.apiURL, authorityPEM: pki.authority.certificatePEM,
+                server: topology.isStacked ? DirectTransport.url : topology.apiURL,
+                authorityPEM: pki.authority.certificatePEM,
                 user: "kubernetes-admin", identity: admin)
             try files.put(folder + "/config", config.yaml)
         }
@@ -41,7 +42,7 @@ extension Cluster {
         return [
             "PATH": folder + ":/usr/sbin:/usr/bin:/usr/local/sbin:/usr/local/bin",
             "KUBECONFIG": folder + "/config",
-            "ETCDCTL_ENDPOINTS": topology.etcdURLs.joined(separator: ","),
+            "ETCDCTL_ENDPOINTS": topology.etcdClientURLs.joined(separator: ","),
             "ETCDCTL_CACERT": folder + "/ca.crt", "ETCDCTL_CERT": folder + "/client.crt",
             "ETCDCTL_KEY": folder + "/client.key",
         ]

@@ -32,6 +32,10 @@ package final class Cluster: Sendable {
     package let store: EtcdMember
     /// The etcd of several members; nil if there is one.
     package let etcdGroup: EtcdGroup?
+    /// The members of `etcdGroup` that are pods.
+    let stackedEtcd: StackedEtcd?
+    /// Calico's addresses.
+    let ipam: IPAM
     /// The real etcd that is used instead of it.
     private let external: (etcd: any EtcdService, record: WorldRecord)?
     /// How the API server reaches the members of `etcdGroup`.
@@ -42,7 +46,10 @@ package final class Cluster: Sendable {
     /// In the order of `Topology.machines`.
     private let hosts: Confined<[ClusterNode]>
     private let positions: [String: Int]
-    private let server: Confined<APIServerProcess?>
+    /// The API servers that answer, with the names of their machines. **Order**: as they became ready.
+    let servers: Confined<[(host: String, server: APIServerProcess)]>
+    /// Where several API servers keep their traces together.
+    let sharedTraces: TraceRecorder?
     /// What its programs and objects set, but Kubarium does not simulate.
     package let settingNotes: SettingNotes
     let serverTrust: ServerTrust
@@ -72,11 +79,14 @@ package final class Cluster: Sendable {
         network = SimulatedNetwork(simulation)
         real = storage.real.map { RealLink($0, simulation) }
         images = ImageRegistry(simulation)
-        (server, settingNotes) = (Confined(simulation, nil), SettingNotes(simulation))
+        (servers, settingNotes) = (Confined(simulation, []), SettingNotes(simulation))
+        sharedTraces = topology.isStacked ? TraceRecorder(simulation) : nil
+        ipam = IPAM(simulation, pool: topology.podNetwork)
         (etcdStarts, storeReplacements) = (WaitQueue(simulation), Confined(simulation, 0))
         outside = try OutsideWorld(network, topology)
         if let refusal = Self.refusal(of: topology, storage) { throw ClusterError(refusal) }
         etcdGroup = try EtcdGroup(topology, network, directory: storage.directory)
+        stackedEtcd = StackedEtcd(etcdGroup)
         webhookSlot = Confined(simulation, nil)
         directory = storage.directory
         (diskSlot, notes) = (Confined(simulation, nil), Confined(simulation, []))
@@ -100,14 +110,23 @@ package final class Cluster: Sendable {
         let networks = topology.machines.map { [network] in
             network.makeHost($0.name, addresses: [$0.address])
         }
-        balancer = etcdGroup?.balancer(
-            for: networks[topology.nodes.firstIndex(where: \.isControlPlane) ?? 0])
+        balancer =
+            topology.isStacked
+            ? nil
+            : etcdGroup?.balancer(
+                for: networks[topology.nodes.firstIndex(where: \.isControlPlane) ?? 0])
         try registerImages()
         do {
             let factory = try HostFactory(self)
             hosts.value = try topology.machines.enumerated().map { index, plan in
                 try factory.make(
-                    plan, network: networks[index], isMember: index < topology.nodes.count)
+                    plan, network: networks[index],
+                    isMember: index < topology.nodes.count && !topology.isBare)
+            }
+            if !topology.isBare {
+                try stackedEtcd?.found(
+                    on: nodes.filter(\.plan.isControlPlane),
+                    directory: KubeadmConfiguration(topology).etcdDirectory)
             }
         } catch { throw ClusterError("cannot set up the machines: \(error)") }
     }
@@ -137,7 +156,7 @@ package final class Cluster: Sendable {
     package var etcd: any EtcdService {
         if let external { return external.etcd }
         if let balancer { return balancer }
-        return store
+        return etcdGroup?.members.first(where: \.isRunning) ?? store
     }
 
     /// Each member of etcd, for those who ask it by itself; a real etcd has no members here.
@@ -164,7 +183,16 @@ package final class Cluster: Sendable {
     /// The nodes, and the machine that has not joined at the start.
     package var machines: [ClusterNode] { hosts.value }
 
-    /// The node that the learner sits at.
+    /// The machine that the learner sits at.
+    package var terminalMachine: ClusterNode { node(topology.terminalMachine.name) ?? controlPlane }
+
+    /// The machines that have a control plane now; if none has, the first one that should.
+    package var controlPlanes: [ClusterNode] {
+        let found = topology.isStacked ? machines.filter(\.hostsControlPlane) : []
+        return found.isEmpty ? [controlPlane] : found
+    }
+
+    /// The first node of the control plane.
     package var controlPlane: ClusterNode {
         machines.first(where: \.plan.isControlPlane) ?? machines[0]
     }
@@ -172,16 +200,22 @@ package final class Cluster: Sendable {
     /// The machine with this host name.
     package func node(_ name: String) -> ClusterNode? { positions[name].map { machines[$0] } }
 
-    /// The server that answers now; nil while its container does not run.
-    package internal(set) var apiServer: APIServerProcess? {
-        get { server.value }
-        set { server.value = newValue }
+    /// The server that answers now; nil while no container of one runs. Of several, one whose etcd has a leader.
+    package var apiServer: APIServerProcess? {
+        let all = servers.value
+        return (all.count > 1 ? all.first(where: \.server.followsStore) ?? all[0] : all.first)?
+            .server
+    }
+
+    /// The API server that answers on the machine `name`.
+    package func apiServer(on name: String) -> APIServerProcess? {
+        servers.value.first { $0.host == name }?.server
     }
 
     /// How the API server reaches admission webhooks.
     package var webhooks: ClusterWebhooks {
         if let webhooks = webhookSlot.value { return webhooks }
-        let webhooks = ClusterWebhooks(cluster: self, simulation: simulation)
+        let webhooks = ClusterWebhooks(cluster: self, host: controlPlane.network)
         webhookSlot.value = webhooks
         return webhooks
     }
@@ -189,6 +223,17 @@ package final class Cluster: Sendable {
     /// Where the API server listens on the simulated network.
     package var apiEndpoint: PodNetwork.Endpoint {
         PodNetwork.Endpoint(topology.controlPlane.address, topology.apiPort)
+    }
+
+    /// Where the programs of a node's network find the API server, before any Service works.
+    ///
+    /// Differs: where control-plane nodes can come and go, kube-proxy and the pod network take the address of the
+    /// API from the kubelet's kubeconfig.
+    func apiEndpoint(of namespace: NetworkNamespace) -> PodNetwork.Endpoint {
+        guard topology.isStacked, let files = node((namespace.host ?? namespace).name)?.files,
+            let url = files.text(KubeletFiles.kubeconfig)?.firstMatch(of: /server: (\S+)/)?.1
+        else { return apiEndpoint }
+        return ServerAddress(String(url))?.endpoint(in: files) ?? apiEndpoint
     }
 
     /// A way to the API server from `namespace`, with the client certificate `chain`.
@@ -204,7 +249,9 @@ package final class Cluster: Sendable {
     package func client(_ name: String, userAgent: String) -> KubeClient {
         let chain = pki.client(name)?.chain ?? []
         return KubeClient(
-            transport: transport(from: controlPlane.network, certificateChain: chain),
+            transport: topology.isStacked
+                ? DirectTransport(cluster: self, chain: chain)
+                : transport(from: controlPlane.network, certificateChain: chain),
             simulation: simulation, userAgent: userAgent)
     }
 
@@ -241,7 +288,7 @@ package final class Cluster: Sendable {
                     + "own images are lost at exit (--data-dir keeps them)")
         }
         let reboot = Reboot(cluster: self)
-        try etcdGroup?.start()
+        if !topology.isStacked { try etcdGroup?.start() }
         let (boot, hasPods) = (simulation.now, reboot.recallPods(try reboot.keptPods()))
         // Kept files may stop the control plane, even if no pod of it is recorded any more.
         let isReboot = hasPods || disks?.hasChangedFiles == true
@@ -252,6 +299,7 @@ package final class Cluster: Sendable {
             }
         }
         for machine in machines { machine.powerOn() }
+        if topology.isBare { return }
         let installer = AddOnInstaller(cluster: self, onProgress: onProgress)
         do {
             try simulation.run(limit: Defaults.bootLimit * 2 + (topology.profile?.age ?? .zero)) {

@@ -12,11 +12,19 @@ import Simulation
 package final class ClusterWebhooks: WebhookTransport {
     private let simulation: Simulation
     private let cluster: Cluster
+    private let host: NetworkNamespace
     private let outside: Confined<(any WebhookTransport)?>
 
-    init(cluster: Cluster, simulation: Simulation) {
-        (self.cluster, self.simulation) = (cluster, simulation)
-        outside = Confined(simulation, nil)
+    init(
+        cluster: Cluster, host: NetworkNamespace, outside: Confined<(any WebhookTransport)?>? = nil
+    ) {
+        (self.cluster, simulation, self.host) = (cluster, cluster.simulation, host)
+        self.outside = outside ?? Confined(cluster.simulation, nil)
+    }
+
+    /// The same for the API server on another machine.
+    func calling(from host: NetworkNamespace) -> ClusterWebhooks {
+        ClusterWebhooks(cluster: cluster, host: host, outside: outside)
     }
 
     /// The transport for webhooks given by URL; nil if not available.
@@ -72,7 +80,6 @@ package final class ClusterWebhooks: WebhookTransport {
         _ body: [UInt8], _ endpoint: PodNetwork.Endpoint, _ serverName: String,
         _ target: WebhookTarget
     ) async throws(WebhookFailure) -> [UInt8] {
-        let host = cluster.controlPlane.network
         let connection: Connection
         do { connection = try await host.connect(to: endpoint) } catch {
             throw WebhookFailure("dial tcp \(endpoint): connect: \(error.text.lowercased())")

@@ -21,6 +21,8 @@ package struct ComponentTransport: APITransport {
         var certificateChain: [[UInt8]]
         /// The server with which a handshake was made; a connection outlasts its certificates.
         weak var verified: APIPort?
+        /// The server behind a load balancer to which its connection leads.
+        var backend: PodNetwork.Endpoint?
     }
 
     /// Takes one request through the server.
@@ -58,15 +60,28 @@ package struct ComponentTransport: APITransport {
             throw .unreachable("dial tcp \(server): \(Self.goText(error))")
         }
         try await pause(route.latency)
-        guard let port = route.offer as? APIPort else {
-            throw .unreachable("dial tcp \(server): connect: connection refused")
+        let relay = route.offer as? Frontend
+        let onward = try await relay?.route(keeping: state.value.backend)
+        if let onward {
+            state.value.backend = onward.endpoint
+            try await pause(onward.latency)
+        }
+        guard let port = (onward ?? route).offer as? APIPort else {
+            throw .unreachable(
+                relay == nil ? "dial tcp \(server): connect: connection refused" : "EOF")
         }
         if let verification, state.value.verified !== port {
             if let problem = verification(port.certificate.chain) { throw .unreachable(problem) }
             state.value.verified = port
         }
         let response = await port.server.handle(request)
-        try await pause(route.latency)
+        let isConnected: @Sendable () -> Bool = { [namespace] in
+            namespace.network.connects(namespace, route.namespace) && relay?.isOpen != false
+                && namespace.network.connects(route.namespace, (onward ?? route).namespace)
+        }
+        if case .watch(let stream) = response.body { stream.depend(on: isConnected) }
+        try await pause(route.latency + (onward?.latency ?? .zero))
+        guard isConnected() else { throw .unreachable("http2: client connection lost") }
         return response
     }
 

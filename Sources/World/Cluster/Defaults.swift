@@ -21,14 +21,21 @@ enum Defaults {
     static let keptBlockBytes = 32 << 10
     /// The directory of the master that `--workspace` mirrors.
     static let home = "/root"
-    /// How long `kubeadm join` waits for the kubelet's certificate.
-    static let joinLimit: Duration = .minutes(4)
+    /// How long kubeadm waits for the kubelet, for its certificate, or for the control plane.
+    static let kubeadmWaitLimit: Duration = .minutes(4)
+    /// How long kubeadm tries a call to the API or to etcd, and how often it tries anything.
+    static let kubeadmCallLimit: Duration = .minutes(1)
+    static let kubeadmPoll: Duration = .milliseconds(500)
+    /// How long pods last on a node whose kubelet and runtime have different cgroup drivers.
+    static let cgroupConflictPeriod: Duration = .seconds(100)
     /// How long `kubeadm upgrade` waits for a component.
     static let upgradeLimit: Duration = .minutes(5)
     /// The least time between two attempts of a kubelet to renew its certificate.
     static let rotationPause: Duration = .minutes(1)
     /// How long a starting API server tries to reach etcd. Source: apiserver storagebackend `dialTimeout`.
     static let etcdDialTimeout: Duration = .seconds(20)
+    /// How long an API server works on a request.
+    static let requestLimit: Duration = .minutes(1)
     /// **Unit**: nodes that get a range for their pods.
     static let podRangesMax = 1024
 

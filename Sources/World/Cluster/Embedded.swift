@@ -147,6 +147,21 @@ spec:
         imagePullPolicy: IfNotPresent
 
 """###
+    static let `certificatesAccess`: String = ###"""
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: "kubeadm:kubeadm-certs", namespace: kube-system}
+rules:
+- {apiGroups: [""], resources: [secrets], resourceNames: [kubeadm-certs], verbs: [get]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: "kubeadm:kubeadm-certs", namespace: kube-system}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: "kubeadm:kubeadm-certs"}
+subjects:
+- {kind: Group, name: "system:bootstrappers:kubeadm:default-node-token"}
+
+"""###
     static let `clusterConfiguration`: String = ###"""
 apiServer: {}
 apiVersion: kubeadm.k8s.io/v1beta4
@@ -162,13 +177,45 @@ etcd:
     dataDir: /var/lib/etcd
 imageRepository: registry.k8s.io
 kind: ClusterConfiguration
-kubernetesVersion: %KUBERNETES_VERSION%
 networking:
-  dnsDomain: %CLUSTER_DOMAIN%
-  podSubnet: %POD_NETWORK%
-  serviceSubnet: %SERVICE_NETWORK%
+  dnsDomain: cluster.local
+  serviceSubnet: 10.96.0.0/12
 proxy: {}
 scheduler: {}
+
+"""###
+    static let `clusterInfo`: String = ###"""
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: cluster-info, namespace: kube-public}
+data:
+  kubeconfig: |
+    apiVersion: v1
+    clusters:
+    - cluster:
+        certificate-authority-data: %AUTHORITY_DATA%
+        server: %API_URL%
+      name: ""
+    contexts: null
+    current-context: ""
+    kind: Config
+    preferences: {}
+    users: null
+
+"""###
+    static let `componentConfigs`: String = ###"""
+_____________________________________________________________________
+
+The table below shows the current state of component configs as understood by this version of kubeadm.
+Configs that have a "yes" mark in the "MANUAL UPGRADE REQUIRED" column require manual config upgrade or
+resetting to kubeadm defaults before a successful upgrade can be performed. The version to manually
+upgrade to is denoted in the "PREFERRED VERSION" column.
+
+API GROUP                 CURRENT VERSION   PREFERRED VERSION   MANUAL UPGRADE REQUIRED
+kubeproxy.config.k8s.io   v1alpha1          v1alpha1            no
+kubelet.config.k8s.io     v1beta1           v1beta1             no
+_____________________________________________________________________
+
 
 """###
     static let `coredns`: String = ###"""
@@ -261,6 +308,86 @@ spec:
         configMap: {name: coredns, items: [{key: Corefile, path: Corefile}]}
 
 """###
+    static let `haproxyApiServers`: String = ###"""
+frontend kubernetes
+    bind *:6443
+    mode tcp
+    default_backend apiservers
+
+backend apiservers
+    mode tcp
+    balance roundrobin
+    option httpchk GET /healthz
+
+"""###
+    static let `haproxy`: String = ###"""
+global
+    log stdout format raw local0
+
+defaults
+    log global
+    mode http
+    timeout connect 5s
+    timeout client 1h
+    timeout server 1h
+
+"""###
+    static let `initConfiguration`: String = ###"""
+apiVersion: kubeadm.k8s.io/v1beta4
+bootstrapTokens:
+- groups:
+  - system:bootstrappers:kubeadm:default-node-token
+  token: abcdef.0123456789abcdef
+  ttl: 24h0m0s
+  usages:
+  - signing
+  - authentication
+kind: InitConfiguration
+localAPIEndpoint:
+  advertiseAddress: 1.2.3.4
+  bindPort: 6443
+nodeRegistration:
+  criSocket: unix:///var/run/containerd/containerd.sock
+  imagePullPolicy: IfNotPresent
+  imagePullSerial: true
+  name: node
+  taints: null
+timeouts:
+  controlPlaneComponentHealthCheck: 4m0s
+  discovery: 5m0s
+  etcdAPICall: 2m0s
+  kubeletHealthCheck: 4m0s
+  kubernetesAPICall: 1m0s
+  tlsBootstrap: 5m0s
+  upgradeManifests: 5m0s
+
+"""###
+    static let `joinConfiguration`: String = ###"""
+apiVersion: kubeadm.k8s.io/v1beta4
+caCertPath: /etc/kubernetes/pki/ca.crt
+discovery:
+  bootstrapToken:
+    apiServerEndpoint: kube-apiserver:6443
+    token: abcdef.0123456789abcdef
+    unsafeSkipCAVerification: true
+  tlsBootstrapToken: abcdef.0123456789abcdef
+kind: JoinConfiguration
+nodeRegistration:
+  criSocket: unix:///var/run/containerd/containerd.sock
+  imagePullPolicy: IfNotPresent
+  imagePullSerial: true
+  name: node
+  taints: null
+timeouts:
+  controlPlaneComponentHealthCheck: 4m0s
+  discovery: 5m0s
+  etcdAPICall: 2m0s
+  kubeletHealthCheck: 4m0s
+  kubernetesAPICall: 1m0s
+  tlsBootstrap: 5m0s
+  upgradeManifests: 5m0s
+
+"""###
     static let `kubeProxy`: String = ###"""
 apiVersion: v1
 kind: ServiceAccount
@@ -308,33 +435,7 @@ spec:
         configMap: {name: kube-proxy}
 
 """###
-    static let `kubeadmObjects`: String = ###"""
-apiVersion: v1
-kind: ConfigMap
-metadata: {name: kubeadm-config, namespace: kube-system}
-data:
-  ClusterConfiguration: |
-    %CLUSTER_CONFIGURATION%
----
-apiVersion: v1
-kind: ConfigMap
-metadata: {name: cluster-info, namespace: kube-public}
-data:
-  kubeconfig: |
-    apiVersion: v1
-    clusters:
-    - cluster:
-        certificate-authority-data: %AUTHORITY_DATA%
-        server: %API_URL%
-      name: ""
-    contexts: null
-    current-context: ""
-    kind: Config
-    preferences: {}
-    users: null
-
-"""###
-    static let `kubeletConfig`: String = ###"""
+    static let `kubeletConfigShort`: String = ###"""
 apiVersion: kubelet.config.k8s.io/v1beta1
 authentication:
   anonymous:
@@ -342,14 +443,10 @@ authentication:
   webhook:
     enabled: true
   x509:
-    clientCAFile: %AUTHORITY_FILE%
+    clientCAFile: /etc/kubernetes/pki/ca.crt
 authorization:
   mode: Webhook
 cgroupDriver: systemd
-clusterDNS:
-- %DNS_SERVICE%
-clusterDomain: %CLUSTER_DOMAIN%
-containerRuntimeEndpoint: unix:///run/containerd/containerd.sock
 evictionPressureTransitionPeriod: 0s
 fileCheckFrequency: 0s
 httpCheckFrequency: 0s
@@ -358,6 +455,54 @@ logging:
   verbosity: 0
 rotateCertificates: true
 staticPodPath: /etc/kubernetes/manifests
+
+"""###
+    static let `kubeletConfig`: String = ###"""
+apiVersion: kubelet.config.k8s.io/v1beta1
+authentication:
+  anonymous:
+    enabled: false
+  webhook:
+    cacheTTL: 0s
+    enabled: true
+  x509:
+    clientCAFile: /etc/kubernetes/pki/ca.crt
+authorization:
+  mode: Webhook
+  webhook:
+    cacheAuthorizedTTL: 0s
+    cacheUnauthorizedTTL: 0s
+cgroupDriver: systemd
+containerRuntimeEndpoint: ""
+cpuManagerReconcilePeriod: 0s
+crashLoopBackOff: {}
+evictionPressureTransitionPeriod: 0s
+fileCheckFrequency: 0s
+healthzBindAddress: 127.0.0.1
+healthzPort: 10248
+httpCheckFrequency: 0s
+imageMaximumGCAge: 0s
+imageMinimumGCAge: 0s
+kind: KubeletConfiguration
+logging:
+  flushFrequency: 0
+  options:
+    json:
+      infoBufferSize: "0"
+    text:
+      infoBufferSize: "0"
+  verbosity: 0
+memorySwap: {}
+nodeStatusReportFrequency: 0s
+nodeStatusUpdateFrequency: 0s
+rotateCertificates: true
+runtimeRequestTimeout: 0s
+shutdownGracePeriod: 0s
+shutdownGracePeriodCriticalPods: 0s
+staticPodPath: /etc/kubernetes/manifests
+streamingConnectionIdleTimeout: 0s
+syncFrequency: 0s
+volumeStatsAggPeriod: 0s
 
 """###
 }

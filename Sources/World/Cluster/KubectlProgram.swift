@@ -68,6 +68,12 @@ private struct KubectlDialer {
 
     func dial(_ config: KubectlConfig) throws(KubectlError) -> any APITransport {
         if let real = cluster.real, config.server == real.cluster.server { return real }
+        let chain = cluster.kubectlMemory.chain(in: config.clientCertificate ?? []) {
+            PEM.decode(String(decoding: $0, as: UTF8.self), type: "CERTIFICATE")
+        }
+        if config.server == DirectTransport.url, cluster.topology.isStacked {
+            return DirectTransport(cluster: cluster, chain: chain, token: config.token)
+        }
         guard let address = ServerAddress(config.server) else {
             throw .message("parse \"\(config.server)\": no host in the server's URL")
         }
@@ -80,9 +86,6 @@ private struct KubectlDialer {
                 return Unreachable(reason: "dial tcp \(endpoint): connect: connection refused")
             }
             throw .message("the server at \(endpoint) speaks HTTPS: use https://")
-        }
-        let chain = cluster.kubectlMemory.chain(in: config.clientCertificate ?? []) {
-            PEM.decode(String(decoding: $0, as: UTF8.self), type: "CERTIFICATE")
         }
         var transport = cluster.transport(
             from: process.network, to: endpoint, certificateChain: chain)

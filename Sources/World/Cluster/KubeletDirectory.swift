@@ -8,6 +8,8 @@ import Simulation
 /// Connects the API server to kubelets, over the network to port 10250 of each node.
 struct KubeletDirectory: KubeletConnection {
     let cluster: Cluster
+    /// The API server's machine.
+    let origin: NetworkNamespace
     let simulation: Simulation
     /// What the API server shows to kubelets, and to extension API servers.
     let kubeletClient: [[UInt8]]
@@ -56,7 +58,7 @@ struct KubeletDirectory: KubeletConnection {
         _ request: APIRequest, to backend: ProxyBackend
     ) async throws(Status) -> APIResponse {
         try await BackendProxy(
-            simulation: simulation, network: cluster.controlPlane.network,
+            simulation: simulation, network: origin,
             kubeletClient: kubeletClient,
             frontProxyClient: frontProxyClient
         ).send(request, to: backend)
@@ -101,7 +103,7 @@ struct KubeletDirectory: KubeletConnection {
         let endpoint = PodNetwork.Endpoint(node.plan.address, Node.kubeletPort)
         let route: SimulatedNetwork.Route
         do {
-            route = try cluster.network.route(from: cluster.controlPlane.network, to: endpoint)
+            route = try cluster.network.route(from: origin, to: endpoint)
         } catch {
             throw UnreachableKubelet(
                 host: "\(endpoint)", failure: "dial tcp \(endpoint): i/o timeout")

@@ -12,6 +12,11 @@ import Simulation
 /// cpus: 2                                  # of each machine
 /// memory: 4Gi
 /// etcdMembers: 3
+/// controlPlanes: 3                         # the first machines
+/// loadBalancer: lb                         # one more machine, in front of them
+/// spare: extra                             # the machine that has not joined
+/// bare: true                               # no cluster, and none of its software
+/// kubernetesVersion: v1.35.4
 /// addOns: [metrics-server]
 /// age: 19h                                 # how long the objects have been there
 /// defaultStorageClass: local-path          # of an add-on
@@ -26,6 +31,11 @@ package struct Profile: Hashable, Sendable {
     package let text: String
     private var machines = Topology.document.nodes.map(\.name)
     private var etcdMembers = 1
+    private var controlPlanes = 1
+    private var loadBalancer: String?
+    private var spare: String?
+    private var isBare = false
+    private var version: KubernetesVersion?
     private var cpus: Int?
     /// **Unit**: bytes.
     private var memory: Int?
@@ -59,13 +69,16 @@ package struct Profile: Hashable, Sendable {
         if let refusal = Topology.refusal(nodeCount: machines.count, etcdMembers: etcdMembers) {
             throw ClusterError(refusal)
         }
+        if let problem = conflict(in: head, hasObjects: documents.count > 1) {
+            throw ClusterError(problem)
+        }
         if let problem = network?.problem(in: topology) {
             throw ClusterError("network: " + problem)
         }
         let names = topology.machines.map(\.name) + topology.etcdHosts.map(\.name)
         guard Set(names).count == names.count else {
             throw ClusterError(
-                "machines: two machines have the same name; one more is called \(topology.machines.last?.name ?? "")"
+                "machines: two machines have the same name; one more is called \(topology.spareMachine?.name ?? loadBalancer ?? "")"
             )
         }
         for object in documents.dropFirst() { objects.append(try Self.placed(object)) }
@@ -103,6 +116,23 @@ package struct Profile: Hashable, Sendable {
         case "etcdMembers":
             guard let count = value.int else { throw ClusterError("etcdMembers is a number") }
             etcdMembers = count
+        case "controlPlanes":
+            guard let count = value.int, (1...7).contains(count) else {
+                throw ClusterError("controlPlanes is a number from 1 to 7")
+            }
+            controlPlanes = count
+        case "loadBalancer", "spare":
+            guard let host = value.string, Self.isHostName(host) else {
+                throw ClusterError("\(name) is a host name")
+            }
+            if name == "spare" { spare = host } else { loadBalancer = host }
+        case "bare":
+            guard let isSo = value.bool else { throw ClusterError("\(name) is true or false") }
+            isBare = isSo
+        case "kubernetesVersion":
+            var any = Topology.document
+            any.hasRepositories = true
+            version = try any.version(GoText.plain(value))
         case "cpus":
             guard let count = value.int, (1...64).contains(count) else {
                 throw ClusterError("cpus is a number from 1 to 64")
@@ -137,9 +167,33 @@ package struct Profile: Hashable, Sendable {
             defaultStorageClass = text
         default:
             throw ClusterError(
-                "unknown field \(name); there are: machines, cpus, memory, etcdMembers, addOns, age, network, system, taintsControlPlane, defaultStorageClass"
+                "unknown field \(name); there are: machines, cpus, memory, etcdMembers, controlPlanes, loadBalancer, spare, bare, kubernetesVersion, addOns, age, network, system, taintsControlPlane, defaultStorageClass"
             )
         }
+    }
+
+    /// Why the fields of `head` do not go together; nil if they do.
+    private func conflict(in head: Value, hasObjects: Bool) -> String? {
+        if controlPlanes > machines.count { return "controlPlanes is more than there are machines" }
+        if controlPlanes > 1, loadBalancer == nil { return "controlPlanes needs a loadBalancer" }
+        if isBare, hasObjects { return "bare machines have no cluster for objects" }
+        let exclusions = [
+            ("loadBalancer", loadBalancer != nil, ["etcdMembers", "network"]),
+            ("spare", spare != nil, ["network"]),
+            (
+                "bare", isBare,
+                [
+                    "etcdMembers", "controlPlanes", "spare", "kubernetesVersion", "addOns", "age",
+                    "defaultStorageClass", "taintsControlPlane",
+                ]
+            ),
+        ]
+        for (name, isSet, others) in exclusions where isSet {
+            if let other = others.first(where: { head[$0] != nil }) {
+                return "\(name) excludes \(other)"
+            }
+        }
+        return nil
     }
 
     static func isHostName(_ word: String) -> Bool {
@@ -169,6 +223,20 @@ package struct Profile: Hashable, Sendable {
         var topology = Topology(nodeCount: machines.count, etcdMembers: etcdMembers)
         for (index, name) in machines.enumerated() { topology.nodes[index].name = name }
         network?.apply(to: &topology)
+        for index in topology.nodes.indices.prefix(controlPlanes) {
+            topology.nodes[index].isControlPlane = true
+        }
+        (topology.isBare, topology.hasRepositories) = (isBare, isBare || version != nil)
+        topology.kubernetesVersion = (version ?? .usual).description
+        if let spare {
+            topology.spare = topology.spareMachine
+            topology.spare?.name = spare
+        }
+        topology.balancer = loadBalancer.map {
+            Topology.Node(
+                name: $0, address: IPv4Address(192, 168, 2, 200), isControlPlane: false,
+                podBlock: IPv4Block(IPv4Address(10, 244, 255, 0), prefixLength: 26), podOffset: 1)
+        }
         topology.hardware.cpus = cpus ?? topology.hardware.cpus
         topology.hardware.memoryBytes = memory ?? topology.hardware.memoryBytes
         topology.profile = self

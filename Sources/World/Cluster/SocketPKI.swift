@@ -26,9 +26,10 @@ package struct SocketPKI: Sendable {
     ) throws(PKIError) {
         authority = try SocketAuthority(beside: pki.authority, clientsNow: clientsNow)
         etcdAuthority = try SocketAuthority(beside: pki.etcdAuthority, clientsNow: clientsNow)
+        let names = KubeadmConfiguration(topology).serverNames
         apiServer = try authority.issue(
-            commonName: "kube-apiserver", names: topology.apiServerNames,
-            addresses: topology.apiServerAddresses, for: .server)
+            commonName: "kube-apiserver", names: names.dns, addresses: names.addresses, for: .server
+        )
         admin = try authority.issue(
             commonName: "kubernetes-admin", organizations: ["system:masters"], for: .client)
         let master = topology.controlPlane

@@ -59,14 +59,16 @@ struct SystemImages {
 
     func register(in registry: ImageRegistry) throws(FileError) {
         let oldProxy = Self.components(ProxyComponent.oldVersion).suffix(1)
-        for entry in Topology.patchVersions.flatMap(Self.components) + oldProxy + Self.others {
+        for entry in topology.versions.map(\.description).flatMap(Self.components) + oldProxy
+            + Self.others
+        {
             guard let reference = ImageReference(entry.image) else { throw .invalid }
             let files = try bases.bare(programs: [])
             // Static pods name their program without a path; kube-proxy's is in /usr/local/bin.
             try files.makeDirectory("/usr/local/bin", withParents: true)
             for name in entry.programs {
                 try files.addProgram(
-                    entry.version.map { topology.program(name, $0) } ?? name, at: "/" + name)
+                    entry.version.map { Topology.program(name, $0) } ?? name, at: "/" + name)
                 try files.link("/usr/local/bin/" + name, to: "/" + name)
             }
             let config = Image.Config(entrypoint: ["/" + entry.programs[0]])

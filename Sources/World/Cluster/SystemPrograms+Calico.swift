@@ -1,19 +1,37 @@
+import API
+import APIServer
 import CNI
+import Encoding
 import Machine
 import PodNetwork
 import Proxy
 import Simulation
+import Userland
 
 /// The program that sets up a node's pod network.
 extension SystemPrograms {
     /// Writes the node's CNI configuration at each start, then enforces the network policies.
     static func runCalicoNode(_ cluster: Cluster, _ process: Process) async throws {
         guard let node = cluster.node(process.network.name) else { return }
+        if cluster.topology.isBare { try admit(node, cluster) }
         try node.files.put(CNINetwork.configurations + "/10-calico.conflist", calicoNetwork)
         await PolicyAgent(
             client: inClusterClient(cluster, process, direct: true), host: process.network,
             nodeName: process.network.name
         ).run()
+    }
+
+    /// Calico takes its pool from kubeadm's configuration, and turns forwarding on by itself.
+    private static func admit(_ node: ClusterNode, _ cluster: Cluster) throws {
+        let map = cluster.apiServer?.registry.cached(
+            ConfigMap.resource, namespace: "kube-system", name: "kubeadm-config")
+        let configuration = KubeadmConfiguration.Document.parse(
+            map["data"]["ClusterConfiguration"].string ?? "")
+        cluster.ipam.pool =
+            configuration["networking"]["podSubnet"].string.flatMap { IPv4Block($0) }
+            ?? IPv4Block(IPv4Address(192, 168, 0, 0), prefixLength: 16)
+        cluster.ipam.admit(node.plan.name)
+        try HostKernel(node.files).set(HostKernel.forwarding, to: "1")
     }
 
     private static let calicoNetwork = """

@@ -42,17 +42,18 @@ enum SystemPrograms {
         }
         func add<Kind: Component>(_: Kind.Type, _ versions: [String]) {
             for version in versions {
-                catalog[cluster.topology.program(Kind.table.program, version)] =
+                catalog[Topology.program(Kind.table.program, version)] =
                     ComponentRunner<Kind>(cluster: cluster, version: version)
             }
         }
-        add(EtcdComponent.self, [cluster.topology.kubernetesVersion])
-        add(APIServerComponent.self, Topology.patchVersions)
-        add(ControllerManagerComponent.self, Topology.patchVersions)
-        add(SchedulerComponent.self, Topology.patchVersions)
-        add(ProxyComponent.self, Topology.patchVersions + [ProxyComponent.oldVersion])
+        let versions = cluster.topology.versions.map(\.description)
+        add(EtcdComponent.self, [Schema.kubernetesVersion])
+        add(APIServerComponent.self, versions)
+        add(ControllerManagerComponent.self, versions)
+        add(SchedulerComponent.self, versions)
+        add(ProxyComponent.self, versions + [ProxyComponent.oldVersion])
         (catalog["etcdctl"], catalog["etcdutl"]) = (
-            EtcdctlProgram(cluster: cluster), EtcdutlProgram()
+            EtcdctlProgram(cluster: cluster), EtcdutlProgram(cluster.topology)
         )
         for addOn in AddOns.all + [.traefik] {
             for (name, body) in addOn.programs {
@@ -77,7 +78,7 @@ enum SystemPrograms {
     private typealias Body = AddOnProgram.Body
 
     private static let bodies: [(String, Body)] = [
-        ("coredns", runDNS), ("calico-node", runCalicoNode),
+        ("coredns", runDNS), ("calico-node", runCalicoNode), ("flanneld", runFlannel),
         ("calico-kube-controllers", runUntilKilled), ("kube-sample-apiserver", runSample),
     ]
 
@@ -117,9 +118,10 @@ enum SystemPrograms {
     static func inClusterClient(
         _ cluster: Cluster, _ process: Process, direct: Bool
     ) -> KubeClient {
-        let service = PodNetwork.Endpoint(cluster.topology.kubernetesService, 443)
+        let address = process.environment["KUBERNETES_SERVICE_HOST"].flatMap { IPv4Address($0) }
+        let service = PodNetwork.Endpoint(address ?? cluster.topology.kubernetesService, 443)
         let transport = cluster.transport(
-            from: process.network, to: direct ? cluster.apiEndpoint : service)
+            from: process.network, to: direct ? cluster.apiEndpoint(of: process.network) : service)
         let name = process.arguments.first?.split(separator: "/").last.map(String.init) ?? "pod"
         return KubeClient(
             transport: ServiceAccountTransport(base: transport, files: process.files),

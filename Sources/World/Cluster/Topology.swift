@@ -27,6 +27,10 @@ package struct Topology: Sendable {
     package var nodes: [Node]
     /// The machine for `kubeadm join`; nil for the next one of the default cluster.
     var spare: Node?
+    /// The machine for a load balancer in front of the API servers.
+    package internal(set) var balancer: Node?
+    /// Whether the machines start without a cluster, and without its software.
+    package internal(set) var isBare = false
     /// False for a control plane without nodes: its machine is not a node, no scheduler runs, and
     /// pods stay as they were written. Kubernetes' integration tests run this way.
     package var hasNodes = true
@@ -45,8 +49,8 @@ package struct Topology: Sendable {
     package var clusterDomain = "cluster.local"
     package var apiPort = 6443
     package var kubernetesVersion = Schema.kubernetesVersion
-    /// The versions whose images and packages exist. **Order**: ascending.
-    static let patchVersions = (0...4).map { "v1.36.\($0)" }
+    /// Whether hosts install Kubernetes' packages from a repository for each minor version.
+    var hasRepositories = false
     /// The release of Kubarium that the cluster acts like (`Correction`); nil for this one.
     package var behavior: Int?
     /// That release's manifests where they differ from today's. **Shape**: an add-on's name, or `coredns`, to YAML.
@@ -113,13 +117,16 @@ package struct Topology: Sendable {
             podBlock: IPv4Block(block, prefixLength: 26), podOffset: 1)
     }
 
-    /// The nodes, and one more machine for `kubeadm join` if the cluster has room for it.
-    package var machines: [Node] {
-        if let spare { return nodes + [spare] }
+    /// The nodes, then the spare machine and the load balancer's.
+    package var machines: [Node] { nodes + [spareMachine, balancer].compactMap(\.self) }
+
+    /// One more machine for `kubeadm join`, if the cluster has room for it.
+    var spareMachine: Node? {
+        if let spare { return spare }
         let hasRoom =
-            hasNodes && nodes.count != 50
+            hasNodes && !isBare && nodes.count != 50
             && Self.refusal(nodeCount: nodes.count + 1, etcdMembers: etcdMembers) == nil
-        return nodes + (hasRoom ? [Self.worker(nodes.count)] : [])
+        return hasRoom ? Self.worker(nodes.count) : nil
     }
 
     /// Whether the cluster needs wider address ranges and higher limits than kubeadm's defaults.
@@ -152,6 +159,12 @@ package struct Topology: Sendable {
             : ["https://127.0.0.1:\(Defaults.etcdPort)"]
     }
 
+    /// Where etcdctl finds etcd from the terminal's machine.
+    var etcdClientURLs: [String] {
+        controlPlanes.count > 1
+            ? controlPlanes.map { "https://\($0.address):\(Defaults.etcdPort)" } : etcdURLs
+    }
+
     /// Why there can be no such cluster; nil if there can.
     ///
     /// From the eighth on, nodes have the addresses of etcd's machines.
@@ -164,16 +177,25 @@ package struct Topology: Sendable {
         return nil
     }
 
-    /// What program catalogs call `version` of a program: `kubelet-v1.36.4`, or `kubelet` for the cluster's.
-    func program(_ name: String, _ version: String) -> String {
-        version == kubernetesVersion ? name : "\(name)-\(version)"
+    /// `HOST:PORT` of the load balancer that a ready cluster has in front of its API servers.
+    var controlPlaneEndpoint: String? { isBare ? nil : balancer.map { "\($0.name):\(apiPort)" } }
+
+    /// Where clients find the API, as kubeconfigs name it: `https://192.168.2.204:6443`.
+    package var apiURL: String {
+        "https://" + (controlPlaneEndpoint ?? "\(controlPlane.address):\(apiPort)")
     }
 
-    /// Where the API server listens, as kubeconfigs name it: `https://192.168.2.204:6443`.
-    package var apiURL: String { "https://\(controlPlane.address):\(apiPort)" }
-
-    /// The node that the learner sits at.
+    /// The first node of the control plane.
     package var controlPlane: Node {
         nodes.first(where: \.isControlPlane) ?? nodes[0]
     }
+
+    var controlPlanes: [Node] { nodes.filter(\.isControlPlane) }
+
+    /// The machine that the learner sits at. Behind a load balancer, each node can then be switched off.
+    package var terminalMachine: Node { (isBare ? nil : balancer) ?? controlPlane }
+
+    /// Whether control-plane nodes can come and go, each with a member of etcd. Otherwise the cluster has one
+    /// control plane for all its life, which is much cheaper to simulate.
+    package var isStacked: Bool { isBare || balancer != nil }
 }

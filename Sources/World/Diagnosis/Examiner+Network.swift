@@ -230,6 +230,12 @@ extension Examiner {
                 Phrase(
                     "The network between \(host) and \(other) is cut.",
                     "\(host) 与 \(other) 之间的网络被切断了。"), see: "heal")
+        case .notForwarded:
+            return Conclusion(
+                Phrase(
+                    "\(host) does not pass the packet on, because net.ipv4.ip_forward is 0.",
+                    "\(host) 不转发这个包，因为 net.ipv4.ip_forward 为 0。"),
+                see: "ssh \(host) sysctl net.ipv4.ip_forward")
         case .noWayBack:
             return Conclusion(
                 Phrase(

@@ -85,7 +85,9 @@ package final class LearnerSession {
             throw error
         }
         let store = cluster.etcd
-        let status = cluster.real != nil ? nil : try? simulation.run { try await store.status() }
+        let status =
+            cluster.real != nil || cluster.topology.isBare
+            ? nil : try? simulation.run { try await store.status() }
         origin = SessionOrigin(instant: simulation.now, revision: status?.revision ?? 0)
         home = HomeRecord(master.files, simulation)
         _ = open("")

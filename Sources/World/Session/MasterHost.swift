@@ -27,10 +27,11 @@ struct MasterHost {
 
     /// The machine, with `extra` programs besides the host's own.
     func machine(with extra: [String: any Program]) throws(ClusterError) -> SimulatedMachine {
-        var catalog = cluster.controlPlane.machine.programs
+        var catalog = cluster.terminalMachine.machine.programs
         var own: [String: any Program] = [
             "kubectl": KubectlProgram(cluster: cluster),
-            "etcdctl": EtcdctlProgram(cluster: cluster), "etcdutl": EtcdutlProgram(),
+            "etcdctl": EtcdctlProgram(cluster: cluster),
+            "etcdutl": EtcdutlProgram(cluster.topology),
             "vi": ViProgram(), "vim": ViProgram(), "nano": ViProgram(), "edit": ViProgram(),
             "clock": ClockProgram(control: control),
             "terminal": TerminalProgram(control: control),
@@ -45,7 +46,7 @@ struct MasterHost {
         for version in EtcdRelease.versions {
             catalog["etcdctl-\(version)"] = EtcdctlProgram(cluster: cluster, version: version)
             catalog.declare(.looks, ["etcdctl-\(version)"])
-            catalog["etcdutl-\(version)"] = EtcdutlProgram()
+            catalog["etcdutl-\(version)"] = EtcdutlProgram(cluster.topology)
             catalog["etcd-\(version)"] = UnsupportedProgram(name: "etcd")
         }
         let words = FaultPrograms.programs(
@@ -58,7 +59,7 @@ struct MasterHost {
         catalog.declare(.looks, ["draw", "etcdctl", "timeline", "trace", "why"])
         catalog.declare(.launches, ["ssh"])
         if cluster.real != nil { SimulatedOnly.replacePrograms(in: &catalog, control: control) }
-        let node = cluster.controlPlane
+        let node = cluster.terminalMachine
         do throws(FileError) {
             // A data folder would keep what a first login lays out, and so hide a later release's.
             for host in cluster.keepsDisks ? cluster.machines : [node] { try login.prepare(host) }

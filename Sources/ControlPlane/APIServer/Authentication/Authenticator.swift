@@ -27,7 +27,8 @@ struct Authenticator: Sendable {
     ) {
         (self.configuration, self.tokens) = (configuration, tokens)
         certificates = CertificateAuthenticator(
-            registry.simulation, authorities: configuration.clientAuthorities)
+            registry.simulation,
+            authorities: configuration.clientAuthorities + configuration.hiddenAuthorities)
         bootstrapTokens = BootstrapTokenAuthenticator(registry: registry)
         frontProxies = RequestHeaderAuthenticator(
             registry.simulation, authorities: configuration.frontProxyAuthorities)

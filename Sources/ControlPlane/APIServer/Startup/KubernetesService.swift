@@ -1,28 +1,51 @@
 import API
+import Etcd
 import Simulation
 
 /// Keeps the Service `kubernetes` and its endpoints: the API server's own address in the cluster.
 ///
-/// Upstream: kubernetes pkg/controlplane/controller/kubernetesservice.
+/// Where there can be several servers, each keeps a key below `/registry/masterleases/` alive, and
+/// the endpoints are the servers that have one.
+///
+/// Upstream: kubernetes pkg/controlplane/controller/kubernetesservice, pkg/controlplane/reconcilers/lease.go.
 struct KubernetesService: Sendable {
     let registry: Registry
+    let store: any KeyValueStore
     let configuration: APIServerProcess.Configuration
     let clusterIP: String
 
     private static let labels: Value = ["component": "apiserver", "provider": "kubernetes"]
+    private static let leases = "/registry/masterleases/"
+    private static let leaseSeconds: Int64 = 15
 
-    /// Makes what is missing, and gives the endpoints this server's address and port.
+    /// Makes what is missing, and gives the endpoints the servers' addresses and this one's port.
     func reconcile() async throws(Status) {
         try await registry.ensure(service)
-        try await registry.ensure(endpoints, keeping: ["subsets"])
-        try await registry.ensure(endpointSlice, keeping: ["endpoints", "ports"])
+        let addresses: [String]
+        do { addresses = try await servers() } catch { throw Status(error) }
+        try await registry.ensure(endpoints(addresses), keeping: ["subsets"])
+        try await registry.ensure(endpointSlice(addresses), keeping: ["endpoints", "ports"])
+    }
+
+    /// Renews this server's key, and returns the addresses of all that have one.
+    private func servers() async throws(EtcdError) -> [String] {
+        guard configuration.hasPeers else { return [configuration.advertiseAddress] }
+        let lease = try await store.grantLease(timeToLive: Self.leaseSeconds, id: 0)
+        let key = Key(Self.leases + configuration.advertiseAddress)
+        _ = try await store.transaction(
+            TransactionRequest(success: [.put(key, BytesPayload([]), lease: lease.id)]))
+        return try await store.range(RangeRequest(.prefix(Key(Self.leases)))).keyValues.map {
+            String($0.key.description.dropFirst(Self.leases.count))
+        }
     }
 
     /// Looks again every ten seconds: somebody may have deleted it.
     func run() async {
         await Routine(registry.simulation, every: .seconds(10)).run {
             let services = GroupVersionResource(group: "", version: "v1", resource: "services")
-            if registry.cached(services, namespace: "default", name: "kubernetes") == nil {
+            if configuration.hasPeers
+                || registry.cached(services, namespace: "default", name: "kubernetes") == nil
+            {
                 try? await reconcile()
             }
         }
@@ -47,7 +70,7 @@ struct KubernetesService: Sendable {
         ]
     }
 
-    private var endpoints: Value {
+    private func endpoints(_ addresses: [String]) -> Value {
         [
             "kind": "Endpoints", "apiVersion": "v1",
             "metadata": [
@@ -56,7 +79,7 @@ struct KubernetesService: Sendable {
             ],
             "subsets": [
                 [
-                    "addresses": [["ip": .string(configuration.advertiseAddress)]],
+                    "addresses": .array(addresses.map { ["ip": .string($0)] }),
                     "ports": [
                         [
                             "name": "https", "port": .int(Int64(configuration.port)),
@@ -68,7 +91,7 @@ struct KubernetesService: Sendable {
         ]
     }
 
-    private var endpointSlice: Value {
+    private func endpointSlice(_ addresses: [String]) -> Value {
         [
             "kind": "EndpointSlice", "apiVersion": "discovery.k8s.io/v1",
             "metadata": [
@@ -76,12 +99,8 @@ struct KubernetesService: Sendable {
                 "labels": ["kubernetes.io/service-name": "kubernetes"],
             ],
             "addressType": "IPv4",
-            "endpoints": [
-                [
-                    "addresses": [.string(configuration.advertiseAddress)],
-                    "conditions": ["ready": true],
-                ]
-            ],
+            "endpoints": .array(
+                addresses.map { ["addresses": [.string($0)], "conditions": ["ready": true]] }),
             "ports": [
                 ["name": "https", "protocol": "TCP", "port": .int(Int64(configuration.port))]
             ],

@@ -155,7 +155,7 @@ package final class TraceRecorder: Sendable {
         var traces: [RequestTrace] = []
     }
 
-    init(_ simulation: Simulation) {
+    package init(_ simulation: Simulation) {
         self.simulation = simulation
         state = Confined(simulation, State())
     }

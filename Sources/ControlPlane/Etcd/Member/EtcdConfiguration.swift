@@ -12,6 +12,8 @@ package struct EtcdConfiguration: Sendable, Hashable {
     /// **Unit**: entries of a group's log between two snapshots; half of them are kept for members
     /// that lag behind.
     package var snapshotCount = Defaults.snapshotCount
+    /// The id that `member add` has given to a member that came later.
+    package var addedID: UInt64?
 
     /// The defaults are those of an etcd that is started without flags.
     package init(
@@ -31,9 +33,8 @@ package struct EtcdConfiguration: Sendable, Hashable {
         quotaBytes = bytes == 0 ? Defaults.quotaBytes : max(0, bytes)
     }
 
-    /// The id of a member that was there from the beginning.
     package var memberID: UInt64 {
-        Self.memberID(peerURLs: [peerURL], clusterToken: clusterToken)
+        addedID ?? Self.memberID(peerURLs: [peerURL], clusterToken: clusterToken)
     }
 
     /// The id of a cluster in which this member is alone.

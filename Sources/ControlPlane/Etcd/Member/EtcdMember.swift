@@ -62,7 +62,8 @@ package final class EtcdMember: ProcessBacked {
 
     /// One of several members, using `dataDirectory` or memory; starts no process.
     ///
-    /// `onNews` receives the member's Raft events.
+    /// `group` are the members with which the group began. One that was added later is not among
+    /// them, and gets its whole log from the leader. `onNews` receives the member's Raft events.
     ///
     /// **Throws** `.disk` with a sentence if the directory cannot be used or is damaged.
     package init(
@@ -97,6 +98,14 @@ package final class EtcdMember: ProcessBacked {
 
     /// The ids of the members that vote, as far as this one knows; empty while no process runs.
     package var voters: [UInt64] { state.value.process?.group?.voters ?? [] }
+
+    /// The members as this one knows them; empty while no process runs.
+    package var knownMembers: [StoreMember] { state.value.process?.machine.members.all ?? [] }
+
+    /// Whether its running process knows that the member `id` has been removed.
+    package func knowsAsRemoved(_ id: UInt64) -> Bool {
+        state.value.process?.machine.members.removed.contains(id) ?? false
+    }
 
     /// Delivers a message from a peer; it is dropped if no process is running.
     package func receive(_ message: PeerMessage) { state.value.process?.group?.receive(message) }
@@ -162,7 +171,7 @@ package final class EtcdMember: ProcessBacked {
 
     // MARK: - The data as a whole
 
-    /// What a single member holds, whether a process runs or not.
+    /// What a single member holds, whether a process runs or not, or a running member of a group.
     private func contents() throws(EtcdError) -> DiskContents {
         if let known = state.value.process?.contents ?? state.value.resting { return known }
         return try disk?.validContents(now: simulation.now) ?? DiskContents()
@@ -189,6 +198,22 @@ package final class EtcdMember: ProcessBacked {
         try disk?.replace(by: DiskBatch(new))
         state.value.resting = new
     }
+
+    /// Lets a founding member of a group begin with the data of a snapshot. Its revisions go on
+    /// above `revision`, as those of `replaceData` do.
+    ///
+    /// **Order** Before its first start. **Throws** `.disk` with a sentence.
+    package func restore(_ snapshot: [UInt8], above revision: Int64) throws(EtcdError) {
+        guard let group else { return try replaceData(by: snapshot) }
+        var contents = try SnapshotFile(snapshot).contents
+        _ = try MVCCStore(restoring: contents, now: simulation.now)
+        contents.bumpRevision(above: revision)
+        contents.settings.members = MemberTable(group.members.map(\.member))
+        try group.disk.found(on: contents, voters: group.members.map(\.memberID))
+    }
+
+    /// The revision of its running process.
+    package var revision: Int64? { state.value.process?.header.revision }
 
     // MARK: - The client
 

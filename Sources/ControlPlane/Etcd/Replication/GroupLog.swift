@@ -63,7 +63,7 @@ final class GroupLog: Sendable {
         var log = RaftLog(
             base: found.base.position, entries: found.entries,
             commitIndex: found.hardState.commitIndex)
-        if found.entries.isEmpty, found.base.position == Position() {
+        if found.entries.isEmpty, found.base.position == Position(), member.addedID == nil {
             // A new group: each member begins with the same list of all.
             let members = group.map(\.member).sorted { $0.id < $1.id }
             log = RaftLog.bootstrap(

@@ -99,6 +99,15 @@ final class MemberDisk: Sendable {
         (state.value.contents.base, state.value.contents.state) = (base, contents)
     }
 
+    /// Makes `contents` the snapshot with which a new group of `voters` begins.
+    func found(on contents: DiskContents, voters: [UInt64]) throws(EtcdError) {
+        let position = Position(term: 1, index: LogIndex(0) + voters.count)
+        state.value.header.hardState = HardState(term: 1, commitIndex: position.index)
+        state.value.contents.hardState = state.value.header.hardState
+        let membership = Membership(voters: voters.map { NodeID($0) })
+        try save(SnapshotMetadata(position: position, membership: membership), contents)
+    }
+
     /// **Unit**: bytes of the file; nil in memory.
     var size: (total: Int64, inUse: Int64)? { file?.size() }
 

@@ -26,11 +26,19 @@ package final class WatchStream: Sendable {
     /// A level-based reader needs a bookmark only to open its next watch, so it gets the last one.
     private let reader: Confined<(isLevelBased: Bool, heldBookmark: WatchEvent?)>
 
+    private let connection: Confined<(@Sendable () -> Bool)?>
+
     /// `onStop` is called when the watcher leaves, so that the server forgets it.
     package init(_ simulation: Simulation, onStop: @escaping @Sendable () -> Void = {}) {
         events = Mailbox(simulation)
         self.onStop = onStop
         reader = Confined(simulation, (false, nil))
+        connection = Confined(simulation, nil)
+    }
+
+    /// Makes the stream end in place of the first event for which `isConnected` is false.
+    package func depend(on isConnected: @escaping @Sendable () -> Bool) {
+        connection.value = isConnected
     }
 
     /// Whether the reader keeps only the latest state, so that it can miss skipped heartbeats.
@@ -50,6 +58,7 @@ package final class WatchStream: Sendable {
 
     /// For the server: one more event.
     package func send(_ event: WatchEvent) {
+        if connection.value?() == false { return end() }
         let isHeld = event.type == .bookmark && isLevelBased
         reader.value.heldBookmark = isHeld ? event : nil
         if !isHeld { events.send(event) }

@@ -5,8 +5,11 @@ import Simulation
 ///
 /// Differs: a host has no `containerd-shim` and `pause` processes.
 extension NodeRuntime {
-    /// The release of containerd that the runtime stands for.
-    package static let version = "2.1.0"
+    /// Who makes the cgroups of containers.
+    package enum CgroupDriver: String, Sendable { case systemd, cgroupfs }
+
+    /// The release of containerd on a prepared machine.
+    package static let usualVersion = "2.1.0"
     /// Where clients reach containerd.
     package static let socket = "/run/containerd/containerd.sock"
 

@@ -28,6 +28,7 @@ package final class NodeRuntime: RuntimeService, ImageStore {
         package var hardware: SimulatedMachine.Hardware
         /// The host's processes, among which those of containers appear.
         package var processes: ProcessTable?
+        package var version = NodeRuntime.usualVersion
 
         package init(
             registry: ImageRegistry, programs: ProgramCatalog, plugin: any NetworkPlugin,
@@ -89,6 +90,7 @@ package final class NodeRuntime: RuntimeService, ImageStore {
         /// What `images()` answered last; the kubelet asks for each report of the node's status.
         var imageList: [CRI.ImageStatus]?
         var isServing = true
+        var cgroupDriver: CgroupDriver?
     }
 
     let simulation: Simulation
@@ -116,6 +118,15 @@ package final class NodeRuntime: RuntimeService, ImageStore {
         get { state.value.isServing }
         set { state.value.isServing = newValue }
     }
+
+    /// How the running containerd has cgroups made; nil if the kubelet simply follows it.
+    package var cgroupDriver: CgroupDriver? {
+        get { state.value.cgroupDriver }
+        set { state.value.cgroupDriver = newValue }
+    }
+
+    /// That of containerd.
+    package var version: String { configuration.version }
 
     func newID() -> String { Hex.text(random.bytes(32)) }
 

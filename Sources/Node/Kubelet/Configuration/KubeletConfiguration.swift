@@ -20,7 +20,7 @@ package struct KubeletConfiguration: Sendable {
     package var ephemeralStorage = "\(HostDisk.capacity >> 30)Gi"
     package var podsMax = 110
     package var kubeletVersion = Schema.kubernetesVersion
-    package var containerRuntimeVersion = "containerd://" + NodeRuntime.version
+    package var containerRuntimeVersion = "containerd://" + NodeRuntime.usualVersion
     package var osImage = "Debian GNU/Linux 12 (bookworm)"
     package var kernelVersion = "5.15.0-67-generic"
     /// **Unit**: seconds east of UTC of the host's clock, which `config.seen` shows.

@@ -6,28 +6,88 @@ import Userland
 
 /// `containerd`: the runtime answers its clients while this process runs. Containers outlive it.
 ///
-/// Differs: containerd reads no `config.toml`.
+/// Differs: only the containerd of a bare machine reads `config.toml`, and of that only `SystemdCgroup` and
+/// `disabled_plugins`. `containerd config default` prints only a few of the defaults.
 struct ContainerdProgram: Applet {
-    static let usage = "(run by: systemctl start containerd)"
+    static let usage = "config default | --version (run by: systemctl start containerd)"
+    private static let file = "/etc/containerd/config.toml"
+    private static let defaults = """
+        disabled_plugins = []
+        root = "/var/lib/containerd"
+        state = "/run/containerd"
+        version = 2
+
+        [grpc]
+          address = "\(NodeRuntime.socket)"
+
+        [plugins."io.containerd.grpc.v1.cri"]
+          sandbox_image = "registry.k8s.io/pause:3.8"
+
+          [plugins."io.containerd.grpc.v1.cri".cni]
+            bin_dir = "/opt/cni/bin"
+            conf_dir = "/etc/cni/net.d"
+
+          [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc]
+            runtime_type = "io.containerd.runc.v2"
+
+            [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc.options]
+              SystemdCgroup = false
+        """
 
     let runtime: NodeRuntime
 
     func main(_ call: Call) async throws -> Int32 {
-        if let word = call.arguments.first { throw AppletFailure.unsupported(word) }
+        switch call.arguments {
+        case []: break
+        case ["config", "default"]: return try await call.succeed(Self.defaults)
+        case ["--version"], ["-v"]:
+            return try await call.succeed(
+                "containerd github.com/containerd/containerd \(runtime.version)")
+        default: throw AppletFailure.unsupported(call.arguments.joined(separator: " "))
+        }
         guard !runtime.isServing else {
             throw AppletFailure("listen unix \(NodeRuntime.socket): address already in use")
         }
-        if case let file = "/etc/containerd/config.toml", call.files.exists(file) {
-            call.simulation.gaps.note(.setting(file, owner: "containerd"))
-        }
-        runtime.isServing = true
+        runtime.isServing = configure(call)
         defer { runtime.isServing = false }
+        if !runtime.isServing {
+            try await call.print(
+                NodeRuntime.logLine(
+                    "info",
+                    "skip loading plugin \"io.containerd.grpc.v1.cri\": it is in disabled_plugins",
+                    at: call.simulation.now))
+        }
         call.process.endOnRequest()
         try await call.print(
             NodeRuntime.logLine("info", "containerd successfully booted", at: call.simulation.now))
         try await call.flush()
         await call.simulation.waitUntilCancelled()
         return 0
+    }
+
+    /// Takes the settings of the file. Returns whether the kubelet's interface, CRI, is on.
+    private func configure(_ call: Call) -> Bool {
+        guard HostKernel(call.files).isBare else {
+            if call.files.exists(Self.file) {
+                call.simulation.gaps.note(.setting(Self.file, owner: "containerd"))
+            }
+            return true
+        }
+        var settings = Self.settings(in: call.files.text(Self.file) ?? "")
+        runtime.cgroupDriver =
+            settings.removeValue(forKey: "SystemdCgroup") == "true" ? .systemd : .cgroupfs
+        let disabled = settings.removeValue(forKey: "disabled_plugins") ?? ""
+        let usual = Self.settings(in: Self.defaults)
+        for (name, value) in settings.sorted(by: <) where value != usual[name] {
+            call.simulation.gaps.note(.setting(name, owner: "containerd"))
+        }
+        return !disabled.hasPart("cri\"")
+    }
+
+    /// The assignments of a TOML text by their keys, whatever their tables.
+    private static func settings(in text: String) -> [String: String] {
+        let pairs = SavedText.lines(text).compactMap { $0.prefix { $0 != "#" }.halves(at: "=") }
+        return Dictionary(pairs.map { ($0.trimmed, $1.trimmed) }) { _, last in last }
     }
 }
 

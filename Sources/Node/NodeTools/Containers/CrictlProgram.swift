@@ -71,7 +71,7 @@ struct CrictlProgram: Applet {
         case "version":
             try await call.print([
                 "Version:  0.1.0", "RuntimeName:  containerd",
-                "RuntimeVersion:  v\(NodeRuntime.version)", "RuntimeApiVersion:  v1",
+                "RuntimeVersion:  v\(runtime.version)", "RuntimeApiVersion:  v1",
             ])
         case "info": try await print(info, options, call)
         case "exec":

@@ -49,7 +49,7 @@ package struct SessionCompletion: CompletionContext {
         case "etcdctl": EtcdctlCommand.commandPaths
         case "clock": ["show", "pace instant", "pace real", "pace step", "advance"]
         case "check": ["hint"]
-        case "partition": ["--one-way"] + etcdMembers
+        case "partition": ["--one-way"] + session.cluster.hostNames
         case "crash", "restart": etcdMembers
         case "timeline": ["--svg"]
         case "draw": SceneName.Kind.allCases.map(\.rawValue)
@@ -68,7 +68,7 @@ package struct SessionCompletion: CompletionContext {
             )
         case "kubeadm":
             Self.paths(
-                "certs check-expiration,certs renew,join,reset,token create,token delete,token list,upgrade apply,upgrade node,upgrade plan,version"
+                "certs certificate-key,certs check-expiration,certs renew,config images list,config images pull,config print init-defaults,config print join-defaults,config validate,init phase,join,reset,token create,token delete,token list,upgrade apply,upgrade node,upgrade plan,version"
             )
         default: []
         }

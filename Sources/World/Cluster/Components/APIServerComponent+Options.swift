@@ -19,6 +19,11 @@ extension APIServerComponent {
     func configuration() async throws -> Configuration {
         var configuration = try tokenConfiguration()
         configuration.version = start.version
+        if start.cluster.topology.isStacked {
+            (configuration.hasPeers, configuration.hiddenAuthorities) = (
+                true, [start.cluster.pki.ownAuthority.certificate]
+            )
+        }
         try readAddresses(into: &configuration)
         try readAuthentication(into: &configuration)
         configuration.authorizationModes = try authorizationModes()
@@ -84,7 +89,7 @@ extension APIServerComponent {
             throw ClusterError("the service cluster IP range must have 8 to 29 bits in front")
         }
         if ranges.count > 1 { settings.announce("a second --service-cluster-ip-range") }
-        if range != start.cluster.topology.serviceNetwork {
+        if range != start.cluster.topology.serviceNetwork, !start.cluster.topology.isBare {
             settings.announce("the ServiceCIDR that a real server prefers to a changed range")
         }
         configuration.serviceCIDR = range.description

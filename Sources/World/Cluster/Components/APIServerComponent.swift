@@ -24,12 +24,20 @@ struct APIServerComponent: Component {
 
     private var cluster: Cluster { start.cluster }
 
+    /// The machine from which it calls kubelets and webhooks.
+    private var host: NetworkNamespace { start.process.network.host ?? start.process.network }
+
     func run() async throws {
         await start.announceUnsimulated()
+        if let own = KubernetesVersion(start.version), own.minor != KubernetesVersion.usual.minor {
+            cluster.settingNotes.announce(
+                "an API of its own, apart from that of v\(KubernetesVersion.usual.series),",
+                of: "Kubernetes v\(own.series)")
+        }
         let configuration = try await configuration()
         let (certificate, etcdClient) = (try ServingCertificate(start), try etcdClient())
         let kubelets = KubeletDirectory(
-            cluster: cluster, simulation: cluster.simulation,
+            cluster: cluster, origin: host, simulation: cluster.simulation,
             kubeletClient: try start.identity(
                 "--kubelet-client-certificate", "--kubelet-client-key",
                 context: "problem initializing API group \"\": ")?.chain ?? [],
@@ -39,11 +47,16 @@ struct APIServerComponent: Component {
         try start.listenSecurely(on: configuration.port).close()
         await start.log(.info, "server.go:150", "Version: \(start.version)")
         let etcd = try await connect(etcdClient)
+        let store = etcd?.clusterService ?? cluster.etcd
         let server = APIServerProcess(
-            simulation: cluster.simulation, store: etcd?.clusterService ?? cluster.etcd,
-            configuration: configuration, kubelets: kubelets, webhooks: cluster.webhooks)
+            simulation: cluster.simulation,
+            store: cluster.topology.isStacked
+                ? PatientStore(base: store, simulation: cluster.simulation) : store,
+            configuration: configuration, kubelets: kubelets,
+            webhooks: cluster.webhooks.calling(from: host),
+            traces: cluster.sharedTraces)
         announceFields(of: server)
-        defer { if cluster.apiServer === server { cluster.apiServer = nil } }
+        defer { cluster.servers.value.removeAll { $0.server === server } }
         try await withThrowingTaskGroup(of: Void.self) { group in
             group.addTask { await server.run() }
             group.addTask { try await serve(APIPort(server, certificate)) }
@@ -57,7 +70,7 @@ struct APIServerComponent: Component {
         try await port.server.waitUntilReady()
         let listener = try start.listenSecurely(on: port.server.configuration.port)
         listener.offer.value = port
-        if cluster.apiServer == nil { cluster.apiServer = port.server }
+        cluster.servers.value.append((start.process.network.name, port.server))
         await start.log(.info, "secure_serving.go:211", "Serving securely on \(listener.local)")
         await APIListener(cluster.simulation, certificateChain: { port.certificate.chain })
             .serve(listener) { await port.server.handle($0) }
@@ -87,7 +100,11 @@ struct APIServerComponent: Component {
         dialer.chain = try start.identity("--etcd-certfile", "--etcd-keyfile")?.chain ?? []
         dialer.authorities = try start.authorities("--etcd-cafile")
         if etcdURLs.isEmpty { throw ClusterError("--etcd-servers must be specified") }
-        if cluster.etcdGroup != nil, Set(etcdURLs) != Set(cluster.topology.etcdURLs) {
+        if cluster.topology.isStacked, etcdURLs.count > 1 {
+            start.settings.announce("a change between several --etcd-servers")
+        } else if cluster.etcdGroup?.isStacked == false,
+            Set(etcdURLs) != Set(cluster.topology.etcdURLs)
+        {
             start.settings.announce("--etcd-servers without some members")
         }
         return dialer
@@ -131,6 +148,8 @@ struct APIServerComponent: Component {
         while true {
             try await cluster.etcdStarts.wait()
             guard let port = await dial(dialer) else {
+                // The member that has started may be another node's.
+                if cluster.topology.isStacked { continue }
                 throw ClusterError("lost the connection to etcd")
             }
             if port.dataNumber != first.dataNumber {

@@ -42,6 +42,7 @@ extension Component {
 /// Ends a component with a line that is whole already.
 struct ComponentExit: Error {
     let line: String
+    var status: Int32 = 1
 }
 
 /// Runs a component as a container's program.
@@ -74,9 +75,9 @@ struct ComponentRunner<Kind: Component>: Program {
         do { try await Klog.$output.withValue(log) { try await Kind(start).run() } } catch {
             if error is CancellationError { return 0 }
             let text = (error as? KubectlError)?.text ?? (error as? Status)?.message ?? "\(error)"
-            let line = (error as? ComponentExit)?.line
-            await start.write(line ?? Kind.lastLine(text, at: process.simulation.now))
-            return 1
+            let exit = error as? ComponentExit
+            await start.write(exit?.line ?? Kind.lastLine(text, at: process.simulation.now))
+            return exit?.status ?? 1
         }
         return 0
     }

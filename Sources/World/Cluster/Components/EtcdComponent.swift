@@ -8,7 +8,8 @@ import PodNetwork
 import Settings
 import Simulation
 
-/// The program `etcd`. On the master's network it serves `Cluster.store`, elsewhere a store of its own.
+/// The program `etcd`. As the static pod of a control-plane node it serves `Cluster.store` or a member of a stacked
+/// etcd, and elsewhere a store of its own.
 ///
 /// Upstream: etcd server/embed/config.go, etcd.go.
 struct EtcdComponent: Component {
@@ -75,31 +76,54 @@ struct EtcdComponent: Component {
         await log(
             "info", "etcdmain/etcd.go:73", "starting an etcd server",
             ["name": name, "data-dir": path])
-        let member = try open(directory)
+        let stacked = try openStacked(directory, name: name)
+        let member = try stacked?.member ?? open(directory)
         let isClusters = member === cluster.store
         try member.start(
             quotaBytes: settings.int("--quota-backend-bytes").map(Int64.init), name: name,
             clientURL: advertised?.first)
+        if stacked != nil { cluster.etcdGroup?.wires.note(.start(start.process.network.name)) }
         defer {
-            if !isClusters, let file = try? member.snapshotFile() { try? directory.write(file) }
+            if let stacked { cluster.stackedEtcd?.stop(stacked.disk) }
+            if !isClusters, stacked == nil, let file = try? member.snapshotFile() {
+                try? directory.write(file)
+            }
             member.stop()
         }
         let service = isClusters ? cluster.etcd : member
         for (listener, tls) in clients {
             listener.offer.value = EtcdPort(
                 service: service, clusterService: service, tls: tls,
-                dataNumber: isClusters ? cluster.storeReplacements.value : -1)
+                dataNumber: stacked?.disk ?? (isClusters ? cluster.storeReplacements.value : -1))
             await log(
                 "info", "embed/serve.go:283", "serving client traffic",
                 ["address": "\(listener.local)"])
         }
-        if isClusters { cluster.etcdStarts.wakeAll() }
-        await withTaskGroup(of: Void.self) { group in
+        if isClusters || stacked != nil { cluster.etcdStarts.wakeAll() }
+        try await withThrowingTaskGroup(of: Void.self) { group in
             for (ports, hasKeys) in [(clients, true), (peers + metrics, false)] {
-                let pages = EtcdHTTP(service: service, hasKeys: hasKeys)
+                let pages = EtcdHTTP(
+                    service: service, hasKeys: hasKeys, needsQuorum: stacked != nil)
                 for (listener, tls) in ports { group.addTask { await serve(pages, listener, tls) } }
             }
+            defer { group.cancelAll() }
+            if let stacked {
+                try await waitForRemoval(of: stacked.disk)
+            } else {
+                try await group.waitForAll()
+            }
         }
+    }
+
+    /// **Throws** when the member is no longer one of its cluster.
+    private func waitForRemoval(of disk: Int) async throws {
+        repeat {
+            try await cluster.simulation.sleep(for: .seconds(1))
+        } while cluster.stackedEtcd?.isRemoved(disk) == false
+        throw ComponentExit(
+            line: Self.line(
+                "warn", at: cluster.simulation.now, "etcdserver/server.go:1145", "server error",
+                ["error": "the member has been permanently removed from the cluster"]), status: 0)
     }
 
     // MARK: - Ports
@@ -167,9 +191,37 @@ struct EtcdComponent: Component {
                 "--initial-cluster has \(name)=\(urls[0]) but missing from "
                     + "--initial-advertise-peer-urls=\(own.joined(separator: ","))")
         }
-        if urls.count < members.count {
+        if urls.count < members.count, stackedNode == nil {
             settings.announce("--initial-cluster with several members")
         }
+    }
+
+    /// The machine, if this is the member of a stacked etcd that the others find there.
+    private var stackedNode: ClusterNode? {
+        guard cluster.stackedEtcd != nil, let node = cluster.node(start.process.network.name),
+            node.network === start.process.network
+        else { return nil }
+        let url = "https://\(node.plan.address):\(Defaults.etcdPeerPort)"
+        return settings.list("--initial-advertise-peer-urls") == [url] ? node : nil
+    }
+
+    private func openStacked(_ directory: EtcdDirectory, name: String) throws -> (
+        member: EtcdMember, disk: Int
+    )? {
+        let (joins, token) = (
+            settings.text("--initial-cluster-state") == "existing",
+            settings.text("--initial-cluster-token")
+        )
+        guard let node = stackedNode else {
+            if joins { settings.announce("--initial-cluster-state=existing") }
+            if token != nil { settings.announce("--initial-cluster-token") }
+            return nil
+        }
+        var own = Topology.etcdConfiguration(of: .init(name: name, address: node.plan.address))
+        own.clusterToken = token ?? own.clusterToken
+        return try cluster.stackedEtcd?.open(
+            directory, as: own, initial: own.members(in: settings.text("--initial-cluster") ?? ""),
+            joins: joins, on: node)
     }
 
     /// A member with the data of `directory`.

@@ -12,10 +12,8 @@ etcd:
     dataDir: /var/lib/etcd
 imageRepository: registry.k8s.io
 kind: ClusterConfiguration
-kubernetesVersion: %KUBERNETES_VERSION%
 networking:
-  dnsDomain: %CLUSTER_DOMAIN%
-  podSubnet: %POD_NETWORK%
-  serviceSubnet: %SERVICE_NETWORK%
+  dnsDomain: cluster.local
+  serviceSubnet: 10.96.0.0/12
 proxy: {}
 scheduler: {}

@@ -1,3 +1,4 @@
+import Encoding
 import Etcd
 import Machine
 import Simulation
@@ -48,6 +49,25 @@ struct EtcdDirectory {
         try files.addGenerated(database, mode: 0o600) { (try? store.snapshotFile()) ?? [] }
     }
 
+    /// The number of the disk that `StackedEtcd` has for it.
+    var disk: Int? { files.text(path + Self.log).flatMap { Int($0) } }
+
+    func setDisk(_ number: Int) throws(FileError) {
+        try files.put(path + Self.log, "\(number)", mode: 0o600)
+    }
+
+    /// Notes with which members the snapshot in it was restored. **Shape**: as `--initial-cluster`.
+    func setRestoredMembers(_ list: String) throws(FileError) {
+        try files.put(path + Self.log, list, mode: 0o600)
+    }
+
+    /// Those members; `own` alone if the restore did not name it. Nil unless the directory has a snapshot.
+    func restoredMembers(like own: EtcdConfiguration) -> [EtcdConfiguration]? {
+        guard hasSnapshot else { return nil }
+        let members = own.members(in: files.text(path + Self.log) ?? "")
+        return members.contains { $0.memberID == own.memberID } ? members : [own]
+    }
+
     /// The live directories of a machine, wherever they have been moved.
     static func live(in files: FileSystem) -> [EtcdDirectory] {
         var (found, waiting) = ([EtcdDirectory](), [""])
@@ -59,5 +79,16 @@ struct EtcdDirectory {
             }
         }
         return found
+    }
+}
+
+extension EtcdConfiguration {
+    /// The members that the value of `--initial-cluster` names, in the cluster of this one.
+    func members(in list: String) -> [EtcdConfiguration] {
+        list.parts(between: ",").compactMap { $0.splitOnce("=") }.map { name, url in
+            EtcdConfiguration(
+                name: name, peerURL: url, clientURL: url.replacing(":2380", with: ":2379"),
+                clusterToken: clusterToken)
+        }
     }
 }

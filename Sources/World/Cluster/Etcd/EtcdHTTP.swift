@@ -12,15 +12,21 @@ import Userland
 package struct EtcdHTTP: Sendable {
     private let service: any EtcdService
     private let hasKeys: Bool
+    private let needsQuorum: Bool
 
-    /// `hasKeys` on a port for clients.
-    package init(service: any EtcdService, hasKeys: Bool) {
-        (self.service, self.hasKeys) = (service, hasKeys)
+    /// `hasKeys` on a port for clients; `needsQuorum` for a member that can have peers.
+    package init(service: any EtcdService, hasKeys: Bool, needsQuorum: Bool = false) {
+        (self.service, self.hasKeys, self.needsQuorum) = (service, hasKeys, needsQuorum)
     }
 
     package func answer(_ method: String, _ path: String, body: [UInt8]) async -> HTTPResponse {
         do {
             switch path {
+            case "/readyz" where try await lacksLeader():
+                return .text(
+                    "[-]linearizable_read failed: etcdserver: request timed out\n", status: 503)
+            case "/health" where try await lacksLeader():
+                return .json(["health": "false", "reason": "RAFT NO LEADER"], status: 503)
             case "/livez", "/readyz": return .text("ok\n")
             case "/health": return try await health()
             case "/metrics": return try await metrics()
@@ -40,6 +46,10 @@ package struct EtcdHTTP: Sendable {
             default: return .text("404 page not found\n", status: 404)
             }
         } catch { return Self.refusal(error.description, 14, 503) }
+    }
+
+    private func lacksLeader() async throws(EtcdError) -> Bool {
+        needsQuorum ? try await service.status().leader == 0 : false
     }
 
     private func health() async throws(EtcdError) -> HTTPResponse {

@@ -1,3 +1,4 @@
+import Userland
 import Etcd
 import Etcdctl
 package import Machine
@@ -20,7 +21,7 @@ package struct EtcdctlProgram: Program {
     /// What the master's `.bashrc` exports. kubeadm sets none of them, so a flag wins over these values.
     package static func presets(_ topology: Topology) -> [(name: String, value: String)] {
         [
-            ("ETCDCTL_ENDPOINTS", topology.etcdURLs.joined(separator: ",")),
+            ("ETCDCTL_ENDPOINTS", topology.etcdClientURLs.joined(separator: ",")),
             ("ETCDCTL_CACERT", "/etc/kubernetes/pki/etcd/ca.crt"),
             ("ETCDCTL_CERT", "/etc/kubernetes/pki/etcd/healthcheck-client.crt"),
             ("ETCDCTL_KEY", "/etc/kubernetes/pki/etcd/healthcheck-client.key"),
@@ -87,13 +88,15 @@ package struct EtcdctlProgram: Program {
 
 /// etcdutl as a program of the master or of a container.
 package struct EtcdutlProgram: Program {
-    package init() {}
+    private let isStacked: Bool
+
+    package init(_ topology: Topology) { isStacked = topology.isStacked }
 
     package func run(_ process: Process) async -> Int32 {
         let machine = ProcessMachine(process: process)
-        // A restored etcd takes its members from its own flags, and always goes on above all earlier revisions.
+        // A restored etcd always goes on above all earlier revisions. Only a stacked one can have other members.
         for flag in process.arguments.map({ String($0.prefix { $0 != "=" }) })
-        where flag.hasPrefix("--initial-")
+        where flag.hasPrefix("--initial-") && !isStacked
             || ["--bump-revision", "--mark-compacted"].contains(flag)
         {
             process.simulation.gaps.note(.setting(flag, owner: "etcdutl"))
@@ -113,7 +116,13 @@ extension ProcessMachine: EtcdutlCommand.Directories {
         guard !process.files.exists(path) || (try? process.files.list(path)) == [] else {
             throw .disk("data-dir \"\(directory)\" not empty or could not be read")
         }
-        do { try EtcdDirectory(files: process.files, path: path).write(snapshot) } catch {
+        do throws(FileError) {
+            let data = EtcdDirectory(files: process.files, path: path)
+            try data.write(snapshot)
+            if let members = process.flag("initial-cluster").last {
+                try data.setRestoredMembers(members)
+            }
+        } catch {
             throw .disk("mkdir \(directory): \(error.text.lowercased())")
         }
     }

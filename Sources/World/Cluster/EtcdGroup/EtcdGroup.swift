@@ -3,16 +3,17 @@ package import Etcd
 import PodNetwork
 import Simulation
 
-/// An etcd of several members, each on a machine of its own beside the cluster's nodes.
+/// An etcd of several members, which agree by Raft.
 ///
 /// ```
 ///   API server ──EtcdBalancer──▶ etcd1:2379 ◀──:2380──▶ etcd2 ◀──:2380──▶ etcd3
 ///                                     └────────────:2380──────────────────┘
 /// ```
-/// kubeadm calls this an external etcd: the master has no static pod for it, and the manifest of
-/// kube-apiserver names the members' addresses.
+/// kubeadm calls this an external etcd: each member has a machine of its own, and the manifest of
+/// kube-apiserver names their addresses. The members of a stacked etcd are the static pods of the
+/// control-plane nodes; `StackedEtcd` seats them here as they start.
 ///
-/// Differs: the machines of etcd members have no files and no login; their disks are in memory, or
+/// Differs: the machines of an external etcd have no files and no login; their disks are in memory, or
 /// folders in `--data-dir`.
 package final class EtcdGroup: Sendable {
     /// A member and its machine.
@@ -20,6 +21,8 @@ package final class EtcdGroup: Sendable {
         var host: Topology.EtcdHost
         var member: EtcdMember
         var network: NetworkNamespace
+        /// Tells apart the clusters that were founded on the same machines.
+        var lineage = 0
     }
 
     /// An event of a member: news about the group, or the death of its process.
@@ -29,13 +32,16 @@ package final class EtcdGroup: Sendable {
     }
 
     private struct State {
+        /// **Order**: by address.
+        var seats: [Seat] = []
         var listeners: [String: [Listener]] = [:]
         var observer: (@Sendable (_ member: String, Event) -> Void)?
     }
     let network: SimulatedNetwork
-    private let seats: [Seat]
+    /// Whether its members are pods.
+    package let isStacked: Bool
     private let state: Confined<State>
-    private let wires: PeerWires
+    let wires: PeerWires
 
     /// Each member keeps its data in a folder of `directory`, or in memory; nil if the topology has
     /// no machines for it.
@@ -44,7 +50,7 @@ package final class EtcdGroup: Sendable {
     init?(
         _ topology: Topology, _ network: SimulatedNetwork, directory: String?
     ) throws(ClusterError) {
-        guard !topology.etcdHosts.isEmpty else { return nil }
+        guard !topology.etcdHosts.isEmpty || topology.isStacked else { return nil }
         if let directory, EtcdProcess.holdsSingleMember(directory) {
             throw ClusterError(
                 "etcd: \(directory) holds an etcd of one member: leave --etcd-members out")
@@ -53,7 +59,6 @@ package final class EtcdGroup: Sendable {
         let state = Confined(simulation, State())
         let wires = PeerWires(network)
         let configurations = topology.etcdConfigurations
-        var seats: [Seat] = []
         for (host, configuration) in zip(topology.etcdHosts, configurations) {
             let member: EtcdMember
             do {
@@ -64,9 +69,33 @@ package final class EtcdGroup: Sendable {
             } catch { throw ClusterError(error.description) }
             let namespace = network.makeHost(host.name, addresses: [host.address])
             wires.add(member, on: namespace)
-            seats.append(Seat(host: host, member: member, network: namespace))
+            state.value.seats.append(Seat(host: host, member: member, network: namespace))
         }
-        (self.seats, self.network, self.state, self.wires) = (seats, network, state, wires)
+        (isStacked, self.network, self.state, self.wires) = (
+            topology.isStacked, network, state, wires
+        )
+    }
+
+    var seats: [Seat] { state.value.seats }
+
+    /// Makes a member the one of its machine.
+    func take(_ seat: Seat) {
+        state.value.seats = (seats.filter { $0.host.name != seat.host.name } + [seat]).sorted {
+            $0.host.address < $1.host.address
+        }
+        wires.add(seat.member, on: seat.network, lineage: seat.lineage)
+    }
+
+    /// Forgets the member of a machine.
+    func vacate(_ name: String) {
+        state.value.seats.removeAll { $0.host.name == name }
+        wires.remove(from: name)
+    }
+
+    /// Tells the observer of an event of the member on the machine `name`.
+    func report(_ event: Event, of name: String) {
+        if case .death = event { wires.note(.crash(name)) }
+        state.value.observer?(name, event)
     }
 
     /// The world in which the members' data began.
@@ -145,37 +174,22 @@ package final class EtcdGroup: Sendable {
         guard let seat = seat(name), seat.member.isRunning else { return }
         for listener in state.value.listeners.removeValue(forKey: name) ?? [] { listener.close() }
         seat.member.stop()
-        wires.note(.crash(name))
-        state.value.observer?(name, .death)
-    }
-
-    // MARK: - The network between the members
-
-    /// Lets no packet of `source` reach `target`; the other way they still pass.
-    package func cut(from source: String, to target: String) {
-        network.setCut(from: source, to: target, true)
-        wires.note(.networkChange)
-    }
-
-    /// Lets all packets between members pass again.
-    package func heal() {
-        for source in names {
-            for target in names where target != source {
-                network.setCut(from: source, to: target, false)
-            }
-        }
-        wires.note(.networkChange)
+        report(.death, of: name)
     }
 }
 
 extension Topology {
+    static func etcdConfiguration(of host: EtcdHost) -> EtcdConfiguration {
+        EtcdConfiguration(
+            name: host.name, peerURL: "https://\(host.address):\(Defaults.etcdPeerPort)",
+            clientURL: "https://\(host.address):\(Defaults.etcdPort)")
+    }
+
     /// The configuration of each member, on the master or on separate machines. Never empty.
     var etcdConfigurations: [EtcdConfiguration] {
         let stacked = EtcdHost(name: controlPlane.name, address: controlPlane.address)
         return (etcdHosts.isEmpty ? [stacked] : etcdHosts).map { host in
-            var configuration = EtcdConfiguration(
-                name: host.name, peerURL: "https://\(host.address):\(Defaults.etcdPeerPort)",
-                clientURL: "https://\(host.address):\(Defaults.etcdPort)")
+            var configuration = Self.etcdConfiguration(of: host)
             configuration.setQuota(etcdQuotaBytes)
             return configuration
         }

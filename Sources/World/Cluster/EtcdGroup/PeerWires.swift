@@ -13,6 +13,8 @@ final class PeerWires: PeerTransport {
     private struct Peer {
         weak var member: EtcdMember?
         var network: NetworkNamespace
+        /// Members of different clusters do not hear each other.
+        var lineage: Int
     }
     private let network: SimulatedNetwork
     /// By the members' ids.
@@ -25,8 +27,15 @@ final class PeerWires: PeerTransport {
         record = Confined(network.simulation, RaftRecord())
     }
 
-    func add(_ member: EtcdMember, on machine: NetworkNamespace) {
-        peers.value[member.configuration.memberID] = Peer(member: member, network: machine)
+    /// `member` takes the place of any other on `machine`.
+    func add(_ member: EtcdMember, on machine: NetworkNamespace, lineage: Int = 0) {
+        remove(from: machine.name)
+        peers.value[member.configuration.memberID] = Peer(
+            member: member, network: machine, lineage: lineage)
+    }
+
+    func remove(from machine: String) {
+        peers.value = peers.value.filter { $0.value.network.name != machine }
     }
 
     func send(_ message: PeerMessage) {
@@ -72,10 +81,10 @@ final class PeerWires: PeerTransport {
 
     /// How long the message is on its way; nil if it does not arrive.
     private func passage(of message: PeerMessage) -> Duration? {
-        guard let source = peers.value[message.from]?.network,
-            let address = peers.value[message.to]?.network.addresses.first
+        guard let source = peers.value[message.from], let target = peers.value[message.to],
+            source.lineage == target.lineage, let address = target.network.addresses.first
         else { return nil }
         return network.passage(
-            from: source, to: PodNetwork.Endpoint(address, Defaults.etcdPeerPort))
+            from: source.network, to: PodNetwork.Endpoint(address, Defaults.etcdPeerPort))
     }
 }

@@ -6,6 +6,7 @@ package import Machine
 import NodeTools
 package import PodNetwork
 import Simulation
+import Userland
 
 /// One machine of the cluster: its files and processes, systemd, the container runtime and the kubelet.
 ///
@@ -15,6 +16,8 @@ import Simulation
 /// ```
 package final class ClusterNode: Sendable {
     package let plan: Topology.Node
+    /// Whether the learner's terminals are on it.
+    package let holdsTerminal: Bool
     /// The host, for programs that run on it.
     package let machine: SimulatedMachine
     let services: ServiceManager
@@ -26,16 +29,19 @@ package final class ClusterNode: Sendable {
         var kubelet: KubeletProcess?
         var docker: DockerEngine?
         var isOn = false
+        var kubeletCgroupDriver: NodeRuntime.CgroupDriver?
         var boots: Int
     }
 
     /// A machine that is off. `containers` has the programs of images.
     init(
-        _ plan: Topology.Node, machine: SimulatedMachine, images: ImageRegistry,
+        _ plan: Topology.Node, in topology: Topology, machine: SimulatedMachine,
+        images: ImageRegistry,
         containers: ProgramCatalog
     ) throws(FileError) {
         let simulation = machine.simulation
         (self.plan, self.machine, services) = (plan, machine, ServiceManager(machine))
+        holdsTerminal = plan.name == topology.terminalMachine.name
         let network = CNINetwork(machine) { [journal = services.journal] problem in
             journal.append(
                 NodeRuntime.logLine("error", problem, at: simulation.now), unit: "containerd",
@@ -45,6 +51,13 @@ package final class ClusterNode: Sendable {
             registry: images, programs: containers, plugin: network, host: machine.network,
             hardware: machine.hardware)
         configuration.processes = machine.processes
+        if topology.isBare {
+            // The last series that does not tell the kubelet its cgroup driver.
+            configuration.version = "1.7.28"
+            machine.network.isForwarding = { [kernel = HostKernel(machine.files)] in
+                TypedWork.apart { kernel.value(of: HostKernel.forwarding) == "1" }
+            }
+        }
         runtime = NodeRuntime(simulation, configuration)
         runtime.isServing = false
         podDirectories = PodDirectories(
@@ -64,6 +77,37 @@ package final class ClusterNode: Sendable {
     var kubelet: KubeletProcess? {
         get { state.value.kubelet }
         set { state.value.kubelet = newValue }
+    }
+
+    /// Whether the running kubelet has another cgroup driver than the runtime.
+    package var hasCgroupConflict: Bool {
+        kubeletCgroupDriver.map { runtime.cgroupDriver ?? $0 != $0 } ?? false
+    }
+
+    /// That of the running kubelet.
+    var kubeletCgroupDriver: NodeRuntime.CgroupDriver? {
+        get { state.value.kubeletCgroupDriver }
+        set { state.value.kubeletCgroupDriver = newValue }
+    }
+
+    /// Why a client of the runtime gets no answer at `endpoint`; nil if it does.
+    func runtimeProblem(at endpoint: String) -> String? {
+        let socket = String(endpoint.trimmingPrefix("unix://"))
+        guard socket.trimmingPrefix("/var") == NodeRuntime.socket else {
+            return NodeRuntime.dialError(socket)
+        }
+        if runtime.isServing { return nil }
+        guard runtime.cgroupDriver != nil, services["containerd"]?.phase == .running else {
+            return NodeRuntime.dialError(socket)
+        }
+        return
+            "validate service connection: validate CRI v1 runtime API for endpoint \"unix://\(socket)\": "
+            + "rpc error: code = Unimplemented desc = unknown service runtime.v1.RuntimeService"
+    }
+
+    /// Whether it has the manifest of an API server, by which kubeadm tells a control-plane node.
+    package var hostsControlPlane: Bool {
+        TypedWork.apart { files.exists(StaticPods.directory + "/kube-apiserver.yaml") }
     }
 
     package var isKubeletRunning: Bool { kubelet != nil }
@@ -98,6 +142,7 @@ package final class ClusterNode: Sendable {
     package func powerOn() {
         guard !isOn else { return }
         (state.value.isOn, network.isUp) = (true, true)
+        TypedWork.apart { if HostKernel(files).isBare { try? HostKernel(files).boot() } }
         services.reload()
         for name in services.enabled { services.start(name) }
     }
@@ -113,7 +158,7 @@ package final class ClusterNode: Sendable {
         runtime.halt()
         state.value.docker?.halt()
         network.network.reset(network)
-        guard !plan.isControlPlane else { return }
+        guard !holdsTerminal else { return }
         network.isUp = false
         for process in machine.processes.all where process.id != 1 {
             _ = machine.processes.signal(process.id, .kill)

@@ -13,11 +13,13 @@ import Userland
 /// Makes the machines of a cluster from one installed system and one catalog of programs.
 struct HostFactory {
     private let cluster: Cluster
-    private let ipam: IPAM
     private let hostFiles: HostFiles
     private let system: FileSystem
     private var hostPrograms = SystemPrograms.common
     private let containerPrograms: ProgramCatalog
+
+    /// What the catalog calls `gpg`, which only hosts with repositories have.
+    static let dearmor = "gpg-dearmor"
 
     /// The programs of hosts that need their machine or their cluster.
     private static var programs: [String: HostProgram.Maker] {
@@ -35,22 +37,18 @@ struct HostFactory {
     }
 
     /// The programs of the packages kubelet and kubeadm of one version.
-    private static func packages(_ version: String) -> [(String, HostProgram.Maker)] {
+    private static func packages(_ version: KubernetesVersion) -> [(String, HostProgram.Maker)] {
         [
-            ("kubelet", { KubeletProgram(cluster: $0, node: $1, version: version) }),
+            ("kubelet", { KubeletProgram(cluster: $0, node: $1, version: "\(version)") }),
             ("kubeadm", { KubeadmProgram(cluster: $0, node: $1, version: version) }),
         ]
     }
 
     init(_ cluster: Cluster) throws {
         self.cluster = cluster
-        ipam = IPAM(cluster.simulation, pool: cluster.topology.podNetwork)
-        hostFiles = HostFiles(
-            topology: cluster.topology, pki: cluster.pki,
-            publicAuthority: try PublicAuthority.make().certificatePEM)
+        hostFiles = try HostFiles(cluster)
         let absent = cluster.topology.has(.gnuTools) ? [] : Correction.addedPrograms
         system = try hostFiles.system(
-            cluster.simulation,
             programs: StandardPrograms.hostNames.filter { !absent.contains($0) }
                 + SystemPrograms.tools.map(\.0) + [
                     "mysql", "mysqldump", "psql", "kubeadm", "kubelet",
@@ -60,9 +58,14 @@ struct HostFactory {
         for (name, make) in Self.programs {
             hostPrograms[name] = HostProgram(cluster: cluster, make: make)
         }
-        for version in Topology.patchVersions {
+        hostPrograms[PackageManager.setUpProgram] = HostProgram(cluster: cluster) {
+            PackageSetUpProgram(node: $1)
+        }
+        (hostPrograms["haproxy"], hostPrograms[Self.dearmor]) = (HAProxyProgram(), DearmorProgram())
+        hostPrograms["cni-flannel"] = CNIPlugins.flannel
+        for version in cluster.topology.versions {
             for (name, make) in Self.packages(version) {
-                let program = cluster.topology.program(name, version)
+                let program = Topology.program(name, "\(version)")
                 hostPrograms[program] = HostProgram(cluster: cluster, make: make)
             }
         }
@@ -77,10 +80,16 @@ struct HostFactory {
     func make(_ plan: Topology.Node, network: NetworkNamespace, isMember: Bool) throws
         -> ClusterNode
     {
-        ipam.assign(plan.podBlock, to: plan.name, firstOffset: plan.podOffset)
+        let topology = cluster.topology
+        if !topology.isBare {
+            cluster.ipam.assign(plan.podBlock, to: plan.name, firstOffset: plan.podOffset)
+        }
         let files = FileSystem(copying: system)
         try files.put("/etc/hostname", plan.name + "\n")
         if isMember { try hostFiles.writeMember(plan, to: files) }
+        if plan.name == topology.balancer?.name, !topology.isBare {
+            try hostFiles.writeBalancer(plan, to: files)
+        }
         var (hardware, privileges) = (cluster.topology.hardware, SimulatedMachine.Privileges())
         (hardware.disk, privileges.isPrivileged) = (HostDisk(cluster.simulation), true)
         let machine = SimulatedMachine(
@@ -89,8 +98,9 @@ struct HostFactory {
             secondsFromUTC: cluster.topology.hostSecondsFromUTC, hardware: hardware,
             privileges: privileges)
         let node = try ClusterNode(
-            plan, machine: machine, images: cluster.images, containers: containerPrograms)
-        if cluster.topology.profile?.isUbuntu == true { try node.layOutUbuntu() }
+            plan, in: topology, machine: machine, images: cluster.images,
+            containers: containerPrograms)
+        if topology.profile?.isUbuntu == true { try node.layOutUbuntu() }
         for image in SystemImages.names(cluster.topology) where isMember {
             node.runtime.preload(image)
         }
@@ -99,13 +109,14 @@ struct HostFactory {
 
     /// Calico's plugin annotates pods under its own identity.
     private func calico() throws -> CalicoPlugin {
-        let chain = try cluster.pki.authority.issue(
+        let chain = try cluster.pki.ownAuthority.issue(
             commonName: "calico-cni", for: .client, lifetime: PKI.Defaults.authorityLifetime
         ).chain
-        return CalicoPlugin(ipam: ipam) { [cluster] sandbox in
+        return CalicoPlugin(ipam: cluster.ipam) { [cluster] sandbox in
             guard let host = sandbox.network.host else { return }
             let client = KubeClient(
-                transport: cluster.transport(from: host, certificateChain: chain),
+                transport: cluster.transport(
+                    from: host, to: cluster.apiEndpoint(of: host), certificateChain: chain),
                 simulation: cluster.simulation, userAgent: "calico-cni/v3.25.0")
             await CalicoAnnotator(client).annotate(sandbox)
         }
@@ -138,9 +149,9 @@ private struct ShutdownProgram: Applet {
         }
         if call.name == "reboot" || options.has("r") {
             node.reboot()
-        } else if node.plan.isControlPlane {
+        } else if node.holdsTerminal {
             throw AppletFailure(
-                "your terminal is on this machine; use reboot, or shut down a worker")
+                "your terminal is on this machine; use reboot, or shut down another one")
         } else {
             node.powerOff()
         }

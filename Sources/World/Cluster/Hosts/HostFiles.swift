@@ -6,33 +6,101 @@ import Userland
 
 /// The files of a host: kubeadm's files in `/etc/kubernetes`, and the standard Linux files.
 struct HostFiles {
-    let topology: Topology
-    let pki: ClusterPKI
+    private let topology: Topology
+    private let pki: ClusterPKI
     /// PEM of the authority that hosts trust besides the cluster's.
-    let publicAuthority: String
+    private let publicAuthority: String
+    private let configuration: KubeadmConfiguration
+    private let simulation: Simulation
+
+    /// The programs that a bare machine lacks until their packages are installed.
+    private static let ofPackages = [
+        "containerd", "crictl", "ctr", "docker", "helm", "kubeadm", "kubelet", "nerdctl", "podman",
+    ]
+
+    init(_ cluster: Cluster) throws {
+        (topology, pki, simulation) = (cluster.topology, cluster.pki, cluster.simulation)
+        publicAuthority = try PublicAuthority.make().certificatePEM
+        configuration = KubeadmConfiguration(topology)
+    }
 
     /// The installed system that all hosts begin with, with files for `programs`.
-    func system(_ simulation: Simulation, programs: [String]) throws(FileError) -> FileSystem {
+    func system(programs: [String]) throws(FileError) -> FileSystem {
         let files = FileSystem(simulation)
-        try files.install(programs, in: "/bin")
+        try files.install(
+            programs.filter { !topology.isBare || !Self.ofPackages.contains($0) }, in: "/bin")
+        if topology.hasRepositories {
+            try files.put("/bin/gpg", "#!program \(HostFactory.dearmor)\n", mode: 0o755)
+            for name in ["kubeadm", "kubelet"] where !topology.isBare {
+                let program = Topology.program(name, topology.kubernetesVersion)
+                try files.put("/bin/" + name, "#!program \(program)\n", mode: 0o755)
+            }
+        }
         try files.makeDirectory("/usr")
         try files.copy("/bin", of: files, to: "/usr/bin")
         try writeSystem(to: files)
-        try KubeletFiles.installUnits(in: files, isStandalone: !topology.hasNodes)
+        if topology.isBare {
+            try files.put(
+                "/etc/fstab",
+                "/dev/sda1 / ext4 defaults 0 1\n\(HostKernel.swapArea.path) none swap sw 0 0\n")
+            for path in [AptSources.lists, "/etc/apt/keyrings"] {
+                try files.makeDirectory(path, withParents: true)
+            }
+            try HostKernel(files).boot()
+            return files
+        }
+        if topology.hasRepositories, let version = KubernetesVersion(topology.kubernetesVersion) {
+            try AptSources(files).subscribe(to: version.series)
+        }
+        for path in ["/var/lib/etcd", StaticPods.directory] {
+            try files.makeDirectory(path, withParents: true)
+        }
+        try HostPackage.containerd.install(in: files)
+        try KubeletFiles.installKubelet(
+            in: files, isStandalone: !topology.hasNodes, extras: "/etc/sysconfig/kubelet")
         return files
     }
 
     /// Writes what kubeadm has left on a machine that is in the cluster.
-    func writeMember(_ node: Topology.Node, to files: FileSystem) throws(FileError) {
-        let authority = pki.authority.certificatePEM
-        try files.put(KubeletFiles.authority, authority)
-        try KubeletFiles.configure(node, of: topology, in: files)
-        try KubeletFiles.enable("kubelet", in: files)
-        if let identity = pki.kubelet(node.name) {
-            try KubeletFiles.store(
-                identity, server: topology.apiURL, authority: Array(authority.utf8), in: files)
+    func writeMember(_ node: Topology.Node, to files: FileSystem) throws {
+        let (setup, authority) = (setup(of: node, files), pki.authority.certificatePEM)
+        if node.isControlPlane {
+            try writeControlPlane(setup)
+        } else {
+            try files.put(KubeletFiles.authority, authority)
         }
-        if node.isControlPlane { try writeControlPlane(to: files) }
+        _ = try setup.writeKubeletFlags() + setup.writeKubeletConfiguration()
+        try KubeletFiles.enable("kubelet", in: files)
+        try KubeletFiles.store(
+            pki.kubelet(node.name),
+            server: node.isControlPlane ? setup.configuration.localURL : topology.apiURL,
+            authority: Array(authority.utf8), in: files)
+    }
+
+    /// Gives the load balancer's machine HAProxy, and what an administrator needs for kubectl and etcdctl.
+    func writeBalancer(_ node: Topology.Node, to files: FileSystem) throws {
+        try HostPackage.haproxy.install(in: files)
+        let servers = topology.controlPlanes.map {
+            "    server \($0.name) \($0.address):\(topology.apiPort) check check-ssl verify none\n"
+        }
+        try files.put(
+            HAProxyProgram.file,
+            Embedded.haproxy + "\n" + Embedded.haproxyApiServers + servers.joined())
+        try files.put(NodeSetup.pki + "/etcd/ca.crt", pki.etcdAuthority.certificatePEM)
+        _ = try setup(of: node, files).makeCertificate("etcd/healthcheck-client")
+        guard let admin = pki.client("admin") else { return }
+        let text = KubeconfigText(
+            server: topology.apiURL, authorityPEM: pki.authority.certificatePEM,
+            user: "kubernetes-admin", identity: admin)
+        try files.put(Self.ownKubeconfig, text.yaml, mode: 0o600)
+    }
+
+    private static let ownKubeconfig = "/root/.kube/config"
+
+    private func setup(of node: Topology.Node, _ files: FileSystem) -> NodeSetup {
+        NodeSetup(
+            configuration: configuration.on(node), topology: topology, files: files,
+            simulation: simulation, keys: pki)
     }
 
     private func writeSystem(to files: FileSystem) throws(FileError) {
@@ -51,7 +119,7 @@ struct HostFiles {
         try files.put("/etc/bashrc", "if [ -f /etc/profile ]; then . /etc/profile; fi\n")
         try files.put(PublicAuthority.hostBundle, publicAuthority)
         for directory in [
-            "/root", "/tmp", "/var/log", "/var/lib/etcd", "/etc/kubernetes/manifests",
+            "/root", "/tmp", "/var/log",
             "/etc/cni/net.d", "/home", "/lib", "/media", "/mnt", "/opt", "/srv", "/usr/local/bin",
             "/var/tmp", "/var/lib/kubelet", "/etc/bash_completion.d", "/etc/sysctl.d",
             "/etc/modules-load.d", "/etc/apt/sources.list.d",
@@ -63,72 +131,31 @@ struct HostFiles {
         try files.addNull("/dev/null")
     }
 
-    private func writeControlPlane(to files: FileSystem) throws(FileError) {
-        for (file, yaml) in StaticPods.manifests(topology) {
-            try files.put("\(StaticPods.directory)/\(file)", yaml, mode: 0o600)
+    private func writeControlPlane(_ setup: NodeSetup) throws {
+        let files = setup.files
+        let ofOwnEtcd = topology.etcdHosts.isEmpty ? [] : ["etcd/server", "etcd/peer"]
+        for file in NodeSetup.certificates where !ofOwnEtcd.contains(file) {
+            _ = try setup.makeCertificate(file)
+        }
+        for name in NodeSetup.kubeconfigs where name != "kubelet" {
+            _ = try setup.makeKubeconfig(name)
+        }
+        try files.put(
+            Self.ownKubeconfig, files.text(KubeadmProgram.adminKubeconfig) ?? "", mode: 0o600)
+        var pods = setup.pods
+        pods.etcdPeers = topology.controlPlanes.prefix { $0.name != setup.configuration.name }.map {
+            "\($0.name)=https://\($0.address):\(Defaults.etcdPeerPort)"
+        }
+        for pod in topology.has(.kubeadmManifests) ? pods.all : pods.plain.map(\.asOfRelease2) {
+            _ = try setup.writeManifest(pod)
         }
         if let tokens = topology.tokenFile {
             try files.put(StaticPods.tokenFile, tokens, mode: 0o600)
         }
-        for (name, key) in [
-            ("ca", pki.authority.privateKeyPEM), ("etcd/ca", pki.etcdAuthority.privateKeyPEM),
-            ("front-proxy-ca", pki.frontProxyAuthority.privateKeyPEM),
-            ("sa", pki.serviceAccountKey.privateKeyPEM),
-        ] {
-            try files.put("/etc/kubernetes/pki/\(name).key", key, mode: 0o600)
-        }
-        try files.put("/etc/kubernetes/pki/sa.pub", pki.serviceAccountKey.publicKeyPEM, mode: 0o600)
         // The kubelet would make them, and a data folder would then count the machine as changed.
         for path in StaticPods.hostDirectories { try files.makeDirectory(path, withParents: true) }
-        try putIdentity("apiserver", pki.apiServer, into: files)
-        try putIdentity("apiserver-etcd-client", pki.apiServerEtcdClient, into: files)
-        try putIdentity("apiserver-kubelet-client", pki.apiServerKubeletClient, into: files)
         if topology.etcdHosts.isEmpty {
-            try putIdentity("etcd/server", pki.etcdServer, into: files)
-            try putIdentity("etcd/peer", pki.etcdPeer, into: files)
-            try EtcdDirectory(files: files, path: "/var/lib/etcd").markAsLive()
-        }
-        try putIdentity("etcd/healthcheck-client", pki.etcdHealthcheck, into: files)
-        try files.put("/etc/kubernetes/pki/etcd/ca.crt", pki.etcdAuthority.certificatePEM)
-        try files.put(
-            "/etc/kubernetes/pki/front-proxy-ca.crt", pki.frontProxyAuthority.certificatePEM)
-        try putIdentity("front-proxy-client", pki.frontProxyClient, into: files)
-        if let admin = pki.client("admin") {
-            try putConfig("admin.conf", "kubernetes-admin", admin, into: files)
-            try files.makeDirectory("/root/.kube", withParents: true)
-            let text = config("kubernetes-admin", admin)
-            try files.put("/root/.kube/config", text, mode: 0o600)
-        }
-        for (file, name, user) in [
-            (
-                "controller-manager.conf", "kube-controller-manager",
-                "system:kube-controller-manager"
-            ),
-            ("scheduler.conf", "kube-scheduler", "system:kube-scheduler"),
-            ("super-admin.conf", "super-admin", "kubernetes-super-admin"),
-        ] {
-            if let identity = pki.client(name) { try putConfig(file, user, identity, into: files) }
+            try EtcdDirectory(files: files, path: configuration.etcdDirectory).markAsLive()
         }
     }
-
-    private func config(_ user: String, _ identity: Identity) -> String {
-        KubeconfigText(
-            server: topology.apiURL, authorityPEM: pki.authority.certificatePEM, user: user,
-            identity: identity
-        ).yaml
-    }
-
-    private func putConfig(
-        _ file: String, _ user: String, _ identity: Identity, into files: FileSystem
-    ) throws(FileError) {
-        try files.put("/etc/kubernetes/" + file, config(user, identity), mode: 0o600)
-    }
-
-    private func putIdentity(
-        _ name: String, _ identity: Identity, into files: FileSystem
-    ) throws(FileError) {
-        try files.put("/etc/kubernetes/pki/\(name).crt", identity.certificatePEM)
-        try files.put("/etc/kubernetes/pki/\(name).key", identity.privateKeyPEM, mode: 0o600)
-    }
-
 }

@@ -1,4 +1,3 @@
-import AddOnSupport
 import Encoding
 import Machine
 import PKI
@@ -6,6 +5,7 @@ import PKI
 /// The files that make a host's kubelet run: its packages' units, and what kubeadm writes.
 enum KubeletFiles {
     static let configuration = "/var/lib/kubelet/config.yaml"
+    static let instance = "/var/lib/kubelet/instance-config.yaml"
     static let flags = "/var/lib/kubelet/kubeadm-flags.env"
     static let kubeconfig = "/etc/kubernetes/kubelet.conf"
     static let bootstrapKubeconfig = "/etc/kubernetes/bootstrap-kubelet.conf"
@@ -13,63 +13,55 @@ enum KubeletFiles {
     static let authority = "/etc/kubernetes/pki/ca.crt"
     private static let units = "/usr/lib/systemd/system"
 
-    /// Writes the units of containerd and the kubelet; only containerd is enabled.
-    static func installUnits(in files: FileSystem, isStandalone: Bool) throws(FileError) {
-        for (name, description, pause) in [
-            ("containerd", "containerd container runtime", 5),
-            ("kubelet", "kubelet: The Kubernetes Node Agent", 10),
-        ] {
-            let text = """
-                [Unit]
-                Description=\(description)
+    /// Writes the unit of a service that runs `command`. **Unit** of `pause`: seconds before a restart.
+    static func installUnit(
+        _ name: String, _ description: String, _ command: String, pause: Int, in files: FileSystem
+    )
+        throws(FileError)
+    {
+        let text = """
+            [Unit]
+            Description=\(description)
 
-                [Service]
-                ExecStart=/usr/bin/\(name)
-                Restart=always
-                RestartSec=\(pause)
+            [Service]
+            ExecStart=/usr/bin/\(command)
+            Restart=always
+            RestartSec=\(pause)
 
-                [Install]
-                WantedBy=multi-user.target
+            [Install]
+            WantedBy=multi-user.target
 
-                """
-            try files.put("\(units)/\(name).service", text)
-        }
+            """
+        try files.put("\(units)/\(name).service", text)
+        try files.makeDirectory(ServiceManager.wanted, withParents: true)
+    }
+
+    /// Writes the kubelet's unit with kubeadm's drop-in. `extras` is the file for the administrator's own flags.
+    static func installKubelet(in files: FileSystem, isStandalone: Bool = false, extras: String)
+        throws(FileError)
+    {
+        try installUnit(
+            "kubelet", "kubelet: The Kubernetes Node Agent", "kubelet", pause: 10, in: files)
         let access = "--bootstrap-kubeconfig=\(bootstrapKubeconfig) --kubeconfig=\(kubeconfig)"
         let dropIn = """
             [Service]
             Environment="KUBELET_KUBECONFIG_ARGS=\(isStandalone ? "" : access)"
             Environment="KUBELET_CONFIG_ARGS=--config=\(configuration)"
             EnvironmentFile=-\(flags)
-            EnvironmentFile=-/etc/sysconfig/kubelet
+            EnvironmentFile=-\(extras)
             ExecStart=
             ExecStart=/usr/bin/kubelet $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS \
             $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS
 
             """
         try files.put(units + "/kubelet.service.d/10-kubeadm.conf", dropIn)
-        try files.put("/etc/sysconfig/kubelet", "KUBELET_EXTRA_ARGS=\n")
-        try files.makeDirectory(ServiceManager.wanted, withParents: true)
-        try enable("containerd", in: files)
+        try files.put(extras, "KUBELET_EXTRA_ARGS=\n")
     }
 
     /// Makes a service start at boot.
     static func enable(_ name: String, in files: FileSystem) throws(FileError) {
-        try files.link("\(ServiceManager.wanted)/\(name).service", to: "\(units)/\(name).service")
-    }
-
-    /// Writes the configuration and the flags, as `kubeadm init` and `kubeadm join` do.
-    static func configure(_ node: Topology.Node, of topology: Topology, in files: FileSystem)
-        throws(FileError)
-    {
-        let text = Embedded.kubeletConfig.filling([
-            "AUTHORITY_FILE": authority,
-            "DNS_SERVICE": "\(topology.dnsService)",
-            "CLUSTER_DOMAIN": topology.clusterDomain,
-        ])
-        try files.put(configuration, text)
-        let taint = "--register-with-taints=node-role.kubernetes.io/control-plane:NoSchedule"
-        let isTainted = node.isControlPlane && topology.profile?.taintsControlPlane != false
-        try files.put(flags, "KUBELET_KUBEADM_ARGS=\"\(isTainted ? taint : "")\"\n")
+        let link = "\(ServiceManager.wanted)/\(name).service"
+        if !files.exists(link) { try files.link(link, to: "\(units)/\(name).service") }
     }
 
     /// Stores the kubelet's certificate and key, and a kubeconfig at `path` that names them.

@@ -33,13 +33,16 @@ struct KubeletProgram: Program {
                 var configuration = configuration(process, log)
                 try options.apply(to: &configuration)
                 log.info("server.go:529", "Kubelet version", ["kubeletVersion": version])
-                try check(configuration)
+                try check(configuration, options.settings)
+                let driver = try cgroupDriver(options.settings)
                 let health = try listenForHealthChecks(process)
                 let credentials = KubeletCredentials(
                     cluster: cluster, process: process, log: log, settings: options.settings)
                 let client = try await credentials.client()
                 let kubelet = KubeletProcess(
                     configuration: configuration, client: client, runtime: node.runtime)
+                node.kubeletCgroupDriver = driver
+                defer { node.kubeletCgroupDriver = nil }
                 await run(kubelet, health) { [rotates = configuration.rotatesCertificate] in
                     if rotates { await credentials.rotate(client) }
                 }
@@ -58,22 +61,54 @@ struct KubeletProgram: Program {
         (configuration.bootCount, configuration.hardware) = (node.bootCount, node.machine.hardware)
         configuration.secondsFromUTC = cluster.topology.hostSecondsFromUTC
         configuration.kubeletVersion = version
+        configuration.containerRuntimeVersion = "containerd://" + node.runtime.version
         configuration.replacesMirrorsAtOnce = cluster.topology.has(.promptMirrors)
         configuration.podDirectories = node.podDirectories
         (configuration.log, configuration.web) = (log, WebClient(process: process))
         return configuration
     }
 
-    private func check(_ configuration: KubeletConfiguration) throws(KubeletStartError) {
+    private func check(_ configuration: KubeletConfiguration, _ settings: Settings)
+        throws(KubeletStartError)
+    {
         let authority = configuration.clientCAFile
         guard node.files.exists(authority) else {
             throw KubeletStartError(
                 "failed to construct kubelet dependencies: unable to load client CA file \(authority): open \(authority): no such file or directory"
             )
         }
-        let socket = String(configuration.runtimeEndpoint.trimmingPrefix("unix://"))
-        guard node.runtime.isServing, socket.trimmingPrefix("/var") == NodeRuntime.socket else {
-            throw KubeletStartError("failed to run Kubelet: " + NodeRuntime.dialError(socket))
+        if let problem = node.runtimeProblem(at: configuration.runtimeEndpoint) {
+            throw KubeletStartError("failed to run Kubelet: " + problem)
+        }
+        if settings.bool("failSwapOn") != false, HostKernel(node.files).swap != nil {
+            throw KubeletStartError(
+                "failed to run Kubelet: running with swap on is not supported, please disable swap or set --fail-swap-on flag to false"
+            )
+        }
+    }
+
+    private func cgroupDriver(_ settings: Settings) throws(KubeletStartError)
+        -> NodeRuntime.CgroupDriver
+    {
+        let name = settings.text("cgroupDriver") ?? "cgroupfs"
+        // A runtime that tells its driver makes the setting irrelevant.
+        if let driver = NodeRuntime.CgroupDriver(rawValue: name)
+            ?? (node.runtime.cgroupDriver == nil ? .systemd : nil)
+        {
+            return driver
+        }
+        throw KubeletStartError(
+            "failed to run Kubelet: invalid cgroup driver \(GoText.quoted(name))")
+    }
+
+    /// With two cgroup drivers on one machine, systemd now and then removes the cgroups of running pods.
+    ///
+    /// Differs: all pods of such a node are stopped together, at a fixed interval, whichever side has `cgroupfs`.
+    private func sufferCgroupConflict() async {
+        while (try? await cluster.simulation.sleep(for: Defaults.cgroupConflictPeriod)) != nil {
+            for sandbox in node.runtime.podSandboxes(ofPod: nil) where node.hasCgroupConflict {
+                await node.runtime.stopPodSandbox(sandbox.id)
+            }
         }
     }
 
@@ -94,6 +129,7 @@ struct KubeletProgram: Program {
         await withTaskGroup(of: Void.self) { tasks in
             tasks.addTask { await kubelet.run() }
             tasks.addTask { await rotate() }
+            if node.runtime.cgroupDriver != nil { tasks.addTask { await sufferCgroupConflict() } }
             tasks.addTask {
                 await HTTPServer(cluster.simulation) { _, _ in .health(isHealthy: true, "ok") }
                     .serve(health)

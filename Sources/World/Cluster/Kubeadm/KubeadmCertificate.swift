@@ -26,6 +26,36 @@ struct KubeadmCertificate {
 
     private static let embedded = "embedded in the kubeconfig file for the"
 
+    /// The authorities by their `file`, each with its common name.
+    static let authorities = [
+        "ca": "kubernetes", "front-proxy-ca": "front-proxy-ca", "etcd/ca": "etcd-ca",
+    ]
+
+    /// Nobody renews it: the kubelet soon gets its own.
+    static let kubelet = KubeadmCertificate("kubelet.conf", nil, "")
+
+    /// Whom it names on the node of `configuration`.
+    func subject(_ configuration: KubeadmConfiguration, adminGroup: String) -> (
+        name: String, groups: [String], dns: [String], addresses: [String]
+    ) {
+        let node = configuration.name
+        return switch file {
+        case "apiserver":
+            (
+                "kube-apiserver", [], configuration.serverNames.dns,
+                configuration.serverNames.addresses
+            )
+        case "etcd/server", "etcd/peer":
+            (node, [], ["localhost", node].sorted(), ["\(configuration.address)", "127.0.0.1"])
+        case "apiserver-kubelet-client": ("kube-" + name, ["kubeadm:cluster-admins"], [], [])
+        case "front-proxy-client": (name, [], [], [])
+        case "admin.conf": ("kubernetes-admin", [adminGroup], [], [])
+        case "super-admin.conf": ("kubernetes-super-admin", ["system:masters"], [], [])
+        case "kubelet.conf": ("system:node:" + node, ["system:nodes"], [], [])
+        default: (isKubeconfig ? "system:" + (component ?? "") : "kube-" + name, [], [], [])
+        }
+    }
+
     /// **Order**: by name.
     static let all: [KubeadmCertificate] = [
         .init("admin.conf", nil, "\(embedded) admin to use and for kubeadm itself"),

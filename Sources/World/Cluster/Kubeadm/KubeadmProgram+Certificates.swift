@@ -11,13 +11,13 @@ import Userland
 ///
 /// Upstream: kubernetes cmd/kubeadm/app/cmd/certs.go.
 extension KubeadmProgram {
-    private static let pki = "/etc/kubernetes/pki/"
+    private static let pki = NodeSetup.pki + "/"
 
     func checkExpiration(_ arguments: [String], _ call: Call) async throws {
         _ = try Options(arguments, "")
         _ = try await configurationOrDefault("check-expiration", call)
         let leaves = KubeadmCertificate.all.map {
-            row($0.file, issuer: $0.authority.replacing("/", with: "-"), call)
+            row($0.file, issuer: $0.authority, call)
         }
         try await call.printTable(
             ["CERTIFICATE\tEXPIRES\tRESIDUAL TIME\tCERTIFICATE AUTHORITY\tEXTERNALLY MANAGED"]
@@ -37,7 +37,15 @@ extension KubeadmProgram {
             TimeFormat.render(CivilTime(subject.notAfter), "%b %d, %Y %H:%M UTC"),
             Self.residual(call.simulation.now.duration(to: subject.notAfter)),
         ]
-        return ([name] + times + (issuer.map { [$0] } ?? []) + ["no"]).joined(separator: "\t")
+        let authority = issuer.map { [$0.replacing("/", with: "-")] } ?? []
+        return ([name] + times + authority + [isExternal(issuer ?? file) ? "yes" : "no"]).joined(
+            separator: "\t")
+    }
+
+    /// An authority whose key is not on the machine is somebody else's.
+    private func isExternal(_ authority: String) -> Bool {
+        node.files.exists("\(Self.pki)\(authority).crt")
+            && !node.files.exists("\(Self.pki)\(authority).key")
     }
 
     private func subject(of file: String, _ call: Call) -> CertificateVerifier.Subject? {
@@ -59,10 +67,19 @@ extension KubeadmProgram {
             throw ClusterError("name what to renew: all, \(names)")
         }
         let configuration =
-            if let path = options["c"] { try configuration(inFile: path, call) } else {
+            if let path = options["c"] {
+                KubeadmConfiguration(
+                    node.plan, cluster: try await documents(inFile: path, call)[.cluster] ?? [:])
+            } else {
                 try await configurationOrDefault("renew", call)
             }
         for certificate in chosen {
+            guard !isExternal(certificate.authority) else {
+                try await call.print(
+                    "Detected external \(certificate.authority), certificate \(certificate.title) can't be renewed"
+                )
+                continue
+            }
             let isThere = try renew(certificate, as: configuration, call)
             let text = "certificate \(certificate.title)"
             try await call.print(isThere ? text + " renewed" : "MISSING! " + text)
@@ -75,37 +92,29 @@ extension KubeadmProgram {
         ])
     }
 
-    /// Replaces a certificate by one with a new key and the same names; false if it is missing.
+    /// Replaces a certificate by one with a new key and the same names; false if it is missing, or its CA is external.
     @discardableResult
-    func renew(_ certificate: KubeadmCertificate, as configuration: Value, _ call: Call) throws
+    func renew(
+        _ certificate: KubeadmCertificate, as configuration: KubeadmConfiguration, _ call: Call
+    ) throws
         -> Bool
     {
-        guard let old = subject(of: certificate.file, call) else { return false }
-        let authorityFile = Self.pki + certificate.authority
-        guard let authorityPEM = node.files.text(authorityFile + ".crt"),
-            let key = node.files.text(authorityFile + ".key"),
-            let authority = try? CertificateAuthority(
-                certificatePEM: authorityPEM, keyPEM: key, simulation: call.simulation)
-        else {
-            throw ClusterError(
-                "error loading CA \(certificate.authority): \(authorityFile).crt and .key are no pair"
-            )
-        }
-        let lifetime = configuration["certificateValidityPeriod"].string.flatMap(GoDuration.parse)
+        guard let old = subject(of: certificate.file, call), !isExternal(certificate.authority)
+        else { return false }
+        let authority = try setup(configuration).authority(certificate.authority)
         let identity = try authority.issue(
             commonName: old.commonName, organizations: old.organizations, names: old.dnsNames,
             addresses: old.addresses, for: certificate.purpose,
-            lifetime: lifetime ?? PKI.Defaults.leafLifetime)
+            lifetime: configuration.certificateLifetime ?? PKI.Defaults.leafLifetime)
         guard certificate.isKubeconfig else {
-            try node.files.put(
-                "\(Self.pki)\(certificate.file).key", identity.privateKeyPEM, mode: 0o600)
-            try node.files.put("\(Self.pki)\(certificate.file).crt", identity.certificatePEM)
+            try setup(configuration).putPair(
+                Self.pki + certificate.file, identity.certificatePEM, identity.privateKeyPEM)
             return true
         }
         let path = "/etc/kubernetes/" + certificate.file
         let text = KubeconfigText(
             server: try KubectlProgram.config(at: path, cluster, call.process).server,
-            authorityPEM: authorityPEM, user: old.commonName, identity: identity)
+            authorityPEM: authority.certificatePEM, user: old.commonName, identity: identity)
         try node.files.put(path, text.yaml, mode: 0o600)
         return true
     }

@@ -1,5 +1,6 @@
 import API
 import Client
+import Encoding
 import Kubectl
 import Machine
 import PKI
@@ -10,11 +11,16 @@ import Userland
 extension KubeadmProgram {
     func token(_ arguments: [String], _ call: Call) async throws {
         let options = try Options(
-            arguments, "pt:d:k:",
-            long: ["print-join-command": "p", "ttl": "t", "description": "d", "kubeconfig": "k"])
-        let random = call.simulation.random("kubeadm")
+            arguments, "pt:d:k:c:",
+            long: [
+                "print-join-command": "p", "ttl": "t", "description": "d", "kubeconfig": "k",
+                "certificate-key": "c",
+            ])
+        if options.has("c"), !options.has("p") {
+            throw ClusterError("cannot use --certificate-key without --print-join-command")
+        }
         let given = options.operands.dropFirst()
-        let token = given.first ?? "\(random.nameSuffix(6)).\(random.nameSuffix(16))"
+        let token = given.first ?? newToken()
         if options.operands == ["generate"] { return try await call.print(token) }
         let config: KubectlConfig
         do {
@@ -31,6 +37,7 @@ extension KubeadmProgram {
             try await call.print(
                 options.has("p")
                     ? "kubeadm join \(config.host) --token \(token) --discovery-token-ca-cert-hash \(pin)"
+                        + (options["c"].map { " --control-plane --certificate-key " + $0 } ?? "")
                     : token)
         case "list": try await list(client, call)
         case "delete":
@@ -42,6 +49,11 @@ extension KubeadmProgram {
             }
         default: throw AppletFailure("", showsUsage: true)
         }
+    }
+
+    func newToken() -> String {
+        let random = cluster.simulation.random("kubeadm")
+        return "\(random.nameSuffix(6)).\(random.nameSuffix(16))"
     }
 
     /// The two parts of `abcdef.0123456789abcdef`.
@@ -76,24 +88,38 @@ extension KubeadmProgram {
         return unit.map { "\(seconds / $0.0)\($0.1)" } ?? "<invalid>"
     }
 
-    private func create(_ token: String, _ options: Options, _ client: KubeClient) async throws {
+    /// The Secret of a token. Without `life` it lasts a day; unless it `isUsable`, nobody can join with it.
+    func secret(of token: String, life: String?, description: String?, isUsable: Bool = true) throws
+        -> Value
+    {
         let (id, secret) = try Self.parts(of: token)
-        guard let life = GoDuration.parse(options["t"] ?? "24h") else {
-            throw ClusterError("invalid argument \"\(options["t"] ?? "")\" for \"--ttl\" flag")
+        guard let life = GoDuration.parse(life ?? "24h") else {
+            throw ClusterError("invalid argument \"\(life ?? "")\" for \"--ttl\" flag")
         }
-        var data = [
-            "token-id": id, "token-secret": secret, "usage-bootstrap-authentication": "true",
-            "usage-bootstrap-signing": "true",
-            "auth-extra-groups": "system:bootstrappers:kubeadm:default-node-token",
-        ]
-        data["description"] = options["d"]
+        var data = ["token-id": id, "token-secret": secret]
+        if isUsable {
+            (data["usage-bootstrap-authentication"], data["usage-bootstrap-signing"]) = (
+                "true", "true"
+            )
+            data["auth-extra-groups"] = "system:bootstrappers:kubeadm:default-node-token"
+        }
+        data["description"] = description
         if life != .zero {
-            data["expiration"] = CivilTime(client.simulation.now.advanced(by: life)).rfc3339
+            data["expiration"] = CivilTime(cluster.simulation.now.advanced(by: life)).rfc3339
         }
         var object = Secret(namespace: "kube-system", name: BootstrapToken.secretNamePrefix + id)
-        object.value["type"] = .string(BootstrapToken.secretType)
-        object.value["stringData"] = Value(stringMap: data)
-        do { try await client.create(object) } catch {
+            .value
+        object["type"] = .string(BootstrapToken.secretType)
+        object["data"] = Value(stringMap: data.mapValues { Base64.encode(Array($0.utf8)) })
+        return object
+    }
+
+    private func create(_ token: String, _ options: Options, _ client: KubeClient) async throws {
+        let (id, object) = (
+            try Self.parts(of: token).id,
+            try secret(of: token, life: options["t"], description: options["d"])
+        )
+        do { try await client.create(Secret(object)) } catch {
             throw ClusterError(
                 error.reason == .alreadyExists
                     ? "a token with id \"\(id)\" already exists" : error.message)
@@ -116,8 +142,9 @@ extension KubeadmProgram {
                 }
                 return [
                     "\(token.id).\(token.secret)", life ?? "<forever>\t<never>",
-                    usages.joined(separator: ","), description ?? "<none>",
-                    token.extraGroups.joined(separator: ","),
+                    usages.isEmpty ? "<none>" : usages.joined(separator: ","),
+                    description ?? "<none>",
+                    token.extraGroups.isEmpty ? "<none>" : token.extraGroups.joined(separator: ","),
                 ].joined(separator: "\t")
             }
         }

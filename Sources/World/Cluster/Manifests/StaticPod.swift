@@ -45,6 +45,8 @@ struct StaticPod {
         var startup: String
     }
 
+    var path: String { "\(StaticPods.directory)/\(name).yaml" }
+
     /// **Order**: by name, as kubeadm sorts them.
     var allFlags: [String] {
         (flags + laterFlags).sorted { $0.prefix { $0 != "=" } < $1.prefix { $0 != "=" } }
@@ -67,8 +69,10 @@ struct StaticPod {
         let extra = (part["extraArgs"].array ?? []).map {
             ("--\($0.text("name"))=", $0.text("value"))
         }
-        pod.flags = allFlags.filter { flag in !extra.contains { flag.hasPrefix($0.0) } }
-        pod.laterFlags = extra.map { $0 + $1 }
+        pod.laterFlags =
+            allFlags.filter { flag in !extra.contains { flag.hasPrefix($0.0) } }
+            + extra.map { $0 + $1 }
+        pod.flags = []
         for volume in part["extraVolumes"].array ?? [] {
             var mount = Mount(
                 volume.text("name"), volume.text("mountPath"),
@@ -80,7 +84,9 @@ struct StaticPod {
             let index = mounts.firstIndex(where: { $0.name == "etcd-data" })
         {
             pod.mounts[index] = Mount("etcd-data", path, isReadOnly: false)
-            pod.flags = pod.flags.map { $0.hasPrefix("--data-dir=") ? "--data-dir=" + path : $0 }
+            pod.laterFlags = pod.laterFlags.map {
+                $0.hasPrefix("--data-dir=") ? "--data-dir=" + path : $0
+            }
         }
         return pod
     }

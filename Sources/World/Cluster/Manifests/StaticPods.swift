@@ -7,24 +7,34 @@ import Userland
 /// The control plane's pods, as kubeadm writes them to `/etc/kubernetes/manifests`.
 ///
 /// Source: `kubeadm init --dry-run` of Kubernetes 1.34.
-enum StaticPods {
+struct StaticPods {
     static let directory = "/etc/kubernetes/manifests"
     /// Where the API server finds the tokens that somebody has chosen.
-    static let tokenFile = "\(pki)/tokens.csv"
-    private static let pki = "/etc/kubernetes/pki"
+    static let tokenFile = "\(NodeSetup.pki)/tokens.csv"
 
-    /// File names and texts; the kubelet of the control plane runs what it finds.
-    static func manifests(_ topology: Topology) -> [(file: String, yaml: String)] {
-        components(topology).map { pod in
-            (pod.name + ".yaml", (topology.has(.kubeadmManifests) ? pod : pod.asOfRelease2).yaml)
-        }
+    /// It has what Kubarium's command line has chosen.
+    let topology: Topology
+    let configuration: KubeadmConfiguration
+    /// The `NAME=URL` of etcd's other members, on a node that joins them.
+    var etcdPeers: [String] = []
+
+    private var pki: String { NodeSetup.pki }
+
+    /// The pods without `extraArgs` and `extraVolumes`. **Order**: as kubeadm upgrades them.
+    var plain: [StaticPod] {
+        (topology.etcdHosts.isEmpty ? [etcd] : []) + [apiServer, controllerManager]
+            + (topology.hasNodes ? [scheduler] : [])
     }
 
-    /// The pods that `topology` has. **Order**: as kubeadm upgrades them.
-    static func components(_ topology: Topology) -> [StaticPod] {
-        (topology.etcdHosts.isEmpty ? [etcd(topology)] : [])
-            + [apiServer(topology), controllerManager(topology)]
-            + (topology.hasNodes ? [scheduler(topology)] : [])
+    /// The same with them.
+    var all: [StaticPod] {
+        let cluster = configuration.cluster
+        let parts = [
+            "etcd": cluster["etcd"]["local"], "kube-apiserver": cluster["apiServer"],
+            "kube-controller-manager": cluster["controllerManager"],
+            "kube-scheduler": cluster["scheduler"],
+        ]
+        return plain.map { $0.extended(by: parts[$0.name] ?? nil) }
     }
 
     /// The directories of the host that the pods mount, besides Kubernetes' own.
@@ -38,8 +48,8 @@ enum StaticPods {
     private static let volumePlugins = StaticPod.Mount(
         "flexvolume-dir", "/usr/libexec/kubernetes/kubelet-plugins/volume/exec", isReadOnly: false)
 
-    private static func etcd(_ topology: Topology) -> StaticPod {
-        let (name, address) = (topology.controlPlane.name, topology.controlPlane.address)
+    private var etcd: StaticPod {
+        let (name, address) = (configuration.name, configuration.address)
         let (client, peer) = ("https://\(address):2379", "https://\(address):2380")
         return StaticPod(
             name: "etcd", image: SystemImages.etcd,
@@ -51,15 +61,16 @@ enum StaticPods {
                 "--key-file=\(pki)/etcd/server.key",
                 "--listen-client-urls=https://127.0.0.1:2379,\(client)", "--name=\(name)",
                 "--trusted-ca-file=\(pki)/etcd/ca.crt",
-            ] + chosenFlags(ofEtcd: topology),
+            ] + Self.chosenFlags(ofEtcd: topology),
             laterFlags: [
                 "--feature-gates=InitialCorruptCheck=true", "--initial-advertise-peer-urls=\(peer)",
-                "--initial-cluster=\(name)=\(peer)", "--listen-metrics-urls=http://127.0.0.1:2381",
+                "--initial-cluster=" + (etcdPeers + ["\(name)=\(peer)"]).joined(separator: ","),
+                "--listen-metrics-urls=http://127.0.0.1:2381",
                 "--listen-peer-urls=\(peer)", "--peer-cert-file=\(pki)/etcd/peer.crt",
                 "--peer-client-cert-auth=true", "--peer-key-file=\(pki)/etcd/peer.key",
                 "--peer-trusted-ca-file=\(pki)/etcd/ca.crt", "--snapshot-count=10000",
                 "--watch-progress-notify-interval=5s",
-            ],
+            ] + (etcdPeers.isEmpty ? [] : ["--initial-cluster-state=existing"]),
             mounts: [
                 .init("etcd-data", "/var/lib/etcd", isReadOnly: false),
                 .init("etcd-certs", "\(pki)/etcd", isReadOnly: false),
@@ -69,28 +80,28 @@ enum StaticPods {
                 startup: "/readyz"))
     }
 
-    private static func apiServer(_ topology: Topology) -> StaticPod {
-        let address = topology.controlPlane.address.description
+    private var apiServer: StaticPod {
+        let address = configuration.address.description
         return StaticPod(
-            name: "kube-apiserver", image: image("kube-apiserver", topology),
+            name: "kube-apiserver", image: image("kube-apiserver"),
             requests: ["cpu": topology.systemRequest(250)],
             annotations: [
                 "kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint":
-                    "\(address):\(topology.apiPort)"
+                    "\(address):\(configuration.port)"
             ],
             flags: [
                 "--advertise-address=\(address)", "--allow-privileged=true",
                 "--authorization-mode=" + topology.authorizationModes.joined(separator: ","),
                 "--client-ca-file=\(pki)/ca.crt", "--etcd-cafile=\(pki)/etcd/ca.crt",
                 "--etcd-servers=" + topology.etcdURLs.joined(separator: ","),
-                "--secure-port=\(topology.apiPort)",
-                "--service-account-issuer=https://kubernetes.default.svc.\(topology.clusterDomain)",
+                "--secure-port=\(configuration.port)",
+                "--service-account-issuer=https://kubernetes.default.svc.\(configuration.dnsDomain)",
                 "--service-account-key-file=\(pki)/sa.pub",
                 "--service-account-signing-key-file=\(pki)/sa.key",
-                "--service-cluster-ip-range=\(topology.serviceNetwork)",
+                "--service-cluster-ip-range=\(configuration.serviceSubnet)",
                 "--tls-cert-file=\(pki)/apiserver.crt",
                 "--tls-private-key-file=\(pki)/apiserver.key",
-            ] + chosenFlags(ofAPIServer: topology),
+            ] + Self.chosenFlags(ofAPIServer: topology),
             laterFlags: [
                 "--enable-bootstrap-token-auth=true",
                 "--etcd-certfile=\(pki)/apiserver-etcd-client.crt",
@@ -106,48 +117,58 @@ enum StaticPods {
                 "--requestheader-group-headers=X-Remote-Group",
                 "--requestheader-username-headers=X-Remote-User",
             ],
-            mounts: (trustMounts + [.init("k8s-certs", pki)]).sorted(),
+            mounts: (Self.trustMounts + [.init("k8s-certs", pki)]).sorted(),
             // AlwaysAllow turns anonymous requests off, and the kubelet's probes are such.
             probes: topology.authorizationModes.contains("AlwaysAllow")
                 ? nil
                 : .init(
-                    host: address, port: topology.apiPort, liveness: "/livez", readiness: "/readyz",
+                    host: address, port: configuration.port, liveness: "/livez",
+                    readiness: "/readyz",
                     startup: "/livez"))
     }
 
-    private static func controllerManager(_ topology: Topology) -> StaticPod {
+    private var controllerManager: StaticPod {
         let kubeconfig = "/etc/kubernetes/controller-manager.conf"
         // At the default of 20 requests a second, 5,000 pods would take over four minutes.
         let limits = topology.isLarge ? ["--kube-api-burst=100", "--kube-api-qps=100"] : []
+        let ranges = configuration.podSubnet.map {
+            (
+                own: ["--cluster-cidr=\($0)"],
+                later: [
+                    "--allocate-node-cidrs=true",
+                    "--service-cluster-ip-range=\(configuration.serviceSubnet)",
+                ]
+            )
+        }
         return StaticPod(
-            name: "kube-controller-manager", image: image("kube-controller-manager", topology),
+            name: "kube-controller-manager", image: image("kube-controller-manager"),
             requests: ["cpu": topology.systemRequest(200)],
-            flags: limits + [
-                "--bind-address=127.0.0.1", "--cluster-cidr=\(topology.podNetwork)",
+            flags: limits + (ranges?.own ?? []) + [
+                "--bind-address=127.0.0.1",
                 "--kubeconfig=\(kubeconfig)", "--leader-elect=true", "--root-ca-file=\(pki)/ca.crt",
                 "--service-account-private-key-file=\(pki)/sa.key",
                 "--use-service-account-credentials=true",
             ],
-            laterFlags: delegation(kubeconfig) + [
-                "--allocate-node-cidrs=true", "--client-ca-file=\(pki)/ca.crt",
-                "--cluster-name=kubernetes", "--cluster-signing-cert-file=\(pki)/ca.crt",
+            laterFlags: delegation(kubeconfig) + (ranges?.later ?? []) + [
+                "--client-ca-file=\(pki)/ca.crt",
+                "--cluster-name=\(configuration.clusterName)",
+                "--cluster-signing-cert-file=\(pki)/ca.crt",
                 "--cluster-signing-key-file=\(pki)/ca.key",
                 "--controllers=*,bootstrapsigner,tokencleaner",
                 "--requestheader-client-ca-file=\(pki)/front-proxy-ca.crt",
-                "--service-cluster-ip-range=\(topology.serviceNetwork)",
             ],
-            mounts: (trustMounts + [
-                volumePlugins, .init("k8s-certs", pki), .kubeconfig(kubeconfig),
+            mounts: (Self.trustMounts + [
+                Self.volumePlugins, .init("k8s-certs", pki), .kubeconfig(kubeconfig),
             ])
             .sorted(),
             probes: .init(
                 port: Defaults.controllerManagerPort, liveness: "/healthz", startup: "/healthz"))
     }
 
-    private static func scheduler(_ topology: Topology) -> StaticPod {
+    private var scheduler: StaticPod {
         let kubeconfig = "/etc/kubernetes/scheduler.conf"
         return StaticPod(
-            name: "kube-scheduler", image: image("kube-scheduler", topology),
+            name: "kube-scheduler", image: image("kube-scheduler"),
             requests: ["cpu": topology.systemRequest(100)],
             flags: [
                 "--bind-address=127.0.0.1", "--kubeconfig=\(kubeconfig)", "--leader-elect=true",
@@ -158,11 +179,11 @@ enum StaticPods {
                 startup: "/livez"))
     }
 
-    private static func image(_ name: String, _ topology: Topology) -> String {
-        "registry.k8s.io/\(name):\(topology.kubernetesVersion)"
+    private func image(_ name: String) -> String {
+        "registry.k8s.io/\(name):\(configuration.version)"
     }
 
-    private static func delegation(_ kubeconfig: String) -> [String] {
+    private func delegation(_ kubeconfig: String) -> [String] {
         ["--authentication-kubeconfig=\(kubeconfig)", "--authorization-kubeconfig=\(kubeconfig)"]
     }
 
@@ -212,7 +233,10 @@ enum StaticPods {
         guard !cluster.topology.has(.kubeadmManifests),
             process.network === cluster.controlPlane.network,
             let names = flagsOfRelease2[program]?.parts(between: " "),
-            let pod = components(cluster.topology).first(where: { $0.name == program })
+            let pod = StaticPods(
+                topology: cluster.topology, configuration: KubeadmConfiguration(cluster.topology)
+            ).plain
+                .first(where: { $0.name == program })
         else { return words }
         let usual = pod.allFlags.filter { flag in !names.contains { flag.hasPrefix("--\($0)=") } }
         return usual

@@ -54,7 +54,9 @@ final class OutsideWorld: Sendable {
         do {
             let authority = try PublicAuthority.make()
             var hosts: [Host] = []
-            for site in EtcdDownloads.sites + [AddOns.site] {
+            for site in EtcdDownloads.sites + [AddOns.site]
+                + (topology.hasRepositories ? [AddOns.packageSite] : [])
+            {
                 hosts.append(
                     Host(
                         site: site,

@@ -11,7 +11,7 @@ package struct EtcdSides: Sendable {
 
     /// Nil for an etcd of one member.
     package init?(_ cluster: Cluster) {
-        guard let group = cluster.etcdGroup else { return nil }
+        guard let group = cluster.etcdGroup, group.names.count > 1 else { return nil }
         let members = group.names.compactMap { name in
             group.member(name).map { (name: name, member: $0) }
         }

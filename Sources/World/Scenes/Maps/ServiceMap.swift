@@ -269,7 +269,7 @@ struct ServiceMap {
         case .dropped: Phrase("dropped", "被丢弃")
         case .unknownAddress: Phrase("unknown address", "地址未知")
         case .hostDown: Phrase("host is down", "主机已停机")
-        case .cut, .noWayBack: Phrase("no route", "没有路由")
+        case .cut, .noWayBack, .notForwarded: Phrase("no route", "没有路由")
         case .egressPolicy, .ingressPolicy: "NetworkPolicy"
         }
     }

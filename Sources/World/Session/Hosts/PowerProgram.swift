@@ -19,8 +19,8 @@ struct PowerProgram: Applet {
         guard let node = cluster.node(call.arguments[1]) else {
             throw AppletFailure("there is no machine \(call.arguments[1]); to list them: power")
         }
-        guard word == "on" || !node.plan.isControlPlane else {
-            throw AppletFailure("your terminal is on that machine; choose a worker")
+        guard word == "on" || !node.holdsTerminal else {
+            throw AppletFailure("your terminal is on that machine; choose another one")
         }
         if word == "on" { node.powerOn() } else { node.powerOff() }
         try await call.print("\(node.plan.name) is \(word)")

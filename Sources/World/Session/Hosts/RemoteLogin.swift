@@ -15,8 +15,10 @@ struct RemoteLogin: Sendable {
     /// Lays out the session's programs and the shell's profile, at the first login.
     func prepare(_ node: ClusterNode) throws(FileError) {
         guard !node.files.exists("/etc/profile") else { return }
-        try node.files.install(programs, in: "/usr/local/bin")
-        for path in ["/bin/kubectl", "/usr/bin/kubectl"] where !node.files.exists(path) {
+        // A bare machine gets kubectl from its package.
+        let isBare = cluster.topology.isBare
+        try node.files.install(programs.filter { !isBare || $0 != "kubectl" }, in: "/usr/local/bin")
+        for path in ["/bin/kubectl", "/usr/bin/kubectl"] where !isBare && !node.files.exists(path) {
             try node.files.link(path, to: "/usr/local/bin/kubectl")
         }
         try node.files.put("/etc/profile", MasterHost.profile)

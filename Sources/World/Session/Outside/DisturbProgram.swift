@@ -17,6 +17,9 @@ struct DisturbProgram: Applet {
 
     func main(_ call: Call) async throws -> Int32 {
         let options = try Options(call.arguments, table: "n,namespace=")
+        guard cluster.controlPlanes.count == 1 else {
+            throw AppletFailure.unsupported("a disturbance in a cluster with several API servers")
+        }
         guard let disturbances = cluster.apiServer?.disturbances else {
             throw AppletFailure("the API server does not run; see: why")
         }

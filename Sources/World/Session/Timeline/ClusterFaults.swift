@@ -5,12 +5,13 @@ import Simulation
 /// Injects faults into a cluster's own etcd and records the history of its members.
 final class ClusterFaults: EtcdFaults {
     private let simulation: Simulation
+    private let cluster: Cluster
     private let group: EtcdGroup?
     private let record: Confined<Timeline>
 
     /// **Order**: before the cluster boots, so that the first election is seen.
     init(_ cluster: Cluster) {
-        (simulation, group) = (cluster.simulation, cluster.etcdGroup)
+        (self.cluster, simulation, group) = (cluster, cluster.simulation, cluster.etcdGroup)
         let simulation = cluster.simulation
         let record = Confined(simulation, Timeline(members: group?.names ?? []))
         self.record = record
@@ -21,13 +22,22 @@ final class ClusterFaults: EtcdFaults {
     }
 
     var members: [String] { group?.names ?? [] }
+    var hosts: [String] { cluster.hostNames }
+    var isStacked: Bool { cluster.topology.isStacked }
     var timeline: Timeline { record.value }
 
+    /// A partition among the members of an external etcd leaves the nodes alone. The load balancer reaches all
+    /// groups, unless it is named.
+    func rest(beside named: [String]) -> [String] {
+        let parted = !isStacked && named.allSatisfy(members.contains) ? members : hosts
+        return parted.filter { !named.contains($0) && $0 != cluster.topology.balancer?.name }
+    }
+
     func partition(_ groups: [[String]]) {
-        group?.heal()
+        cluster.heal()
         for (index, side) in groups.enumerated() {
             for (other, far) in groups.enumerated() where other != index {
-                for source in side { for target in far { group?.cut(from: source, to: target) } }
+                for source in side { for target in far { cluster.cut(from: source, to: target) } }
             }
         }
         let sides = groups.map { $0.joined(separator: " ") }
@@ -35,12 +45,12 @@ final class ClusterFaults: EtcdFaults {
     }
 
     func cut(from source: String, to target: String) {
-        group?.cut(from: source, to: target)
+        cluster.cut(from: source, to: target)
         note("traffic from \(source) to \(target) is blocked")
     }
 
     func heal() {
-        group?.heal()
+        cluster.heal()
         note("heal")
     }
 

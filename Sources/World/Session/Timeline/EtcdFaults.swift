@@ -1,11 +1,17 @@
-/// Fault injection for the members of an etcd cluster, and their history.
+/// Fault injection for machines and for the members of an etcd cluster, and the history of those members.
 ///
 /// The session commands `partition`, `heal`, `crash`, `restart` and `timeline` use it.
 protocol EtcdFaults: Sendable {
     /// **Order**: as the cluster lists them.
     var members: [String] { get }
+    /// The machines that a cut can part, those of an external etcd first.
+    var hosts: [String] { get }
+    /// Whether the members are pods of the control-plane nodes.
+    var isStacked: Bool { get }
     var timeline: Timeline { get }
-    /// Lets packets pass only between members of one group; undoes any earlier partition.
+    /// The machines that form a further group if a partition names only these.
+    func rest(beside named: [String]) -> [String]
+    /// Lets packets pass only between machines of one group; undoes any earlier partition.
     func partition(_ groups: [[String]])
     /// Lets no packet of `source` reach `target`; the other way they still pass.
     func cut(from source: String, to target: String)

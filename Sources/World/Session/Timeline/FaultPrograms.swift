@@ -1,7 +1,7 @@
 import Machine
 import Simulation
 
-/// The session commands for injecting faults into an etcd cluster.
+/// The session commands for injecting faults into the network and into an etcd cluster.
 enum FaultPrograms {
     /// By name; each says what it did, which a lab may expect like any output.
     static func programs(_ faults: any EtcdFaults, secondsFromUTC: Int) -> [String: any Program] {
@@ -19,6 +19,8 @@ enum FaultPrograms {
 private protocol FaultWord: Sendable {
     var name: String { get }
     var usage: String { get }
+    /// Whether it makes sense only with several members of etcd.
+    var needsMembers: Bool { get }
     /// Gives what to show, or nil for arguments that make no sense.
     ///
     /// **Throws** a sentence for what cannot be done.
@@ -28,6 +30,8 @@ private protocol FaultWord: Sendable {
 }
 
 extension FaultWord {
+    var needsMembers: Bool { true }
+
     func picture(_ arguments: [String], _ faults: any EtcdFaults) -> (path: String, text: String)? {
         nil
     }
@@ -46,7 +50,7 @@ private struct FaultProgram: Program {
     func run(_ process: Process) async -> Int32 {
         let shown: String?
         do throws(FaultRefusal) {
-            guard faults.members.count > 1 else {
+            guard !word.needsMembers || faults.members.count > 1 else {
                 throw FaultRefusal(
                     text: "this cluster has one etcd member; start with --etcd-members 5")
             }
@@ -79,14 +83,30 @@ private struct FaultProgram: Program {
 }
 
 extension EtcdFaults {
-    /// The members of `etcd1,etcd2`.
+    /// The machines of `etcd1,etcd2`.
     fileprivate func group(_ text: String) throws(FaultRefusal) -> [String] {
         let names = text.split(separator: ",").map(String.init)
-        for name in names { _ = try member(name) }
+        for name in names { _ = try host(name) }
         return names
     }
 
+    fileprivate func host(_ name: String) throws(FaultRefusal) -> String {
+        guard hosts.contains(name) else {
+            let more = hosts.count > 12 ? " and more; see: power" : ""
+            throw FaultRefusal(
+                text: "there is no machine \(name); there are "
+                    + hosts.prefix(12).joined(separator: ", ") + more)
+        }
+        return name
+    }
+
     fileprivate func member(_ name: String) throws(FaultRefusal) -> String {
+        if isStacked {
+            throw FaultRefusal(
+                text:
+                    "this cluster's members are pods; switch their machines instead: power off \(name), power on \(name)"
+            )
+        }
         guard members.contains(name) else {
             throw FaultRefusal(
                 text: "there is no member \(name); there are " + members.joined(separator: ", "))
@@ -95,18 +115,19 @@ extension EtcdFaults {
     }
 }
 
-/// `partition etcd1,etcd2 etcd3,etcd4`: the members that are not named form one more group.
+/// `partition etcd1,etcd2 etcd3,etcd4`: the machines that are not named form one more group.
 ///
 /// A `|` between the groups would be the shell's own.
 private struct PartitionWord: FaultWord {
     let name = "partition"
-    let usage = "partition MEMBER[,MEMBER...] [GROUP...], or: partition --one-way FROM TO"
+    let usage = "partition MACHINE[,MACHINE...] [GROUP...], or: partition --one-way FROM TO"
+    let needsMembers = false
 
     func carryOut(_ arguments: [String], _ faults: any EtcdFaults) throws(FaultRefusal) -> String? {
         if arguments.first == "--one-way" {
             guard arguments.count == 3, arguments[1] != arguments[2] else { return nil }
             let (source, target) = (
-                try faults.member(arguments[1]), try faults.member(arguments[2])
+                try faults.host(arguments[1]), try faults.host(arguments[2])
             )
             faults.cut(from: source, to: target)
             return "traffic from \(source) to \(target) is blocked\n"
@@ -116,15 +137,15 @@ private struct PartitionWord: FaultWord {
         let named = groups.flatMap(\.self)
         guard !named.isEmpty, !groups.contains([]) else { return nil }
         guard Set(named).count == named.count else {
-            throw FaultRefusal(text: "a member can be in one group only")
+            throw FaultRefusal(text: "a machine can be in one group only")
         }
-        let rest = faults.members.filter { !named.contains($0) }
+        let rest = faults.rest(beside: named)
         if !rest.isEmpty { groups.append(rest) }
         guard groups.count > 1 else {
             throw FaultRefusal(text: "a partition needs at least two groups; see: heal")
         }
         faults.partition(groups)
-        let order = faults.members
+        let order = faults.hosts
         groups.sort { order.firstIndex(of: $0[0]) ?? 0 < order.firstIndex(of: $1[0]) ?? 0 }
         let shown = groups.map { $0.joined(separator: " ") }.joined(separator: " | ")
         return "the network is parted: \(shown)\n"
@@ -135,6 +156,7 @@ private struct PartitionWord: FaultWord {
 private struct HealWord: FaultWord {
     let name = "heal"
     let usage = "heal"
+    let needsMembers = false
 
     func carryOut(_ arguments: [String], _ faults: any EtcdFaults) -> String? {
         guard arguments.isEmpty else { return nil }

@@ -41,8 +41,8 @@ package struct Timeline: Sendable, Hashable {
         package var standings: [String: Standing]
     }
 
-    /// **Order**: as the cluster lists them.
-    package let members: [String]
+    /// **Order**: as the cluster lists them, and then as they have joined.
+    package private(set) var members: [String]
     /// The moments in which a role or a term changed or a fault began or ended, each with where the
     /// logs stood at its end. **Order**: by time.
     package private(set) var turns: [Moment] = []
@@ -55,6 +55,7 @@ package struct Timeline: Sendable, Hashable {
     package mutating func note(_ event: Event, at instant: SimulatedInstant) {
         switch event {
         case .member(let name, let standing):
+            if !members.contains(name) { members.append(name) }
             let before = turns.last?.standings[name]
             if before?.role != standing.role || before?.term != standing.term { turn(at: instant) }
             turns[turns.count - 1].standings[name] = standing

@@ -4,8 +4,8 @@ import Simulation
 
 /// `sysctl`, `modprobe`, `swapoff` and the others with which guides prepare a node.
 ///
-/// Differs: a host's kernel has no swap, and always has the modules and settings that Kubernetes needs. `sysctl`
-/// keeps another value, and says that its effect is not simulated.
+/// Differs: except on bare machines, a host's kernel has no swap, and always has the modules and settings that
+/// Kubernetes needs. `sysctl` keeps another value, and says that its effect is not simulated.
 enum KernelPrograms {
     static let sysctl = SmallProgram("[-aenqw] [-p [FILE] | --system | KEY[=VALUE]...]", settings)
     static let ofHosts: [(String, any Program)] = [
@@ -15,51 +15,65 @@ enum KernelPrograms {
             SmallProgram("") {
                 try await $0.succeed(
                     (["Module                  Size  Used by"]
-                        + modules.map { $0.leftAligned(23) + "16384  0" }).joined(separator: "\n"))
+                        + HostKernel($0.files).modules.map { $0.leftAligned(23) + "16384  0" })
+                        .joined(separator: "\n"))
             }
         ),
-        (
-            "swapoff",
-            SmallProgram("-a") {
-                try Options($0, "a,all").expectOperands(...0); return 0
-            }
-        ),
-        (
-            "swapon",
-            SmallProgram("[--show]") {
-                try Options($0, "s,summary show").operands.isEmpty ? 0 : try $0.refuse("swap")
-            }
-        ),
-    ]
-
-    private static let modules = [
-        "br_netfilter", "overlay", "nf_conntrack", "ip_tables", "nf_tables", "ip_vs", "ip_vs_rr",
-        "ip_vs_wrr", "ip_vs_sh", "vxlan",
-    ]
-    private static let standard = [
-        "net.ipv4.ip_forward": "1", "net.bridge.bridge-nf-call-iptables": "1",
-        "net.bridge.bridge-nf-call-ip6tables": "1", "vm.swappiness": "60",
-        "vm.max_map_count": "65530", "vm.overcommit_memory": "1",
-        "fs.inotify.max_user_watches": "8192", "fs.inotify.max_user_instances": "128",
-        "net.core.somaxconn": "4096",
+        ("swapoff", SmallProgram("-a | FILE", swapOff)),
+        ("swapon", SmallProgram("[--show] | -a | FILE", swapOn)),
     ]
 
     private static func modprobe(_ call: Call) async throws -> Int32 {
         let options = try Options(call, "a,all")
         try options.expectOperands(1...)
-        return try options.operands.first { !modules.contains($0) }.map {
-            try call.refuse("the module \($0)")
-        } ?? 0
+        // Without -a, the further words are parameters of the module.
+        for module in options.operands.prefix(options.has("a") ? .max : 1) {
+            guard HostKernel.knownModules.contains(module) else {
+                throw AppletFailure.unsupported("the module \(module)")
+            }
+            try call.attempt(module) { () throws(FileError) in
+                try HostKernel(call.files).load(module)
+            }
+        }
+        return 0
+    }
+
+    private static func swapOff(_ call: Call) async throws -> Int32 {
+        let options = try Options(call, "a,all")
+        guard options.has("a") || !options.operands.isEmpty else {
+            throw AppletFailure("bad usage", showsUsage: true)
+        }
+        return try setSwap(false, options.operands, call)
+    }
+
+    private static func swapOn(_ call: Call) async throws -> Int32 {
+        let (options, kernel) = (try Options(call, "a,all s,summary show"), HostKernel(call.files))
+        if options.has("a") { return kernel.hasSwapInTable ? try setSwap(true, [], call) : 0 }
+        guard options.operands.isEmpty else { return try setSwap(true, options.operands, call) }
+        guard kernel.swap != nil else { return 0 }
+        return try await call.succeed(
+            "NAME      TYPE SIZE USED PRIO\n\(HostKernel.swapArea.path) file   2G   0B   -2")
+    }
+
+    private static func setSwap(_ isOn: Bool, _ paths: [String], _ call: Call) throws -> Int32 {
+        let kernel = HostKernel(call.files)
+        if let other = paths.first(where: { !kernel.isBare || $0 != HostKernel.swapArea.path }) {
+            throw AppletFailure.unsupported("swap in \(other)")
+        }
+        guard kernel.isBare else { return 0 }
+        try call.attempt("swap") { () throws(FileError) in try kernel.setSwap(isOn) }
+        return 0
     }
 
     private static func settings(_ call: Call) async throws -> Int32 {
         let options = try Options(call, "a,all e,ignore n,values q,quiet w,write p,load system")
-        let isHost = !call.process.machine.isContainer
+        let (isHost, kernel) = (!call.process.machine.isContainer, HostKernel(call.files))
+        let standard = HostKernel.standard
         var words = options.operands
         if options.has("a") {
             words = Set(
                 call.files.descendants(of: "/proc/sys").map { $0.replacing("/", with: ".") }
-                    + (isHost ? Array(standard.keys) : [])
+                    + (isHost && !kernel.isBare ? Array(standard.keys) : [])
             ).sorted()
         }
         if options.last(of: "p", "system") != nil {
@@ -81,11 +95,12 @@ enum KernelPrograms {
         return try await call.forEach(words) { word in
             let (key, new): (String, String?) =
                 word.halves(at: "=").map { ($0.trimmed, $1.trimmed) } ?? (word, nil)
-            let (name, path) = (
-                key.replacing("/", with: "."), "/proc/sys/" + key.replacing(".", with: "/")
-            )
-            guard let old = call.files.text(path)?.trimmed ?? (isHost ? standard[name] : nil) else {
+            let (name, path) = (key.replacing("/", with: "."), HostKernel.path(of: key))
+            guard let old = isHost ? kernel.value(of: name) : call.files.text(path)?.trimmed else {
                 if options.has("e") { return }
+                if isHost, standard[name] != nil {
+                    throw AppletFailure("cannot stat \(path): \(FileError.notFound.text)")
+                }
                 throw AppletFailure(
                     isHost
                         ? "the key \(name) is not supported by Kubarium"
@@ -95,9 +110,9 @@ enum KernelPrograms {
             if let new {
                 try call.attempt("error: '\(name)'") { () throws(FileError) in
                     guard isHost, call.process.machine.user.id == 0 else { throw .readOnly }
-                    try call.files.put(path, new + "\n")
+                    try kernel.set(name, to: new)
                 }
-                if new != standard[name] {
+                if new != standard[name], !kernel.isBare || name != HostKernel.forwarding {
                     call.simulation.gaps.note(.setting(name, owner: "sysctl"))
                     try await call.warn("the effect of \(name)=\(new) is not simulated")
                 }
@@ -106,11 +121,5 @@ enum KernelPrograms {
                 try await call.print((options.has("n") ? "" : "\(name) = ") + (new ?? old))
             }
         }
-    }
-}
-
-extension Call {
-    fileprivate func refuse(_ what: String) throws -> Int32 {
-        throw AppletFailure.unsupported(what)
     }
 }

@@ -5,7 +5,7 @@ import Machine
 /// The packages kubeadm, kubelet and kubectl of a host, which have several versions and can be held.
 ///
 /// The program of a version is called `kubelet-v1.36.4` in the host's catalog, and `kubelet` for the
-/// version that the cluster starts with.
+/// version of the default cluster.
 ///
 /// Differs: all versions of the package kubectl install the same program.
 struct KubernetesPackages {
@@ -13,7 +13,7 @@ struct KubernetesPackages {
     private static let holds = "/var/lib/dpkg/held"
     private let call: Call
     /// Without `v`. **Order**: ascending.
-    let versions: [String]
+    private let versions: [String]
 
     /// Nil in a container.
     init?(_ call: Call) {
@@ -22,6 +22,19 @@ struct KubernetesPackages {
         self.call = call
         versions = (others + [Schema.kubernetesVersion]).map { String($0.drop { !$0.isNumber }) }
             .sorted()
+    }
+
+    /// The minor versions that exist, such as `1.36`. **Order**: ascending.
+    var minors: [String] { Set(versions.map(Self.minor)).sorted() }
+
+    private static func minor(of version: String) -> String {
+        version.split(separator: ".").prefix(2).joined(separator: ".")
+    }
+
+    /// The versions that the host's repositories have.
+    private var offered: [String] {
+        let minors = AptSources(call.files).minors ?? minors.suffix(1)
+        return versions.filter { minors.contains(Self.minor(of: $0)) }
     }
 
     /// The package and the version in `kubeadm=1.36.4-1.1`, `kubeadm-1.36.*` or `kubeadm`; nil for
@@ -43,19 +56,22 @@ struct KubernetesPackages {
 
     /// Installs the newest version that begins with `wanted`.
     func install(_ name: String, _ wanted: String) async throws {
-        guard let version = versions.last(where: { $0.hasPrefix(wanted) }) else {
+        guard let version = offered.last(where: { $0.hasPrefix(wanted) }) else {
             throw AppletFailure(
-                "Version '\(wanted)' for '\(name)' was not found; there are "
-                    + versions.joined(separator: ", "), status: 100)
+                offered.isEmpty
+                    ? "Unable to locate package \(name)"
+                    : "Version '\(wanted)' for '\(name)' was not found; there are "
+                        + offered.joined(separator: ", "), status: 100)
         }
-        guard name != "kubectl" else {
+        let isNew = installed(name) == nil
+        guard name != "kubectl" || isNew else {
             return try await call.print(
                 "kubectl stays Kubarium's built-in one, \(versions.last ?? "").")
         }
         guard installed(name) != version else {
             return try await call.print("\(name) is already the version \(version)-1.1.")
         }
-        if held.contains(name), !call.arguments.contains("--allow-change-held-packages") {
+        if !isNew, held.contains(name), !call.arguments.contains("--allow-change-held-packages") {
             throw AppletFailure(
                 "\(name) is held; release it with: apt-mark unhold \(name)", status: 100)
         }
@@ -68,12 +84,13 @@ struct KubernetesPackages {
             }
         }
         try await call.print("Setting up \(name) (\(version)-1.1) ...")
+        if isNew { try await PackageManager.setUp(name, call) }
     }
 
     /// Prints the versions of `name`, the newest first.
     func list(_ name: String) async throws {
         try await call.print(
-            versions.reversed().map {
+            offered.reversed().map {
                 "   \(name) | \($0)-1.1 | Kubarium" + ($0 == installed(name) ? " [installed]" : "")
             })
     }

@@ -3,9 +3,12 @@ import Machine
 
 /// `apt-get`, `apt`, `yum`, `dnf` and `apk`: install the programs that Kubarium has.
 ///
-/// Differs: package managers download nothing, and say so. Only kubeadm and kubelet have several versions.
-struct PackageManager: Applet {
-    static let usage = "update | list | install PACKAGE... | remove PACKAGE..."
+/// Differs: package managers download nothing, and say so. Only kubeadm and kubelet have several versions, and
+/// only Kubernetes' own packages need a repository.
+package struct PackageManager: Applet {
+    /// What a host's catalog calls the program that gives a new package its services and other files.
+    package static let setUpProgram = "postinst"
+    package static let usage = "update | list | install PACKAGE... | remove PACKAGE..."
     static let names = ["apt-get", "apt", "yum", "dnf", "apk"]
 
     /// `NAMES=PROGRAMS` for packages that are not called like their one program.
@@ -18,6 +21,7 @@ struct PackageManager: Applet {
         mongodb-mongosh=mongosh amqp-tools=amqp-declare-queue,amqp-publish,amqp-get,amqp-consume
         docker.io,docker-ce=docker containerd.io=containerd etcd-client=etcdctl cri-tools=crictl
         ca-certificates,apt-transport-https,bash-completion,coreutils,tzdata,epel-release=
+        runc,kubernetes-cni=
         """
 
     /// The programs of each package.
@@ -30,7 +34,8 @@ struct PackageManager: Applet {
         }
 
     private static let single = [
-        "bash", "curl", "git", "helm", "jq", "kubectl", "nginx", "openssl", "stress", "sudo",
+        "bash", "curl", "git", "haproxy", "helm", "jq", "kubectl", "nginx", "openssl", "stress",
+        "sudo",
         "tree", "wget",
     ]
 
@@ -40,7 +45,7 @@ struct PackageManager: Applet {
         "yum-utils",
     ]
 
-    func main(_ call: Call) async throws -> Int32 {
+    package func main(_ call: Call) async throws -> Int32 {
         let words = call.arguments.filter { !$0.hasPrefix("-") }
         guard let command = words.first else { throw AppletFailure("", showsUsage: true) }
         let versioned = KubernetesPackages(call)
@@ -64,6 +69,8 @@ struct PackageManager: Applet {
             for word in words.dropFirst() { try await install(word, call) }
         case "update" where !named.isEmpty, "upgrade" where !named.isEmpty, "downgrade":
             for word in words.dropFirst() { try await install(word, call) }
+        case "update" where AptSources(call.files).minors != nil:
+            return try await AptSources(call.files).update(known: versioned?.minors ?? [], call)
         case "update", "upgrade", "makecache", "clean", "autoremove":
             try await call.print(
                 "Nothing to do: Kubarium's packages are built in. See: \(call.name) list")
@@ -106,7 +113,9 @@ struct PackageManager: Applet {
         }
         guard !Self.unneeded.contains(package) else {
             return try await call.print(
-                "Skipped \(package): Kubarium's packages need no keys or repositories.")
+                AptSources(call.files).minors != nil
+                    ? "\(package) is already installed."
+                    : "Skipped \(package): Kubarium's packages need no keys or repositories.")
         }
         let missing = try programs(of: package, call).filter {
             (try? call.process.executable(for: [$0])) == nil
@@ -119,5 +128,18 @@ struct PackageManager: Applet {
         }
         try await call.print(
             "Installed \(package): Kubarium's built-in \(missing.joined(separator: ", ")).")
+        try await Self.setUp(package, call)
+    }
+
+    /// Lets a host finish the installation of `package`.
+    static func setUp(_ package: String, _ call: Call) async throws {
+        let machine = call.process.machine
+        guard let program = machine.programs[setUpProgram] else { return }
+        try await call.flush()
+        _ = try await machine.processes.start(
+            program, arguments: [setUpProgram, package], environment: call.process.environment,
+            workingDirectory: "/", streams: call.process.streams, on: machine,
+            parent: call.process.id
+        ).wait()
     }
 }

@@ -223,7 +223,8 @@ enum ProcessPrograms {
             "              total        used        free      shared  buff/cache   available")
         try await call.print(
             row("Mem:", [total, used, total - used - cache, shared, cache, total - used]))
-        try await call.print(row("Swap:", [0, 0, 0]))
+        let swap = HostKernel(call.files).swap == nil ? 0 : HostKernel.swapArea.size
+        try await call.print(row("Swap:", [swap, 0, swap]))
         return 0
     }
 

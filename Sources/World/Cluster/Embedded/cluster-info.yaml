@@ -1,12 +1,5 @@
 apiVersion: v1
 kind: ConfigMap
-metadata: {name: kubeadm-config, namespace: kube-system}
-data:
-  ClusterConfiguration: |
-    %CLUSTER_CONFIGURATION%
----
-apiVersion: v1
-kind: ConfigMap
 metadata: {name: cluster-info, namespace: kube-public}
 data:
   kubeconfig: |
