@@ -72,8 +72,8 @@ struct EtcdGroupTests {
             let rest = group.names.filter { $0 != old && $0 != friend }
             for near in [old, friend] {
                 for far in rest {
-                    group.cut(from: near, to: far)
-                    group.cut(from: far, to: near)
+                    cluster.cut(from: near, to: far)
+                    cluster.cut(from: far, to: near)
                 }
             }
             let new = try await leader(group, among: rest)
@@ -82,7 +82,7 @@ struct EtcdGroupTests {
             #expect(try await maps(client) == [])
             try await makeMap("parted", client)
             #expect(try await maps(client) == ["parted"])
-            group.heal()
+            cluster.heal()
             try await cluster.simulation.sleep(for: .seconds(5))
             let terms = group.names.compactMap { group.member($0)?.standing?.term }
             #expect(Set(terms).count == 1)

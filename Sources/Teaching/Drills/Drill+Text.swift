@@ -22,10 +22,15 @@ extension Drill {
                     "Exam, task \($0.number) of \($0.count)", "考试，第 \($0.number) 题，共 \($0.count) 题")
             } ?? Phrase("Drill, level \(name.level)", "排障练习，第 \(name.level) 级")
         let addOns = Set(parts.flatMap(\.addOns)).sorted()
+        let (profile, members) = (
+            parts.compactMap(\.profile).first, parts.map(\.etcdMembers).max() ?? 1
+        )
         return [
             "title: \(title.text(in: language))", "format: 3", "seed: \(name.seed)",
-            "points: \(Self.points)", "etcd-members: \(parts.map(\.etcdMembers).max() ?? 1)",
-        ] + (addOns.isEmpty ? [] : ["addons: " + addOns.joined(separator: ", ")])
+            "points: \(Self.points)",
+        ] + (profile.map { ["profile: " + $0] } ?? [])
+            + (profile == nil || members > 1 ? ["etcd-members: \(members)"] : [])
+            + (addOns.isEmpty ? [] : ["addons: " + addOns.joined(separator: ", ")])
     }
 
     private func introduction(_ language: Language) -> [[String]] {

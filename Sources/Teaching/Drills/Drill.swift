@@ -24,6 +24,11 @@ package struct Drill: Sendable {
         }
         var variables = try Variables(seed: name.seed, salt: name.codes.joined())
             .adding(picksOf: catalog.application)
+        // A part with a profile has other machines, and says which of them the application uses.
+        let clusters = templates.flatMap(\.needs).compactMap { catalog.parts[$0] }.filter {
+            !$0.all("profile").isEmpty
+        }
+        for part in clusters { variables = try variables.adding(picksOf: part) }
         let file = try catalog.application.filled(with: variables)
         application = try Application(file)
         var (parts, shared, added) = (
@@ -31,7 +36,7 @@ package struct Drill: Sendable {
         )
         var dice = Dice(seed: name.seed, for: "parts " + name.codes.joined())
         let decoys = file.all("sometimes").flatMap(\.words).filter { _ in
-            name.level > 1 && dice.below(3) == 0
+            name.level > 1 && clusters.isEmpty && dice.below(3) == 0
         }
         let wanted =
             decoys.map { (file, $0) }

@@ -8,12 +8,15 @@ package struct Part: Sendable {
     }
 
     static let keys = [
-        "pick", "addons", "etcd-members", "prepare", "about", "stays", "goal", "keep", "missing",
+        "pick", "addons", "etcd-members", "profile", "prepare", "about", "stays", "goal", "keep",
+        "missing",
         "trial", "lazy",
     ]
 
     let addOns: [String]
     let etcdMembers: Int
+    /// The name of the profile whose cluster it needs.
+    let profile: String?
     /// Scripts that make it.
     let preparation: [String]
     /// What the task tells about it.
@@ -37,6 +40,7 @@ package struct Part: Sendable {
             throw file.error(members?.line ?? 1, "etcd-members is a number")
         }
         (addOns, etcdMembers) = (file.all("addons").flatMap(\.words), count)
+        profile = try file.optional("profile")?.value
         preparation = file.all("prepare").map(\.value)
         (description, stays) = (file.all("about").map(\.wording), file.all("stays").map(\.wording))
         (self.goals, protections) = (try goals("goal"), try goals("keep"))

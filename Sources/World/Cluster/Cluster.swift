@@ -207,9 +207,10 @@ package final class Cluster: Sendable {
             .server
     }
 
-    /// The API server that answers on the machine `name`.
-    package func apiServer(on name: String) -> APIServerProcess? {
-        servers.value.first { $0.host == name }?.server
+    /// The machines whose API server answers, and reaches an etcd that has a leader.
+    package var servingMachines: [ClusterNode] {
+        let names = servers.value.filter(\.server.followsStore).map(\.host)
+        return names.compactMap { positions[$0] }.sorted().map { machines[$0] }
     }
 
     /// How the API server reaches admission webhooks.

@@ -1,5 +1,6 @@
+import PodNetwork
 import API
-import Cluster
+package import Cluster
 import ContainerRuntime
 import Machine
 import Phrases
@@ -21,6 +22,12 @@ extension Examiner {
         guard cluster.apiServer == nil else {
             return storeFault?.explaining(
                 Phrase("The API server cannot use etcd.", "API 服务器无法使用 etcd。"))
+        }
+        if cluster.topology.isBare, !Component.allCases.contains(where: hasManifest) {
+            return Conclusion(
+                Phrase(
+                    "There is no cluster yet: no machine has a control plane. `kubeadm init` makes one.",
+                    "还没有集群：没有任何机器运行控制平面。`kubeadm init` 可以创建一个。"), see: "ls \(Self.manifests)")
         }
         let reason = hasManifest(.apiServer) ? storeFault : nil
         let starting = Conclusion(
@@ -47,6 +54,30 @@ extension Examiner {
                 "网络把 \(names) 与 etcd 的多数派隔开了。发往那里或遇上选举的调用会超时。"), see: "draw raft")
     }
 
+    /// Why the load balancer leads to no API server although one works; nil if there is none, or it is not the cause.
+    var balancerFault: Conclusion? {
+        guard let machine = cluster.topology.balancer.flatMap({ cluster.node($0.name) }),
+            let passes = machine.passesConnectionsOn,
+            !passes
+        else { return nil }
+        let name = machine.plan.name
+        guard machine.isOn else { return machineFault(machine) }
+        return Conclusion(
+            Phrase(
+                "The load balancer on \(name) does not run, or has no server that is up.",
+                "\(name) 上的负载均衡器没有运行，或者没有可用的服务器。"),
+            see: "ssh \(name) systemctl status haproxy")
+    }
+
+    /// The machine to look at for `component`: one on which it runs, or else one that has its manifest.
+    package func machine(of component: Component) -> ClusterNode {
+        guard cluster.topology.isStacked else { return cluster.controlPlane }
+        let path = "\(Self.manifests)/\(component.rawValue).yaml"
+        return cluster.machines.first { reader.runs(component.rawValue, on: $0) } ?? cluster
+            .machines.first { $0.files.exists(path) }
+            ?? cluster.controlPlane
+    }
+
     /// Why the members of `side` cannot commit a write; nil if they can.
     func quorumFault(of side: [String], _ sides: EtcdSides) -> Conclusion? {
         guard side.count < sides.quorum else { return nil }
@@ -62,20 +93,21 @@ extension Examiner {
     }
 
     package func hasManifest(_ component: Component) -> Bool {
-        cluster.controlPlane.files.exists("\(Self.manifests)/\(component.rawValue).yaml")
+        machine(of: component).files.exists("\(Self.manifests)/\(component.rawValue).yaml")
     }
 
     /// Why `component` does not run; nil if it does.
     package func stopped(_ component: Component) -> Conclusion? {
-        let (master, name) = (cluster.controlPlane, component.rawValue)
+        let (master, name) = (machine(of: component), component.rawValue)
         if reader.runs(name, on: master) { return nil }
         let containers = master.runtime.containers(ofPod: nil).filter { $0.name == name }
+        let ssh = master.holdsTerminal ? "" : "ssh \(master.plan.name) "
         guard hasManifest(component) else {
             return Conclusion(
                 Phrase(
                     "\(name) is stopped: \(name).yaml is not in \(Self.manifests).",
                     "\(name) 已停止：\(Self.manifests) 中没有 \(name).yaml。"),
-                see: "ls \(Self.manifests)")
+                see: ssh + "ls \(Self.manifests)")
         }
         if let fault = machineFault(master) { return fault }
         guard let words = reader.lastWords(of: containers, on: master) else {
@@ -83,11 +115,11 @@ extension Examiner {
                 Phrase(
                     "\(name) is stopped: the kubelet has not started it from its manifest.",
                     "\(name) 已停止：kubelet 没有按清单启动它。"),
-                see: "journalctl -u kubelet -n 20")
+                see: ssh + "journalctl -u kubelet -n 20")
         }
         return Conclusion(
             Phrase("\(name) has ended. Its last words: \(words)", "\(name) 已退出。最后的日志：\(words)"),
-            see: "crictl ps -a")
+            see: ssh + "crictl ps -a")
     }
 
     func machineFault(_ machine: ClusterNode) -> Conclusion? {
@@ -96,6 +128,15 @@ extension Examiner {
             return Conclusion(
                 Phrase("The machine \(name) is switched off.", "机器 \(name) 已关机。"),
                 see: "power on \(name)")
+        }
+        if machine.hasCgroupConflict {
+            return Conclusion(
+                Phrase(
+                    "On \(name) the kubelet and containerd have different cgroup drivers, so its pods are stopped again and again.",
+                    "\(name) 上的 kubelet 和 containerd 使用不同的 cgroup 驱动，所以它的 pod 会一再被停止。"),
+                see:
+                    "ssh \(name) grep -i cgroup /etc/containerd/config.toml /var/lib/kubelet/config.yaml"
+            )
         }
         // A kubelet that starts without a runtime ends at once.
         let service =
@@ -107,6 +148,23 @@ extension Examiner {
                     "\(name) 上的 \(service) 服务没有运行。"),
                 see: "ssh \(name) journalctl -u \(service) -n 20")
         }
+    }
+
+    /// Nil if `machine` reaches an API server that works, or the load balancer in front of one.
+    private func cutFault(_ machine: ClusterNode) -> Conclusion? {
+        let balancer =
+            machine.hostsControlPlane
+            ? nil : cluster.topology.balancer.flatMap { cluster.node($0.name) }
+        let targets =
+            cluster.servingMachines
+            + (balancer?.passesConnectionsOn == true ? [balancer].compactMap(\.self) : [])
+        guard !targets.isEmpty,
+            !targets.contains(where: { cluster.network.connects(machine.network, $0.network) })
+        else { return nil }
+        let name = machine.plan.name
+        return Conclusion(
+            Phrase("The network cuts \(name) off from the control plane.", "网络把 \(name) 与控制平面隔开了。"),
+            see: "heal")
     }
 
     /// What keeps the node of `pod` from running it or reporting on it; nil if nothing does.
@@ -123,7 +181,7 @@ extension Examiner {
     }
 
     private func readinessFault(of node: Item) -> Conclusion? {
-        let fault = cluster.node(node.name).flatMap(machineFault)
+        let fault = cluster.node(node.name).flatMap { machineFault($0) ?? cutFault($0) }
         if node.holds("Ready") { return fault }
         let message = node.condition("Ready")?.text("message") ?? ""
         let reported = Conclusion(

@@ -21,12 +21,13 @@ extension Examiner {
                     "\(exchange.host) 上的 \(program) 没能连上 \(target)。"))
         case .lookup: return lookupFault(of: exchange)
         case .noAnswer(let reason):
+            let plain = Conclusion(
+                Phrase(reason),
+                see: reason.contains("x509")
+                    ? "kubeadm certs check-expiration" : "kubectl config view")
+            let cut = cluster.topology.isStacked ? balancerFault ?? minority : nil
             return outage
-                ?? Conclusion(
-                    Phrase(reason),
-                    see: reason.contains("x509")
-                        ? "kubeadm certs check-expiration" : "kubectl config view"
-                )
+                ?? (reason.contains("x509") ? plain : cut ?? plain)
                 .explaining(
                     Phrase(
                         "\(program) got no answer from the API server.",

@@ -69,8 +69,9 @@ package struct Inspection {
 
     /// A static pod stops when its manifest leaves the kubelet's folder.
     private mutating func inspect(_ component: Examiner.Component, _ reader: ClusterReader) {
-        let (master, examiner) = (reader.cluster.controlPlane, Examiner(reader))
-        let file = "\(component.rawValue).yaml"
+        let (examiner, file) = (Examiner(reader), "\(component.rawValue).yaml")
+        let master = examiner.machine(of: component)
+        let move = (master.holdsTerminal ? "" : "ssh \(master.plan.name) ") + "mv"
         (conclusion, logs) = (
             examiner.stopped(component), reader.log(of: component.rawValue, on: master)
         )
@@ -80,9 +81,9 @@ package struct Inspection {
             + ["/etc/kubernetes", "/root", "/tmp"].map { "\($0)/\(file)" }
         if examiner.hasManifest(component) {
             yaml = master.files.text("\(Examiner.manifests)/\(file)") ?? ""
-            actions = [(Self.stop, "mv \(Examiner.manifests)/\(file) \(kept[0])")]
+            actions = [(Self.stop, "\(move) \(Examiner.manifests)/\(file) \(kept[0])")]
         } else if let path = kept.first(where: { master.files.exists($0) }) {
-            actions = [(Self.start, "mv \(path) \(Examiner.manifests)/\(file)")]
+            actions = [(Self.start, "\(move) \(path) \(Examiner.manifests)/\(file)")]
         }
         let zoom: SceneName.Kind? = [.scheduler: .scheduler, .controllerManager: .loop][component]
         zooms = zoom.map { [($0, $0.rawValue)] } ?? []
@@ -129,7 +130,7 @@ package struct Inspection {
             return [describe, (Phrase("Delete", "删除"), "kubectl delete \(argument)")]
         }
         guard let machine = reader.cluster.node(item.name),
-            item.name != reader.cluster.controlPlane.plan.name
+            !machine.holdsTerminal
         else { return [describe] }
         return [
             describe,

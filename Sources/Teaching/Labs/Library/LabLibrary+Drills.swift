@@ -55,7 +55,7 @@ extension LabLibrary {
         let drill = try explaining { () throws(DrillError) in try Drill(name, in: catalog) }
         var lab = try LabParser.parse(
             drill.labText(in: language), file: name.description, name: name.description,
-            transcript: Transcript(), isLoose: true)
+            transcript: Transcript(), isLoose: true, profiles: profile)
         lab.drill = drill
         lab.setVersion(texts: [drill.labText(in: .english)])
         return lab

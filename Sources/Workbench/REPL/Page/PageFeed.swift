@@ -241,7 +241,7 @@ package final class PageFeed {
     /// itself, which may show a little later. A zoom may change at any time.
     private func mayHaveChanged(_ session: LearnerSession) -> Bool {
         sent[.scene]?.text("zoom") != SceneName.cluster.kind.rawValue
-            || session.cluster.etcdGroup != nil
+            || session.cluster.etcdGroup?.names.count ?? 0 > 1
             || drawn.deed != Self.lastDeed(in: session)
             || drawn.wall.duration(to: .now) > Defaults.restingMap
     }

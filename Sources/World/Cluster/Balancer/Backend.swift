@@ -1,3 +1,4 @@
+import APIServer
 import API
 import Machine
 import PodNetwork
@@ -24,6 +25,8 @@ final class Backend: Sendable {
         }
         return up.contains { !$0.isBackup } ? up.filter { !$0.isBackup } : Array(up.prefix(1))
     }
+
+    var hasServer: Bool { !usable.isEmpty }
 
     private func next() -> PodNetwork.Endpoint? {
         let servers = usable
@@ -100,6 +103,13 @@ final class Backend: Sendable {
             return "Layer4 timeout"
         }
         guard let path = proxy.checkPath else { return nil }
+        // An API server gets the request whole, which saves a handshake every two seconds.
+        if server.checksWithTLS,
+            let port = try? process.network.offer(at: server.endpoint) as? APIPort
+        {
+            return Self.failure(
+                of: await port.server.handle(APIRequest(method: "GET", path: path)).status)
+        }
         let url = "http\(server.checksWithTLS ? "s" : "")://\(server.endpoint)\(path)"
         guard
             let status = try? await WebClient(process: process, limit: server.interval).get(url)
@@ -107,7 +117,11 @@ final class Backend: Sendable {
         else {
             return "Layer7 timeout"
         }
-        return (200..<400).contains(status) ? nil : "Layer7 wrong status, code: \(status)"
+        return Self.failure(of: status)
+    }
+
+    private static func failure(of status: Int) -> String? {
+        (200..<400).contains(status) ? nil : "Layer7 wrong status, code: \(status)"
     }
 }
 
@@ -122,6 +136,8 @@ final class Frontend: Sendable {
     }
 
     var isOpen: Bool { !closed.value }
+
+    var isPassing: Bool { !isHTTP && backend?.hasServer == true }
 
     func close() { closed.value = true }
 

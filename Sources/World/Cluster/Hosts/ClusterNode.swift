@@ -105,6 +105,15 @@ package final class ClusterNode: Sendable {
             + "rpc error: code = Unimplemented desc = unknown service runtime.v1.RuntimeService"
     }
 
+    /// Whether its HAProxy has a server for new connections; nil if none is installed.
+    package var passesConnectionsOn: Bool? {
+        guard services.names.contains("haproxy") else { return nil }
+        return network.sockets.contains { socket in
+            ((try? network.offer(at: PodNetwork.Endpoint(plan.address, socket.local.port)))
+                as? Frontend)?.isPassing == true
+        }
+    }
+
     /// Whether it has the manifest of an API server, by which kubeadm tells a control-plane node.
     package var hostsControlPlane: Bool {
         TypedWork.apart { files.exists(StaticPods.directory + "/kube-apiserver.yaml") }

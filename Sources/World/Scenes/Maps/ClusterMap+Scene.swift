@@ -14,7 +14,8 @@ extension ClusterMap {
             let runs = components.runs(component)
             return Figure.Box(
                 id: component.id,
-                title: component.label + (runs ? "" : Phrase(", stopped", "，已停止")),
+                title: component.label
+                    + (runs ? components.place(of: component) : Phrase(", stopped", "，已停止")),
                 tone: runs ? .plain : .bad, content: content)
         }
         let byNode = podsByNode(in: present)

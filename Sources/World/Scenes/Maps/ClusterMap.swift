@@ -51,7 +51,7 @@ struct ClusterMap {
         let all = [present] + frames
         let pods = all.flatMap(\.pods)
         let hosts = Set(pods.filter { !$0.isOfSystem }.map(\.node))
-        let planes = maker.cluster.nodes.map(\.plan).filter(\.isControlPlane).map(\.name)
+        let planes = maker.cluster.controlPlanes.map(\.plan.name)
         known = Set(
             (all.prefix(2).flatMap { $0.items(.node) }.map(\.name))
                 + (maker.cluster.apiServer == nil ? maker.cluster.nodes.map(\.plan.name) : []))
@@ -143,7 +143,9 @@ struct ClusterMap {
 
     private func controlPlane(on machines: [String]) -> [Shape] {
         func part(_ component: Examiner.Component, _ box: Rect) -> Shape {
-            component.shape(.panel, box, isRunning: components.runs(component))
+            component.shape(.panel, box, isRunning: components.runs(component)).with {
+                $0.label = $0.label + components.place(of: component)
+            }
         }
         // Each further node of the control plane shows as an edge behind the first.
         let frames = (0..<min(max(machines.count, 1), 3)).reversed().map { depth in

@@ -3,6 +3,7 @@ import Cluster
 import ContainerRuntime
 import Diagnosis
 import Phrases
+import Simulation
 
 /// A program on each node.
 enum NodePart: String, CaseIterable {
@@ -56,10 +57,10 @@ struct Components {
         self.reader = reader
         let cluster = reader.cluster
         for component in Examiner.Component.allCases
-        where !reader.runs(component.rawValue, on: cluster.controlPlane) {
+        where !reader.runs(component.rawValue, on: Examiner(reader).machine(of: component)) {
             stopped.insert(component.id)
         }
-        if cluster.etcdGroup != nil { stopped.remove(Examiner.Component.etcd.id) }
+        if cluster.etcdGroup?.isStacked == false { stopped.remove(Examiner.Component.etcd.id) }
         for name in nodes {
             for part in NodePart.allCases
             where cluster.node(name).map({ part.runs(on: $0, reader) }) != true {
@@ -69,6 +70,22 @@ struct Components {
     }
 
     func runs(_ component: Examiner.Component) -> Bool { !stopped.contains(component.id) }
+
+    /// Where `component` works, if the control plane has several nodes.
+    func place(of component: Examiner.Component) -> Phrase {
+        let cluster = reader.cluster
+        guard cluster.controlPlanes.count > 1, component != .etcd else { return "" }
+        if component == .apiServer {
+            let names = cluster.servingMachines.map(\.plan.name).joined(separator: ", ")
+            return names.isEmpty ? "" : Phrase(" on \(names)", "：\(names)")
+        }
+        let lease = reader.item(
+            History.Subject(kind: Lease.kind, namespace: "kube-system", name: component.rawValue))?
+            .value
+        let holder = String((lease["spec"]["holderIdentity"].string ?? "").prefix { $0 != "_" })
+        return holder.isEmpty ? "" : Phrase(": \(holder) leads", "：\(holder) 领导")
+    }
+
     func runs(_ part: NodePart, on node: String) -> Bool { !stopped.contains(part.id(on: node)) }
     func hasPower(_ node: String) -> Bool { reader.cluster.node(node)?.isOn == true }
 
