@@ -12,7 +12,7 @@ struct PromptCommand: ParsableCommand {
 
     @Option(
         help:
-            "Start with the machines, add-ons and objects of a profile: document, killercoda, killercoda-1node, killercoda-1node-4gb, or a file."
+            "Start with the machines, add-ons and objects of a profile: bare, ha, upgrade, document, killercoda, killercoda-1node, killercoda-1node-4gb, or a file."
     )
     var profile: String?
 

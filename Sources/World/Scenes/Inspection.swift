@@ -114,11 +114,14 @@ package struct Inspection {
     private static let powerOn = Phrase("Power on", "开机")
 
     private static func actions(onMember name: String, _ sides: EtcdSides) -> [(Phrase, String)] {
-        (sides.down.contains(name)
-            ? [(start, "restart \(name)")]
+        // A member that is a pod stops with its machine.
+        let (kill, revive) = sides.isStacked ? ("power off", "power on") : ("crash", "restart")
+        return
+            (sides.down.contains(name)
+            ? [(start, "\(revive) \(name)")]
             : [
                 (Phrase("Cut it off", "切断它的网络"), "partition \(name)"),
-                (Phrase("Kill it", "杀死它"), "crash \(name)"),
+                (Phrase("Kill it", "杀死它"), "\(kill) \(name)"),
             ])
             + (sides.sides.count > 1 ? [(Phrase("Repair the network", "修复网络"), "heal")] : [])
     }

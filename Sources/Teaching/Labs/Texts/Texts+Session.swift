@@ -222,7 +222,7 @@ extension Texts {
         power             the machines; power off|on MACHINE switches one
         addons [NAME]     Ingress, storage, monitoring: list them, or save a manifest
         disturb           try a controller: disturb watches KIND; disturb conflict KIND/NAME
-        partition A,B C   cut the network between groups of etcd members; heal joins it again
+        partition A,B C   cut the network between groups of machines; heal joins it again
         crash M           kill etcd member M; restart M starts it (kubarium --etcd-members 5)
         timeline          the history of each etcd member; timeline --svg FILE as a picture
         images            what pods can run; images redis for the tags of one
@@ -262,7 +262,7 @@ extension Texts {
         power             列出机器；power off|on MACHINE 关闭或开启一台
         addons [NAME]     Ingress、存储、监控等附加组件：列出它们，或保存一份清单
         disturb           考验控制器：disturb watches KIND；disturb conflict KIND/NAME
-        partition A,B C   切断 etcd 成员组之间的网络；heal 恢复网络
+        partition A,B C   切断各组机器之间的网络；heal 恢复网络
         crash M           终止 etcd 成员 M；restart M 重新启动（kubarium --etcd-members 5）
         timeline          etcd 各成员的变化过程；timeline --svg FILE 输出为图片
         images            列出 pod 可用的镜像；images redis 显示其标签

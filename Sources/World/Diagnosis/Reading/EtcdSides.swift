@@ -9,9 +9,13 @@ package struct EtcdSides: Sendable {
     /// The running voters, in groups whose members reach each other both ways.
     package private(set) var sides: [[String]] = []
 
+    /// Whether the members are pods of the control-plane nodes.
+    package let isStacked: Bool
+
     /// Nil for an etcd of one member.
     package init?(_ cluster: Cluster) {
         guard let group = cluster.etcdGroup, group.names.count > 1 else { return nil }
+        isStacked = group.isStacked
         let members = group.names.compactMap { name in
             group.member(name).map { (name: name, member: $0) }
         }

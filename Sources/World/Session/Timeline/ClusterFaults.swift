@@ -26,11 +26,18 @@ final class ClusterFaults: EtcdFaults {
     var isStacked: Bool { cluster.topology.isStacked }
     var timeline: Timeline { record.value }
 
-    /// A partition among the members of an external etcd leaves the nodes alone. The load balancer reaches all
-    /// groups, unless it is named.
+    /// A partition among the members of an external etcd leaves the nodes alone.
     func rest(beside named: [String]) -> [String] {
         let parted = !isStacked && named.allSatisfy(members.contains) ? members : hosts
-        return parted.filter { !named.contains($0) && $0 != cluster.topology.balancer?.name }
+        return parted.filter { !named.contains($0) && $0 != bystander(of: named) }
+    }
+
+    /// The load balancer, if a control-plane node is cut off: clients can then still ask the minority.
+    func bystander(of named: [String]) -> String? {
+        guard let name = cluster.topology.balancer?.name, !named.contains(name),
+            cluster.controlPlanes.contains(where: { named.contains($0.plan.name) })
+        else { return nil }
+        return name
     }
 
     func partition(_ groups: [[String]]) {

@@ -11,6 +11,8 @@ protocol EtcdFaults: Sendable {
     var timeline: Timeline { get }
     /// The machines that form a further group if a partition names only these.
     func rest(beside named: [String]) -> [String]
+    /// The machine that is then in no group, and reaches all.
+    func bystander(of named: [String]) -> String?
     /// Lets packets pass only between machines of one group; undoes any earlier partition.
     func partition(_ groups: [[String]])
     /// Lets no packet of `source` reach `target`; the other way they still pass.

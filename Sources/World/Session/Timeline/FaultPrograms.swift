@@ -148,7 +148,8 @@ private struct PartitionWord: FaultWord {
         let order = faults.hosts
         groups.sort { order.firstIndex(of: $0[0]) ?? 0 < order.firstIndex(of: $1[0]) ?? 0 }
         let shown = groups.map { $0.joined(separator: " ") }.joined(separator: " | ")
-        return "the network is parted: \(shown)\n"
+        return
+            "the network is parted: \(shown)\(faults.bystander(of: named).map { "; \($0) reaches all" } ?? "")\n"
     }
 }
 
