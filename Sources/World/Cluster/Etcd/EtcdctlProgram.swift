@@ -119,9 +119,8 @@ extension ProcessMachine: EtcdutlCommand.Directories {
         do throws(FileError) {
             let data = EtcdDirectory(files: process.files, path: path)
             try data.write(snapshot)
-            if let members = process.flag("initial-cluster").last {
-                try data.setRestoredMembers(members)
-            }
+            let members = process.flag("initial-cluster")
+            if !members.isEmpty { try data.setRestoredMembers(members.joined(separator: ",")) }
         } catch {
             throw .disk("mkdir \(directory): \(error.text.lowercased())")
         }
