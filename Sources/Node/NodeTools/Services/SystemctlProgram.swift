@@ -6,7 +6,7 @@ import Userland
 /// `systemctl`: starts, stops and shows the services of a host.
 struct SystemctlProgram: Applet {
     static let usage = """
-        status|start|stop|restart|enable|disable|cat|is-active|is-enabled UNIT...
+        status|start|stop|restart|reload|enable|disable|cat|is-active|is-enabled UNIT...
                systemctl daemon-reload|list-units|reboot|poweroff
         """
 
@@ -31,7 +31,8 @@ struct SystemctlProgram: Applet {
             }
             try await call.printTable(["UNIT\tLOAD\tACTIVE\tSUB\tDESCRIPTION"] + rows, padding: 1)
         case "reboot", "poweroff": return try await call.process.launch([verb]).wait()
-        case "status", "start", "stop", "restart", "enable", "disable", "cat", "is-active",
+        case "status", "start", "stop", "restart", "reload", "enable", "disable", "cat",
+            "is-active",
             "is-enabled":
             guard options.operands.count > 1 else {
                 throw AppletFailure("name a unit, such as kubelet", showsUsage: true)
@@ -85,11 +86,34 @@ struct SystemctlProgram: Applet {
             if options.has("N") {
                 return try await run(verb == "enable" ? "start" : "stop", name, options, call)
             }
+        case "reload": return try await reload(name, service, call)
         default:
             if verb != "start" { await services.stop(name) }
             if verb != "stop" { services.start(name) }
         }
         return ["status", "is-active"].contains(verb) && service.phase != .running ? 3 : 0
+    }
+
+    /// The services that can reload, with the flags that make their program only check its configuration.
+    private static let checks = ["haproxy": ["-c", "-q"]]
+
+    /// Restarts the service if its configuration is valid, and else leaves it running.
+    ///
+    /// Differs: a real reload keeps the open connections.
+    private func reload(_ name: String, _ service: ServiceManager.Service, _ call: Call)
+        async throws -> Int32
+    {
+        guard let flags = Self.checks[name] else {
+            throw AppletFailure.unsupported("the command reload for \(name)")
+        }
+        guard service.phase == .running, let main = service.main else {
+            return try await call.fail("\(name).service is not active, cannot reload.")
+        }
+        guard try await call.process.launch(main.process.arguments + flags).wait() == 0
+        else { return try await call.fail("Job for \(name).service failed.") }
+        await services.stop(name)
+        services.start(name)
+        return 0
     }
 
     private func setEnabled(

@@ -31,6 +31,7 @@ struct HAProxyConfiguration {
         var endpoint = Endpoint(.any, 0)
         var isChecked = false
         var checksWithTLS = false
+        var verifies = true
         var isBackup = false
         var interval = Duration.seconds(2)
         var fall = 3
@@ -115,6 +116,11 @@ struct HAProxyConfiguration {
             var server = proxy.template
             (server.name, server.endpoint) = (value, try Self.endpoint(rest.first ?? "", files))
             try take(options: rest.dropFirst(), into: &server)
+            if server.checksWithTLS, server.verifies {
+                throw ClusterError(
+                    "'server \(proxy.name)/\(value)' : verify is enabled by default but no CA file specified. Add 'verify none'."
+                )
+            }
             proxy.servers.append(server)
         case ("log", _), ("timeout", _), ("maxconn", _), ("errorfile", _): break
         case ("option", "tcplog"), ("option", "httplog"), ("option", "dontlognull"),
@@ -138,7 +144,9 @@ struct HAProxyConfiguration {
                 server.interval = max(try Self.time(words.popFirst() ?? ""), .milliseconds(100))
             case "fall": server.fall = try Self.number(words.popFirst() ?? "")
             case "rise": server.rise = try Self.number(words.popFirst() ?? "")
-            case "verify" where words.first == "none": words.removeFirst()
+            case "verify" where words.first == "none":
+                server.verifies = false
+                words.removeFirst()
             case "downinter", "fastinter", "slowstart", "maxconn", "maxqueue", "weight",
                 "on-marked-down":
                 unsimulated.append("\(word) \(words.popFirst() ?? "")")

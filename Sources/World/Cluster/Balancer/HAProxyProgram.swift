@@ -9,7 +9,7 @@ struct HAProxyProgram: Applet {
     static let file = "/etc/haproxy/haproxy.cfg"
 
     func main(_ call: Call) async throws -> Int32 {
-        let options = try Options(call.arguments, table: "c f= V")
+        let options = try Options(call.arguments, table: "c f= q V")
         guard let path = options["f"] else { throw AppletFailure("", showsUsage: true) }
         let (process, text) = (call.process, try await call.text(of: path))
         var ports: [(listener: Listener, frontend: Frontend)] = []
@@ -39,7 +39,9 @@ struct HAProxyProgram: Applet {
                 "[ALERT]    (\(process.id)) : config : \(error)\n[ALERT]    (\(process.id)) : config : Fatal errors found in configuration."
             )
         }
-        if options.has("c") { return try await call.succeed("Configuration file is valid") }
+        if options.has("c") {
+            return options.has("q") ? 0 : try await call.succeed("Configuration file is valid")
+        }
         process.endOnRequest()
         await withDiscardingTaskGroup { [ports] group in
             for backend in backends {
