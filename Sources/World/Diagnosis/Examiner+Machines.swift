@@ -37,7 +37,7 @@ extension Examiner {
             Phrase("The API server does not answer.", "API 服务器没有响应。"))
     }
 
-    private var storeFault: Conclusion? {
+    var storeFault: Conclusion? {
         guard let sides = EtcdSides(cluster) else { return stopped(.etcd) }
         return quorumFault(of: sides.sides.max { $0.count < $1.count } ?? [], sides)
     }
@@ -64,8 +64,8 @@ extension Examiner {
         guard machine.isOn else { return machineFault(machine) }
         return Conclusion(
             Phrase(
-                "The load balancer on \(name) does not run, or has no server that is up.",
-                "\(name) 上的负载均衡器没有运行，或者没有可用的服务器。"),
+                "The load balancer on \(name) does not run, has no server that is up, or is not in mode tcp.",
+                "\(name) 上的负载均衡器没有运行、没有可用的服务器，或者不是 mode tcp。"),
             see: "ssh \(name) systemctl status haproxy")
     }
 
@@ -98,11 +98,15 @@ extension Examiner {
 
     /// Why `component` does not run; nil if it does.
     package func stopped(_ component: Component) -> Conclusion? {
-        let (master, name) = (machine(of: component), component.rawValue)
+        stopped(component, on: machine(of: component))
+    }
+
+    func stopped(_ component: Component, on master: ClusterNode) -> Conclusion? {
+        let name = component.rawValue
         if reader.runs(name, on: master) { return nil }
         let containers = master.runtime.containers(ofPod: nil).filter { $0.name == name }
         let ssh = master.holdsTerminal ? "" : "ssh \(master.plan.name) "
-        guard hasManifest(component) else {
+        guard master.files.exists("\(Self.manifests)/\(name).yaml") else {
             return Conclusion(
                 Phrase(
                     "\(name) is stopped: \(name).yaml is not in \(Self.manifests).",
@@ -191,8 +195,18 @@ extension Examiner {
             Phrase("\(node.title) is not ready.", "\(node.title) 未就绪。"))
     }
 
+    /// What is wrong with one of several control-plane nodes, although its machine works.
+    private func controlPlaneFault(of node: Item) -> Conclusion? {
+        guard cluster.topology.isStacked, let machine = cluster.node(node.name),
+            machine.hostsControlPlane, machineFault(machine) == nil, cutFault(machine) == nil
+        else { return nil }
+        return Component.allCases.lazy.compactMap { stopped($0, on: machine) }.first?.explaining(
+            Phrase(
+                "The control plane on \(node.name) is incomplete.", "\(node.name) 上的控制平面不完整。"))
+    }
+
     func examine(node: Item) -> Conclusion {
-        if let fault = readinessFault(of: node) { return fault }
+        if let fault = controlPlaneFault(of: node) ?? readinessFault(of: node) { return fault }
         let symptom = Phrase("\(node.title) takes no new pods.", "\(node.title) 不接收新的 pod。")
         if let pressure = ["DiskPressure", "MemoryPressure", "PIDPressure"].first(where: node.holds)
         {

@@ -21,10 +21,17 @@ extension Examiner {
                     "\(exchange.host) 上的 \(program) 没能连上 \(target)。"))
         case .lookup: return lookupFault(of: exchange)
         case .noAnswer(let reason):
-            let plain = Conclusion(
-                Phrase(reason),
-                see: reason.contains("x509")
-                    ? "kubeadm certs check-expiration" : "kubectl config view")
+            let plain =
+                cluster.topology.isBare && reason.contains("unknown authority")
+                ? Conclusion(
+                    Phrase(
+                        "The kubeconfig trusts another authority than the cluster's. Each `kubeadm init` makes a new one, so copy admin.conf again.",
+                        "kubeconfig 信任的签发机构不是这个集群的。每次 `kubeadm init` 都会生成新的签发机构，请重新复制 admin.conf。"),
+                    see: "diff ~/.kube/config /etc/kubernetes/admin.conf")
+                : Conclusion(
+                    Phrase(reason),
+                    see: reason.contains("x509")
+                        ? "kubeadm certs check-expiration" : "kubectl config view")
             let cut = cluster.topology.isStacked ? balancerFault ?? minority : nil
             return outage
                 ?? (reason.contains("x509") ? plain : cut ?? plain)
@@ -57,15 +64,21 @@ extension Examiner {
                 "etcd 在运行且可以写入，所以被拒绝的是这次调用本身：原因见它的错误信息。"))
         guard let sides = EtcdSides(cluster) else { return stopped(.etcd) ?? own }
         let host = endpoint.prefix { $0 != ":" }
+        let hosts =
+            sides.isStacked
+            ? cluster.machines.map { (name: $0.plan.name, address: $0.plan.address) }
+            : cluster.topology.etcdHosts.map { (name: $0.name, address: $0.address) }
         guard
-            let name = cluster.topology.etcdHosts.first(where: {
-                $0.name == host || $0.address.description == host
-            })?.name
-        else { return own }
+            let name = hosts.first(where: { $0.name == host || $0.address.description == host })?
+                .name
+        else { return (sides.isStacked ? storeFault ?? minority : nil) ?? own }
         guard let side = sides.sides.first(where: { $0.contains(name) }) else {
-            return Conclusion(
-                Phrase("The member \(name) is down, or has been removed.", "成员 \(name) 已停止或已被移除。"),
-                see: "draw raft")
+            let machine = sides.isStacked ? cluster.node(name) : nil
+            return machine.flatMap { stopped(.etcd, on: $0) }
+                ?? Conclusion(
+                    Phrase(
+                        "The member \(name) is down, or has been removed.", "成员 \(name) 已停止或已被移除。"),
+                    see: "draw raft")
         }
         return quorumFault(of: side, sides) ?? own
     }
