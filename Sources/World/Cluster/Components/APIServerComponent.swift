@@ -31,7 +31,7 @@ struct APIServerComponent: Component {
         await start.announceUnsimulated()
         if let own = KubernetesVersion(start.version), own.minor != KubernetesVersion.usual.minor {
             cluster.settingNotes.announce(
-                "an API of its own, apart from that of v\(KubernetesVersion.usual.series),",
+                "its differences from the API of v\(KubernetesVersion.usual.series)",
                 of: "Kubernetes v\(own.series)")
         }
         let configuration = try await configuration()

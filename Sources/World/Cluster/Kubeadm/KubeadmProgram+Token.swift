@@ -24,8 +24,12 @@ extension KubeadmProgram {
         if options.operands == ["generate"] { return try await call.print(token) }
         let config: KubectlConfig
         do {
+            let own =
+                call.process.environment["KUBECONFIG"] ?? call.process.machine.user.home
+                + "/.kube/config"
+            let usual = [Self.adminKubeconfig, own].first(where: call.files.exists)
             config = try KubectlProgram.config(
-                at: options["k"] ?? Self.adminKubeconfig, cluster, call.process)
+                at: options["k"] ?? usual ?? Self.adminKubeconfig, cluster, call.process)
         } catch {
             throw ClusterError("failed to load admin kubeconfig: \(error.text)")
         }

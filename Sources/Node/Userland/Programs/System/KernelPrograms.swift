@@ -72,7 +72,9 @@ enum KernelPrograms {
         var words = options.operands
         if options.has("a") {
             words = Set(
-                call.files.descendants(of: "/proc/sys").map { $0.replacing("/", with: ".") }
+                call.files.descendants(of: "/proc/sys").filter {
+                    call.files.text("/proc/sys/" + $0) != nil
+                }.map { $0.replacing("/", with: ".") }
                     + (isHost && !kernel.isBare ? Array(standard.keys) : [])
             ).sorted()
         }

@@ -87,6 +87,28 @@ struct KubernetesPackages {
         if isNew { try await PackageManager.setUp(name, call) }
     }
 
+    /// The installed packages of which the repositories have a newer version.
+    var upgradable: [(name: String, from: String, to: String)] {
+        Self.names.compactMap { name in
+            guard let from = installed(name), let to = offered.last, from < to else { return nil }
+            return (name, from, to)
+        }
+    }
+
+    /// Installs the newest version of each package that is not held.
+    func upgrade() async throws {
+        let (names, held) = (upgradable.map(\.name), held)
+        let kept = names.filter(held.contains)
+        if !kept.isEmpty {
+            try await call.print(
+                "The following packages have been kept back:\n  " + kept.joined(separator: " "))
+        }
+        for name in names where !held.contains(name) { try await install(name, "") }
+        try await call.print(
+            "\(names.count - kept.count) upgraded, 0 newly installed, 0 to remove and \(kept.count) not upgraded."
+        )
+    }
+
     /// Prints the versions of `name`, the newest first.
     func list(_ name: String) async throws {
         try await call.print(

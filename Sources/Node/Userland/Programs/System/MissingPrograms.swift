@@ -38,7 +38,7 @@ package enum MissingPrograms {
 
         (
             "gpg add-apt-repository",
-            "its packages need no keys or repositories; use apt-get install"
+            "use apt-get install; only on bare machines Kubernetes' packages need a line in /etc/apt/sources.list.d"
         ),
         ("tmux screen", "open a second terminal with: terminal NAME"),
         ("trivy falco kube-bench kubesec runsc", "it has no security scanners or sandboxes"),

@@ -45,11 +45,22 @@ package struct PackageManager: Applet {
         "yum-utils",
     ]
 
+    /// Packages that guides install on a bare machine because a real kubelet calls their programs.
+    private static let aids = ["conntrack", "ebtables", "ethtool", "ipset", "socat"]
+
     package func main(_ call: Call) async throws -> Int32 {
         let words = call.arguments.filter { !$0.hasPrefix("-") }
         guard let command = words.first else { throw AppletFailure("", showsUsage: true) }
         let versioned = KubernetesPackages(call)
         let named = words.dropFirst().compactMap(KubernetesPackages.parse)
+        let hasSources = AptSources(call.files).minors != nil
+        if command == "list", call.arguments.contains("--upgradable") {
+            for (name, from, to) in hasSources ? versioned?.upgradable ?? [] : [] {
+                try await call.print(
+                    "\(name)/unknown \(to)-1.1 amd64 [upgradable from: \(from)-1.1]")
+            }
+            return 0
+        }
         if ["list", "search"].contains(command), let versioned, !named.isEmpty {
             for package in named { try await versioned.list(package.name) }
             return 0
@@ -69,7 +80,10 @@ package struct PackageManager: Applet {
             for word in words.dropFirst() { try await install(word, call) }
         case "update" where !named.isEmpty, "upgrade" where !named.isEmpty, "downgrade":
             for word in words.dropFirst() { try await install(word, call) }
-        case "update" where AptSources(call.files).minors != nil:
+        case "upgrade" where hasSources, "dist-upgrade" where hasSources,
+            "full-upgrade" where hasSources:
+            try await versioned?.upgrade()
+        case "update" where hasSources:
             return try await AptSources(call.files).update(known: versioned?.minors ?? [], call)
         case "update", "upgrade", "makecache", "clean", "autoremove":
             try await call.print(
@@ -109,7 +123,20 @@ package struct PackageManager: Applet {
         if let (name, version) = KubernetesPackages.parse(package),
             let versioned = KubernetesPackages(call)
         {
+            if AptSources(call.files).minors != nil,
+                let found = package.firstMatch(of: /=([\d.]+-(?!1\.1$|.*\*$).*)/)
+            {
+                throw AppletFailure(
+                    "Version '\(found.1)' for '\(name)' was not found; see: apt-cache madison \(name)",
+                    status: 100)
+            }
             return try await versioned.install(name, version)
+        }
+        if Self.aids.contains(package), AptSources(call.files).minors != nil,
+            call.process.machine.programs[package] == nil || MissingPrograms.advice[package] != nil
+        {
+            return try await call.print(
+                "Skipped \(package): it is not simulated, and Kubarium's kubelet works without it.")
         }
         guard !Self.unneeded.contains(package) else {
             return try await call.print(
