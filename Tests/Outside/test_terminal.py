@@ -29,6 +29,15 @@ class TerminalTests(InFolder):
     def continued(self, line):
         return self.run_program(KUBARIUM, "run", "3", "--continue", typed=line + "\n")
 
+    def test_the_first_exit_in_the_last_shell_of_bare_machines_only_warns(self):
+        prompt = self.open("--profile", "bare")
+        prompt.type("ssh worker1")
+        self.assertNotIn("not kept", prompt.type("exit"))
+        self.assertIn("not kept", prompt.type("exit"))
+        self.assertIn("cp1", prompt.type("hostname"))
+        self.assertIn("not kept", prompt.type("exit"))
+        prompt.leave()
+
     def test_a_write_in_the_editor_survives_a_closed_terminal_and_a_kill(self):
         for number in [signal.SIGHUP, signal.SIGKILL]:
             self.use_editor(f'echo text-{number} > "$1"; echo more > other.txt; echo written; read key')

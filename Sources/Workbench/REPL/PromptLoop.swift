@@ -1,3 +1,4 @@
+import Cluster
 import Editors
 package import Tutor
 import Foundation
@@ -23,6 +24,8 @@ package final class PromptLoop {
     private var lastGlance = ContinuousClock.now
     /// Whether the learner has been told that the clock rests.
     private var hasSaidRest = false
+    /// Whether the last input was an `exit` that has been held back.
+    private var hasWarnedOfLoss = false
     private var editor: LineEditor?
     private let page: PageFeed?
     /// What the page has asked for that replaces the session.
@@ -230,6 +233,7 @@ package final class PromptLoop {
         let isGivingBack =
             input == .line("resume") || (input == .endOfFile && prompt.contains("@"))
         if givesBack, isGivingBack { return false }
+        if warnsOfLoss(input, at: terminal) { return true }
         let before = labSession.generation
         // A word in a container's shell, such as `undo`, replaces the session at once.
         defer { if before != labSession.generation { startClock() } }
@@ -242,6 +246,21 @@ package final class PromptLoop {
             labSession.type(.endOfFile, at: terminal.name)
         case .interrupt: labSession.type(.interrupt, at: terminal.name)
         }
+        return true
+    }
+
+    /// Holds back the first `exit` that would end a cluster of several control-plane nodes, which nothing keeps.
+    /// People go from machine to machine there, and easily leave one shell too many.
+    private func warnsOfLoss(_ input: LineEditor.Input, at terminal: SessionTerminal) -> Bool {
+        let isLeaving =
+            [.endOfFile, .line("exit"), .line("logout")].contains(input) && terminal.name.isEmpty
+            && terminal.isInLoginShell && session.cluster.topology.isStacked
+            && labSession.progress.lab == nil
+        guard exchange(&hasWarnedOfLoss, with: isLeaving) != isLeaving, isLeaving else {
+            return false
+        }
+        Screen.show(input == .endOfFile ? "\n" : "")
+        Screen.show(appearance.paint(OwnLines.marked([texts.exitEndsCluster])))
         return true
     }
 

@@ -30,6 +30,12 @@ struct PromptTexts: Sendable {
             "集群对这台机器来说太忙，它的时钟走得比你的慢；要恢复速度，请删除从不等待的 pod 或后台任务")
     }
 
+    var exitEndsCluster: String {
+        choose(
+            "this is the last shell, and this cluster is not kept; to end both, type exit again",
+            "这是最后一个 shell，而这个集群不会被保存；如果确实要结束，请再输入一次 exit")
+    }
+
     var promptIsHeld: String {
         choose(
             "this line waits: a command still runs. Ctrl-C ends it; with & it runs in the background",

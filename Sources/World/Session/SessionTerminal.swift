@@ -174,6 +174,9 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
     }
 
     /// Nil once it has ended.
+    /// Whether `exit` would end this terminal, and not a shell that was started in it.
+    package var isInLoginShell: Bool { shell != nil && shell === loginShell }
+
     var loginShell: ShellSession? {
         get { state.value.loginShell }
         set { state.value.loginShell = newValue }
