@@ -179,7 +179,11 @@ struct ForgeryTests {
             changed[index] = digit.map { Character("\(($0 + 1) % 10)") } ?? "z"
             return changed == characters ? nil : String(changed)
         }
-        let digits = characters.indices.filter { characters[$0].isASCII && characters[$0].isNumber }
+        // A time in milliseconds differs from run to run, so the judge takes any.
+        let digits = characters.indices.filter {
+            characters[$0].isASCII && characters[$0].isNumber
+                && !characters[$0...].drop(while: \.isNumber).starts(with: "ms")
+        }
         let letter = characters.firstIndex { $0.isLetter && $0 != "z" }
         var lines = [changing(digits.first), changing(digits.last), changing(letter), line + "."]
         if !line.allSatisfy(\.isWhitespace), let blank = line.range(of: "  ") {
