@@ -20,6 +20,15 @@ extension EtcdProcess {
     /// Membership is not part of the keys' history: its answers name no revision.
     private var timelessHeader: ResponseHeader { completed(ResponseHeader(revision: 0)) }
 
+    /// Upstream: etcd server/etcdserver/server.go, `mayRemoveMember`.
+    /// Differs: only the members on several control-plane nodes refuse a removal that would end their quorum.
+    private func isNeededForQuorum(_ id: UInt64) -> Bool {
+        guard let group else { return false }
+        let own = configuration.memberID
+        let active = group.voters.filter { $0 == own || group.transport.connects(own, $0) }
+        return active.contains(id) && active.count - 1 <= (group.voters.count - 1) / 2
+    }
+
     private func action(
         for change: MembershipChange
     ) throws(EtcdError) -> EtcdCommand.Action {
@@ -40,7 +49,9 @@ extension EtcdProcess {
                 throw .learnerNotReady
             }
             return .promoteMember(id)
-        case .remove(let id): return .removeMember(id)
+        case .remove(let id):
+            if configuration.guardsQuorum, isNeededForQuorum(id) { throw .unhealthyCluster }
+            return .removeMember(id)
         case .update(let id, let peerURLs): return .updateMember(id, peerURLs: peerURLs)
         }
     }

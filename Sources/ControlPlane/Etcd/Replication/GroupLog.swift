@@ -45,7 +45,7 @@ final class GroupLog: Sendable {
     /// Woken whenever an answer, an index or a leader may be there.
     let progress: WaitQueue
     private let disk: MemberDisk
-    private let transport: any PeerTransport
+    let transport: any PeerTransport
     private let onNews: @Sendable (MemberNews) -> Void
 
     /// Restores the member from its disk. **Order**: `run()` starts it.

@@ -48,6 +48,12 @@ package struct PeerMessage: Sendable {
 /// The network between the members: it may lose, delay, duplicate and reorder messages.
 package protocol PeerTransport: Sendable {
     func send(_ message: PeerMessage)
+    /// Whether the member `other` runs, and `one` has a connection to it.
+    func connects(_ one: UInt64, _ other: UInt64) -> Bool
+}
+
+extension PeerTransport {
+    package func connects(_ one: UInt64, _ other: UInt64) -> Bool { true }
 }
 
 /// The Raft status of a member, reported whenever it changes.

@@ -54,6 +54,7 @@ extension EtcdError {
             .notEnoughStartedMembers, .failedPrecondition,
             "re-configuration failed due to not enough started members"
         ),
+        (.unhealthyCluster, .unavailable, "unhealthy cluster"),
         (.badMemberURLs, .invalidArgument, "given member URLs are invalid"),
         (.memberNotFound, .notFound, "member not found"),
         (.memberNotLearner, .failedPrecondition, "can only promote a learner member"),

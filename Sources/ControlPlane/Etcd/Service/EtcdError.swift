@@ -22,6 +22,7 @@ package enum EtcdError: Error, Hashable, Sendable, CustomStringConvertible {
     case memberExists
     case peerURLExists
     case notEnoughStartedMembers
+    case unhealthyCluster
     case badMemberURLs
     case memberNotFound
     case memberNotLearner

@@ -97,7 +97,7 @@ package struct EtcdutlProgram: Program {
         // A restored etcd always goes on above all earlier revisions. Only a stacked one can have other members.
         for flag in process.arguments.map({ String($0.prefix { $0 != "=" }) })
         where flag.hasPrefix("--initial-") && !isStacked
-            || ["--bump-revision", "--mark-compacted"].contains(flag)
+            || ["--bump-revision", "--mark-compacted", "--initial-cluster-token"].contains(flag)
         {
             process.simulation.gaps.note(.setting(flag, owner: "etcdutl"))
         }

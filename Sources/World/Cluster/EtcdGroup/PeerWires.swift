@@ -81,7 +81,15 @@ final class PeerWires: PeerTransport {
 
     /// How long the message is on its way; nil if it does not arrive.
     private func passage(of message: PeerMessage) -> Duration? {
-        guard let source = peers.value[message.from], let target = peers.value[message.to],
+        passage(from: message.from, to: message.to)
+    }
+
+    func connects(_ one: UInt64, _ other: UInt64) -> Bool {
+        peers.value[other]?.member?.isRunning == true && passage(from: one, to: other) != nil
+    }
+
+    private func passage(from one: UInt64, to other: UInt64) -> Duration? {
+        guard let source = peers.value[one], let target = peers.value[other],
             source.lineage == target.lineage, let address = target.network.addresses.first
         else { return nil }
         return network.passage(
