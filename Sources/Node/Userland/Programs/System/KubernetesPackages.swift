@@ -54,8 +54,9 @@ struct KubernetesPackages {
             ?? String(Schema.kubernetesVersion.dropFirst())
     }
 
-    /// Installs the newest version that begins with `wanted`.
-    func install(_ name: String, _ wanted: String) async throws {
+    /// The newest version that begins with `wanted`. **Throws** why it cannot be installed.
+    @discardableResult
+    func check(_ name: String, _ wanted: String) throws -> String {
         guard let version = offered.last(where: { $0.hasPrefix(wanted) }) else {
             throw AppletFailure(
                 offered.isEmpty
@@ -63,17 +64,24 @@ struct KubernetesPackages {
                     : "Version '\(wanted)' for '\(name)' was not found; there are "
                         + offered.joined(separator: ", "), status: 100)
         }
-        let isNew = installed(name) == nil
+        if name != "kubectl", installed(name) ?? version != version, held.contains(name),
+            !call.arguments.contains("--allow-change-held-packages")
+        {
+            throw AppletFailure(
+                "\(name) is held; release it with: apt-mark unhold \(name)", status: 100)
+        }
+        return version
+    }
+
+    /// Installs the newest version that begins with `wanted`.
+    func install(_ name: String, _ wanted: String) async throws {
+        let (version, isNew) = (try check(name, wanted), installed(name) == nil)
         guard name != "kubectl" || isNew else {
             return try await call.print(
                 "kubectl stays Kubarium's built-in one, \(versions.last ?? "").")
         }
         guard installed(name) != version else {
             return try await call.print("\(name) is already the version \(version)-1.1.")
-        }
-        if !isNew, held.contains(name), !call.arguments.contains("--allow-change-held-packages") {
-            throw AppletFailure(
-                "\(name) is held; release it with: apt-mark unhold \(name)", status: 100)
         }
         let program =
             call.process.machine.programs["\(name)-v\(version)"] == nil

@@ -77,6 +77,9 @@ package struct PackageManager: Applet {
         }
         switch command {
         case "install", "add":
+            for package in hasSources ? named : [] {
+                try versioned?.check(package.name, package.version)
+            }
             for word in words.dropFirst() { try await install(word, call) }
         case "update" where !named.isEmpty, "upgrade" where !named.isEmpty, "downgrade":
             for word in words.dropFirst() { try await install(word, call) }
