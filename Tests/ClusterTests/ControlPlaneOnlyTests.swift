@@ -1,7 +1,6 @@
 import API
 import Client
 import Encoding
-import PKI
 import PodNetwork
 import Simulation
 import TestSupport
@@ -53,12 +52,8 @@ struct ControlPlaneOnlyTests {
             transport: cluster.transport(from: cluster.controlPlane.network),
             simulation: simulation, userAgent: "test")
         #expect(throws: Status.self) { try simulation.run { try await nobody.list(Pod.self) } }
-        // RBAC would let a kubelet list no Secrets.
-        let anybody = KubeClient(
-            transport: cluster.transport(
-                from: cluster.controlPlane.network,
-                certificateChain: try cluster.pki.kubelet("any").chain),
-            simulation: simulation, userAgent: "test")
+        // RBAC would let the scheduler's user read no Secret.
+        let anybody = cluster.client("scheduler", userAgent: "test")
         _ = try simulation.run { try await anybody.list(Secret.self) }
         let (service, dns, pods, node) = try simulation.run {
             (

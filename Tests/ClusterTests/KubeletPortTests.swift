@@ -116,7 +116,7 @@ struct KubeletPortTests {
     @Test("anonymous clients are refused; unauthorized ones are told the missing permission")
     func access() throws {
         let network = cluster.controlPlane.network
-        let chain = try cluster.pki.kubelet("server6-node2").chain
+        let chain = try #require(cluster.pki.kubelet("server6-node2")).chain
         let address = try #require(cluster.node(Self.node)).plan.address
         let ask: @Sendable ([[UInt8]]) async throws -> String = { chain in
             let connection = try await network.connect(

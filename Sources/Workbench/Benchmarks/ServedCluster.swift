@@ -33,14 +33,14 @@ final class ServedCluster: Sendable {
         try cluster.boot()
         simulation.advance(to: RealTimeDriver.wallClock)
         let driver = RealTimeDriver(simulation)
+        guard let admin = cluster.pki.client("admin"), let server = cluster.pki.apiServer else {
+            throw ClusterError("the cluster has no certificates")
+        }
         let listener = try GatewayListener(
             simulation: simulation, driver: driver,
-            identity: try cluster.pki.apiServer(of: cluster.topology), port: 0
+            identity: server, port: 0
         ) { cluster.apiHandler }
         defer { listener.close() }
-        guard let admin = cluster.pki.client("admin") else {
-            throw ClusterError("the cluster has no administrator")
-        }
         let stopped = DispatchSemaphore(value: 0)
         DispatchQueue.global().async {
             driver.run()

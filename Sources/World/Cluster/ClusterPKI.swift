@@ -3,9 +3,13 @@ package import PKI
 import PodNetwork
 package import Simulation
 
-/// The authorities and the service account key with which a cluster starts, and the identities that no machine
-/// has in a file. `NodeSetup` issues the others.
+/// The authorities, the service account key and the identities with which a cluster starts.
 package struct ClusterPKI: Sendable {
+    private struct Place: Hashable {
+        let file: String
+        let node: String
+    }
+
     package let authority: CertificateAuthority
     package let etcdAuthority: CertificateAuthority
     package let frontProxyAuthority: CertificateAuthority
@@ -15,8 +19,10 @@ package struct ClusterPKI: Sendable {
     let ownAuthority: CertificateAuthority
     /// What Kubarium itself shows to etcd; it lasts as long as the authority.
     let etcdOwner: Identity
-    /// By `admin`, `super-admin` and `owner`, which is Kubarium's own.
-    private let clients: [String: Identity]
+    private let owner: Identity
+    /// The certificates of the first control-plane node, and of all kubelets.
+    private let ready: [Place: Identity]
+    private let firstNode: String
     /// By the names of the machines; empty if etcd runs in pods.
     private let etcdMembers: [String: Identity]
 
@@ -34,46 +40,64 @@ package struct ClusterPKI: Sendable {
         frontProxyAuthority = try makeAuthority("front-proxy-ca")
         serviceAccountKey = try SignedTokenKey(simulation: birth)
         ownAuthority = topology.isStacked ? try makeAuthority("kubarium") : authority
-        let (name, masters) = ("kubernetes-super-admin", ["system:masters"])
-        clients = [
-            "admin": try authority.issue(
-                commonName: "kubernetes-admin", organizations: [topology.adminGroup], for: .client),
-            "super-admin": try authority.issue(
-                commonName: name, organizations: masters, for: .client),
-            "owner": try ownAuthority.issue(
-                commonName: name, organizations: masters, for: .client,
-                lifetime: PKI.Defaults.authorityLifetime),
-        ]
+        // An authority draws each key from its stream. Stored screens show fingerprints, so this order must stay.
+        let first = KubeadmConfiguration(topology)
+        var ready: [Place: Identity] = [:]
+        func issue(
+            _ files: [String], by issuer: CertificateAuthority, on node: KubeadmConfiguration
+        )
+            throws(PKIError)
+        {
+            for file in files {
+                ready[Place(file: file, node: node.name)] = try KubeadmCertificate.named(file)
+                    .issue(
+                        by: issuer, node, adminGroup: topology.adminGroup)
+            }
+        }
+        try issue(
+            [
+                "apiserver", "apiserver-kubelet-client", "admin.conf", "controller-manager.conf",
+                "scheduler.conf",
+            ], by: authority, on: first)
+        for node in topology.nodes {
+            try issue(["kubelet.conf"], by: authority, on: first.on(node))
+        }
+        try issue(["super-admin.conf"], by: authority, on: first)
+        owner = try ownAuthority.issue(
+            commonName: "kubernetes-super-admin", organizations: ["system:masters"], for: .client,
+            lifetime: PKI.Defaults.authorityLifetime)
+        try issue(
+            ["etcd/server", "etcd/healthcheck-client", "apiserver-etcd-client"], by: etcdAuthority,
+            on: first)
         var etcdMembers: [String: Identity] = [:]
         for host in topology.etcdHosts {
             etcdMembers[host.name] = try etcdAuthority.issue(
                 commonName: host.name, names: ["localhost", host.name],
                 addresses: [host.address.description, "127.0.0.1"], for: .serverAndClient)
         }
-        self.etcdMembers = etcdMembers
+        try issue(["etcd/peer"], by: etcdAuthority, on: first)
         etcdOwner = try etcdAuthority.issue(
             commonName: "kube-etcd-healthcheck-client", for: .client,
             lifetime: PKI.Defaults.authorityLifetime)
+        (self.ready, self.etcdMembers, firstNode) = (ready, etcdMembers, first.name)
+    }
+
+    /// The identity for one of kubeadm's files on `node`; nil if `NodeSetup` has to issue it.
+    func identity(_ file: String, on node: String) -> Identity? {
+        ready[Place(file: file, node: node)]
     }
 
     /// What the member on the machine `host` shows to its clients and to the other members.
     package func etcdMember(_ host: String) -> Identity? { etcdMembers[host] }
 
-    package func client(_ name: String) -> Identity? { clients[name] }
-
-    /// A new certificate for the kubelet of `node`.
-    package func kubelet(_ node: String) throws(PKIError) -> Identity {
-        try authority.issue(
-            commonName: "system:node:\(node)", organizations: ["system:nodes"], for: .client)
+    /// `name` is that of a kubeconfig, such as `admin`, or `owner`, which is Kubarium's own.
+    package func client(_ name: String) -> Identity? {
+        name == "owner" ? owner : identity(name + ".conf", on: firstNode)
     }
 
-    /// A new certificate for a listener in front of the API server of `topology`.
-    package func apiServer(of topology: Topology) throws(PKIError) -> Identity {
-        let names = KubeadmConfiguration(topology).serverNames
-        return try authority.issue(
-            commonName: "kube-apiserver", names: names.dns, addresses: names.addresses, for: .server
-        )
-    }
+    package func kubelet(_ node: String) -> Identity? { identity("kubelet.conf", on: node) }
+
+    package var apiServer: Identity? { identity("apiserver", on: firstNode) }
 }
 
 extension Topology {

@@ -71,8 +71,9 @@ struct HostFiles {
         }
         _ = try setup.writeKubeletFlags() + setup.writeKubeletConfiguration()
         try KubeletFiles.enable("kubelet", in: files)
+        guard let identity = pki.kubelet(node.name) else { return }
         try KubeletFiles.store(
-            pki.kubelet(node.name),
+            identity,
             server: node.isControlPlane ? setup.configuration.localURL : topology.apiURL,
             authority: Array(authority.utf8), in: files)
     }

@@ -34,6 +34,24 @@ struct KubeadmCertificate {
     /// Nobody renews it: the kubelet soon gets its own.
     static let kubelet = KubeadmCertificate("kubelet.conf", nil, "")
 
+    /// One of `all`, or else the kubelet's.
+    static func named(_ file: String) -> KubeadmCertificate {
+        all.first { $0.file == file } ?? kubelet
+    }
+
+    /// A new key with this certificate, for the node of `configuration`.
+    func issue(
+        by issuer: CertificateAuthority, _ configuration: KubeadmConfiguration, adminGroup: String
+    )
+        throws(PKIError) -> Identity
+    {
+        let subject = subject(configuration, adminGroup: adminGroup)
+        return try issuer.issue(
+            commonName: subject.name, organizations: subject.groups, names: subject.dns,
+            addresses: subject.addresses, for: purpose,
+            lifetime: configuration.certificateLifetime ?? PKI.Defaults.leafLifetime)
+    }
+
     /// Whom it names on the node of `configuration`.
     func subject(_ configuration: KubeadmConfiguration, adminGroup: String) -> (
         name: String, groups: [String], dns: [String], addresses: [String]

@@ -75,7 +75,7 @@ struct KubeadmConfiguration {
         ]
         (kubelet, criSocket) = (Self.shortKubelet, "unix://" + NodeRuntime.socket)
         kubelet = withDNS(kubelet)
-        localNames = ["localhost", "127.0.0.1"]
+        localNames = topology.isStacked ? [] : ["localhost", "127.0.0.1"]
         if topology.profile?.taintsControlPlane == false { taints = [] }
     }
 

@@ -110,11 +110,10 @@ struct NodeSetup {
     }
 
     private func issue(_ certificate: KubeadmCertificate) throws -> Identity {
-        let subject = certificate.subject(configuration, adminGroup: topology.adminGroup)
-        return try authority(certificate.authority).issue(
-            commonName: subject.name, organizations: subject.groups, names: subject.dns,
-            addresses: subject.addresses, for: certificate.purpose,
-            lifetime: configuration.certificateLifetime ?? PKI.Defaults.leafLifetime)
+        try keys?.identity(certificate.file, on: configuration.name)
+            ?? certificate.issue(
+                by: authority(certificate.authority), configuration, adminGroup: topology.adminGroup
+            )
     }
 
     // MARK: - Kubeconfigs
@@ -130,7 +129,7 @@ struct NodeSetup {
             }
             return ["[kubeconfig] Using existing kubeconfig file: \"\(path)\""]
         }
-        let certificate = KubeadmCertificate.all.first { $0.file == file } ?? .kubelet
+        let certificate = KubeadmCertificate.named(file)
         var text = KubeconfigText(
             server: name.hasSuffix("admin") ? configuration.clusterURL : configuration.localURL,
             authorityPEM: authority, user: certificate.subject(configuration, adminGroup: "").name,
