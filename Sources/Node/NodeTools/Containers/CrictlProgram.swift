@@ -156,7 +156,17 @@ struct CrictlProgram: Applet {
         let failure = runtime.networkFailure
         var network: Value = ["type": "NetworkReady", "status": .bool(failure == nil)]
         network["message"] = failure.map { .string("Network plugin returns error: \($0)") }
-        return ["status": ["conditions": [["type": "RuntimeReady", "status": true], network]]]
+        var info: Value = [
+            "status": ["conditions": [["type": "RuntimeReady", "status": true], network]]
+        ]
+        info["config"] = runtime.cgroupDriver.map {
+            [
+                "containerd": [
+                    "runtimes": ["runc": ["options": ["SystemdCgroup": .bool($0 == .systemd)]]]
+                ]
+            ]
+        }
+        return info
     }
 
     private func description(of container: CRI.ContainerStatus) -> Value {
