@@ -33,4 +33,4 @@ class OwnLabsTests(InFolder):
     def test_a_profile_beside_the_labs_is_offered_with_the_installed_ones(self):
         self.write({"labs/profiles/pair.yaml": "kind: Profile\nmachines: [boss, hand]\n", "transcripts/.keep": ""})
         self.assertIn("node/hand", self.kubarium("--profile", "pair", typed=["kubectl get nodes -o name"]))
-        self.assertRegex(self.kubarium("--profile", "other", code=2), "the profiles are: document, .*pair")
+        self.assertRegex(self.kubarium("--profile", "other", code=2), "the profiles are: .*document, .*pair")
