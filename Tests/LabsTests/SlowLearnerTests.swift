@@ -3,6 +3,7 @@ import Phrases
 @testable import Tutor
 @testable import Legacy
 @testable import Grading
+import Cluster
 import Foundation
 import Session
 import Simulation
@@ -25,9 +26,11 @@ struct SlowLearnerTests {
         of lab: Lab, typing lines: [String]? = nil, pausing seconds: Int = 9
     ) throws -> (screen: String, proof: String) {
         let screen = Screen()
+        var recording = SessionRecording(seed: lab.seed, etcdMembers: lab.etcdMembers)
+        recording.profile = lab.profile
+        recording.nodeCount = lab.profile?.topology.nodeCount ?? recording.nodeCount
         let labSession = try LabSession(
-            LabWorkbench(library: nil, texts: Self.texts),
-            recording: SessionRecording(seed: lab.seed, etcdMembers: lab.etcdMembers), known: lab
+            LabWorkbench(library: nil, texts: Self.texts), recording: recording, known: lab
         ) { shown in
             switch shown {
             case .own(let text), .echo(let text, _): screen.text.withLock { $0 += text }
