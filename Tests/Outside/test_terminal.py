@@ -34,6 +34,9 @@ class TerminalTests(InFolder):
         prompt.type("ssh worker1")
         self.assertNotIn("not kept", prompt.type("exit"))
         self.assertIn("not kept", prompt.type("exit"))
+        for line in ["quit", "exit 0", " exit ", "true; exit"]:
+            self.assertIn("cp1", prompt.type("hostname"))
+            self.assertIn("not kept", prompt.type(line))
         self.assertIn("cp1", prompt.type("hostname"))
         self.assertIn("not kept", prompt.type("exit"))
         prompt.leave()

@@ -252,8 +252,12 @@ package final class PromptLoop {
     /// Holds back the first `exit` that would end a cluster of several control-plane nodes, which nothing keeps.
     /// People go from machine to machine there, and easily leave one shell too many.
     private func warnsOfLoss(_ input: LineEditor.Input, at terminal: SessionTerminal) -> Bool {
+        var isExit = input == .endOfFile
+        if case .line(let line) = input {
+            isExit = line.contains(/(?:^|[;&|])\s*(?:exit|quit|logout)(?:\s+\d+)?\s*;?\s*$/)
+        }
         let isLeaving =
-            [.endOfFile, .line("exit"), .line("logout")].contains(input) && terminal.name.isEmpty
+            isExit && terminal.name.isEmpty
             && terminal.isInLoginShell && session.cluster.topology.isStacked
             && labSession.progress.lab == nil
         guard exchange(&hasWarnedOfLoss, with: isLeaving) != isLeaving, isLeaving else {
