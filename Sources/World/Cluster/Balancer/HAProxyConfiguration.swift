@@ -122,11 +122,12 @@ struct HAProxyConfiguration {
                 )
             }
             proxy.servers.append(server)
-        case ("log", _), ("timeout", _), ("maxconn", _), ("errorfile", _): break
+        case ("log", _), ("timeout", _), ("errorfile", _): break
         case ("option", "tcplog"), ("option", "httplog"), ("option", "dontlognull"),
             ("option", "tcp-check"):
             break
-        case ("option", _), ("balance", _), ("stats", _): unsimulated.append("\(keyword) \(value)")
+        case ("option", _), ("balance", _), ("stats", _), ("maxconn", _):
+            unsimulated.append("\(keyword) \(value)")
         default: throw ClusterError("'\(line.joined(separator: " "))' is not supported by Kubarium")
         }
     }
