@@ -166,7 +166,11 @@ enum KubectlRun {
         if invocation.flags.bool("rm") {
             if let error = failure, case .interrupted = error { throw error }
             let deletion = try Deletion(invocation)
-            _ = try await deletion.delete(pod)
+            if invocation.flags.bool("quiet") {
+                _ = try await deletion.request(pod)
+            } else {
+                _ = try await deletion.delete(pod)
+            }
             if invocation.flags.bool("wait") {
                 try await ObjectWaiter(invocation).waitUntilGone([pod], deletion.timeout)
             }
