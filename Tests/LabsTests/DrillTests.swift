@@ -39,7 +39,8 @@ struct DrillTests {
                 + other.prose(before: 1).split(separator: "\n").filter { !$0.hasPrefix("- `") }.map(
                     String.init)
             #expect(texts.allSatisfy { !$0.allSatisfy(\.isASCII) }, "\(fault.name)")
-            #expect(!(own.prose(before: 0) + own.name).contains(fault.title.text(in: .english)))
+            #expect(
+                !(own.prose(before: 0) + own.name).contains(fault.entry.title.text(in: .english)))
         }
         for lab in try library.labs() {
             #expect(catalog.faults.contains { $0.labs.contains(lab.number) }, "\(lab.name)")

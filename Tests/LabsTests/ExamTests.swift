@@ -18,7 +18,8 @@ struct ExamTests {
         for level in DrillName.levels {
             let paper = try ExamPaper(word: "spring", tasks: 8, minutes: nil, level: level)
             let (ann, bob) = (
-                try paper.names(in: catalog, seed: 1), try paper.names(in: catalog, seed: 2)
+                try paper.items(in: catalog, seed: 1).map(\.name),
+                try paper.items(in: catalog, seed: 2).map(\.name)
             )
             let faults = [ann, bob].map { $0.map { catalog.faults(of: $0)?.map(\.name) } }
             #expect(faults[0] == faults[1] && !faults[0].contains(nil))

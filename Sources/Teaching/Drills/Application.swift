@@ -1,9 +1,10 @@
-/// What all drills start from: `labs/drills/application.txt`.
+/// What a fault breaks: the shop in `labs/drills/application.txt`, or a file in `labs/drills/applications`.
 struct Application: Sendable {
+    /// The name of the one that a fault breaks unless it names another.
+    static let usual = "shop"
+
     let part: Part
     let namespace: String
-    /// Shell functions for the scripts that prepare and plant.
-    let functions: [String]
     /// Waits until all parts work.
     let startUp: [String]
     /// Scripts that each add something that looks wrong and does no harm.
@@ -14,11 +15,11 @@ struct Application: Sendable {
     init(_ file: DrillFile) throws(DrillError) {
         try file.allow(
             Part.keys + [
-                "function", "start", "restart", "oddity", "sometimes", "namespace", "symptom",
-                "proof",
+                "start", "restart", "oddity", "sometimes", "namespace", "symptom", "proof",
+                "report",
             ])
         (part, namespace) = (try Part(file), try file.one("namespace").value)
-        (functions, startUp) = (file.all("function").map(\.value), file.all("start").map(\.value))
+        startUp = file.all("start").map(\.value)
         oddities = file.all("oddity").map(\.value)
         restart = try file.one("restart").value
     }

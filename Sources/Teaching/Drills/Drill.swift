@@ -1,93 +1,81 @@
-import Phrases
+package import Phrases
 
-/// One instance: the application with the names that the seed gives it, and one or two faults.
+/// One instance of a fault or of a building task, with the names that its seed gives.
 package struct Drill: Sendable {
+    /// What the learner has to do.
+    package enum Work: Sendable {
+        case repair(RepairDrill)
+        case build(BuildingDrill)
+    }
+
+    /// What each is worth.
+    package static let points = 10
+
     package let name: DrillName
-    /// The front one first.
-    package let faults: [Fault]
-    /// One for each fault.
-    package let symptoms: [Symptom]
-    private let application: Application
-    /// The application's, those that the faults need, and the faults' own.
-    let parts: [Part]
+    /// What it was made from. Of two faults, the one whose symptom is reported comes first.
+    package let entries: [CatalogEntry]
+    package let work: Work
 
-    /// How many oddities there are from level 2 on.
-    private static let oddities = 3
-
-    /// **Throws** a sentence if a fault is unknown, or a file has a mistake.
+    /// **Throws** a sentence if a fault or a task is unknown, or a file has a mistake.
     package init(_ name: DrillName, in catalog: FaultCatalog) throws(DrillError) {
-        guard let templates = catalog.faults(of: name) else {
-            throw DrillError(
-                Phrase(
-                    "\(name) needs a fault that is not here; set KUBARIUM_FAULTS to the folder that has it",
-                    "\(name) 需要的故障不在这里；请把 KUBARIUM_FAULTS 设为包含它的文件夹"))
+        if let task = catalog.task(of: name) {
+            work = .build(try BuildingDrill(name, of: task, in: catalog))
+        } else {
+            work = .repair(try RepairDrill(name, in: catalog))
         }
-        var variables = try Variables(seed: name.seed, salt: name.codes.joined())
-            .adding(picksOf: catalog.application)
-        // A part with a profile has other machines, and says which of them the application uses.
-        let clusters = templates.flatMap(\.needs).compactMap { catalog.parts[$0] }.filter {
-            !$0.all("profile").isEmpty
-        }
-        for part in clusters { variables = try variables.adding(picksOf: part) }
-        let file = try catalog.application.filled(with: variables)
-        application = try Application(file)
-        var (parts, shared, added) = (
-            [application.part], try Symptom.named(in: file), Set<String>()
-        )
-        var dice = Dice(seed: name.seed, for: "parts " + name.codes.joined())
-        let decoys = file.all("sometimes").flatMap(\.words).filter { _ in
-            name.level > 1 && clusters.isEmpty && dice.below(3) == 0
-        }
-        let wanted =
-            decoys.map { (file, $0) }
-            + templates.flatMap { fault in fault.needs.map { (fault.file, $0) } }
-        for (asker, needed) in wanted where added.insert(needed).inserted {
-            guard let template = catalog.parts[needed] else {
-                let names = catalog.parts.keys.sorted().joined(separator: ", ")
-                throw asker.error(1, "there is no part \(needed); there are: \(names)")
-            }
-            variables = try variables.adding(picksOf: template)
-            let file = try template.filled(with: variables)
-            try file.allow(Part.keys + ["symptom", "proof"])
-            parts.append(try Part(file))
-            shared.merge(try Symptom.named(in: file)) { $1 }
-        }
-        faults = try templates.map { fault throws(DrillError) in
-            try Fault(fault.file.filled(with: variables.adding(picksOf: fault.file)))
-        }
-        symptoms = try faults.map { fault throws(DrillError) in try fault.symptom(among: shared) }
-        (self.name, self.parts) = (name, parts + faults.map(\.part))
+        (self.name, entries) = (name, catalog.entries(of: name))
     }
 
-    /// The application's.
-    package var namespace: String { application.namespace }
+    package var topic: String { entries[0].topic }
 
-    /// That of the fault whose symptom is reported.
-    package var topic: String { faults[0].topic }
+    package var isBuilding: Bool { entries[0].kind == .task }
 
-    /// What would get rid of any symptom by removing one of the application's protections.
-    package var commonLazyRepairs: [String] { application.part.lazyRepairs }
-
-    /// How many of the lab's last goals are protections that only come with a fault.
-    package var plantedProtections: Int { faults.map(\.part.protections.count).reduce(0, +) }
-
-    /// The command that replaces the application's pods.
-    package var restart: String { application.restart }
-
-    /// The script that makes the working application.
-    package var preparation: String {
-        var dice = Dice(seed: name.seed, for: "oddities " + name.codes.joined())
-        let oddities = dice.shuffled(application.oddities).prefix(
-            name.level > 1 ? Self.oddities : 0)
-        return script(parts.flatMap(\.preparation) + application.startUp + oddities)
+    /// Where the learner works.
+    package var namespace: String {
+        switch work {
+        case .repair(let drill): drill.namespace
+        case .build(let drill): drill.namespace
+        }
     }
 
-    /// The script that breaks it. The front fault comes last, since it may stop kubectl.
-    package var planting: String { script(faults.reversed().flatMap(\.plant)) }
+    /// One line that names it in an exam, and gives nothing away.
+    package func headline(in language: Language) -> String {
+        switch work {
+        case .repair(let drill): drill.report(in: language)
+        case .build: entries[0].title.text(in: language)
+        }
+    }
 
-    var trial: [String] { parts.reversed().flatMap(\.trial) }
+    /// What its `lab.md` would hold.
+    package func labText(in language: Language) -> String {
+        switch work {
+        case .repair(let drill): drill.labText(in: language)
+        case .build(let drill): drill.labText(in: language)
+        }
+    }
+}
 
-    private func script(_ pieces: [String]) -> String {
-        (application.functions + pieces).joined(separator: "\n")
+/// A fault or a building task, as far as choosing and reporting need to know it.
+package struct CatalogEntry: Hashable, Sendable {
+    package enum Kind: Sendable { case fault, task }
+
+    package let kind: Kind
+    package let name: String
+    /// The name of its folder. That of a task is a competency.
+    package let topic: String
+    package let title: Wording
+    /// The labs that it practises; the first one teaches it.
+    package let labs: [Int]
+
+    /// Tells a task from a fault of the same name. A drill's name has a hash of it.
+    package var key: String { kind == .task ? "task " + name : name }
+
+    /// **Throws** a sentence with the file and the line.
+    init(_ kind: Kind, _ file: DrillFile) throws(DrillError) {
+        (self.kind, (topic, name)) = (kind, file.place)
+        guard [topic, name].allSatisfy({ $0.wholeMatch(of: /[a-z][a-z0-9-]*/) != nil }) else {
+            throw file.error(1, "a \(kind) is TOPIC/NAME.txt, in small letters, digits and dashes")
+        }
+        (labs, title) = (try file.numbers("lab"), try file.one("title").wording)
     }
 }

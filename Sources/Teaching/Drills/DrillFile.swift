@@ -99,6 +99,48 @@ package struct DrillFile: Sendable {
         return pairs
     }
 
+    /// The entries of `key`, each with those of `followers` that stand right below it, as a file of their own.
+    func groups(_ key: String, with followers: [String]) -> [DrillFile] {
+        entries.indices.filter { entries[$0].key == key }.map { index in
+            var group = self
+            group.entries =
+                [entries[index]] + entries[(index + 1)...].prefix { followers.contains($0.key) }
+            return group
+        }
+    }
+
+    /// The file, cut in front of each entry with one of `keys`. **Throws** if it begins with another.
+    func sections(beginningWith keys: [String]) throws(DrillError) -> [DrillFile] {
+        var sections: [DrillFile] = []
+        for entry in entries {
+            if keys.contains(entry.key) { sections.append(try DrillFile(lines: [], path: path)) }
+            guard let last = sections.indices.last else {
+                throw error(entry.line, "the first key is one of: \(keys.joined(separator: ", "))")
+            }
+            sections[last].entries.append(entry)
+        }
+        return sections
+    }
+
+    /// The two sides of an entry `NAME = TEXT`. Its translation has only the text.
+    func named(_ entry: Entry) throws(DrillError) -> (name: String, wording: Wording) {
+        guard let parts = entry.value.wholeMatch(of: /(\S+) = (.+)/) else {
+            throw error(entry.line, "here, \(entry.key) is NAME = TEXT")
+        }
+        let english = String(parts.2)
+        return (String(parts.1), Wording(english: english, chinese: entry.chinese ?? english))
+    }
+
+    /// The numbers of the entry `key`; empty if there is none.
+    func numbers(_ key: String) throws(DrillError) -> [Int] {
+        guard let entry = try optional(key) else { return [] }
+        let numbers = entry.words.compactMap { Int($0) }
+        guard numbers.count == entry.words.count else {
+            throw error(entry.line, "\(key) is a list of numbers")
+        }
+        return numbers
+    }
+
     /// **Throws** for the first entry with another key.
     func allow(_ keys: [String]) throws(DrillError) {
         guard let other = entries.first(where: { !keys.contains($0.key) }) else { return }

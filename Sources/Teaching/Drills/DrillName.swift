@@ -28,6 +28,7 @@ package struct DrillName: Hashable, Sendable, CustomStringConvertible {
     /// One for each fault, the front one first.
     let codes: [String]
 
+    /// `faults` are the keys of `CatalogEntry`s. A building task has the level 1.
     package init(faults: [String], seed: UInt64, level: Int, task: Task? = nil) {
         (self.seed, self.level, self.task) = (seed, level, task)
         codes = faults.map { Self.code(of: $0, seed: seed) }

@@ -2,21 +2,38 @@ import Digests
 import Encoding
 import Phrases
 
-/// An exam as it is set. All who sit it get the same faults, each learner in instances of their own.
+/// An exam as it is set. All who sit it get the same faults and tasks, each learner in instances of their own.
 package struct ExamPaper: Codable, Hashable, Sendable {
+    /// One task of a learner's paper.
+    package struct Item: Sendable {
+        package let name: DrillName
+        /// The name of the curriculum's domain for which it counts.
+        package let domain: String?
+    }
+
+    /// The keys of one drill's catalog entries, and its domain.
+    private typealias Choice = (keys: [String], level: Int, domain: String?)
+
     /// Decides the faults: a class's word, or a number.
     package let word: String
     package let tasks: Int
     package let minutes: Int
     package let level: Int
+    /// The name of the curriculum that it follows; nil for an exam of repairs only.
+    package let curriculum: String?
 
     private static let (mostTasks, mostMinutes) = (30, 1440)
 
     /// What is nil gets the usual value. **Throws** a sentence for a number that is out of range.
-    package init(word: String, tasks: Int?, minutes: Int?, level: Int?) throws(DrillError) {
-        (self.word, self.tasks, self.minutes, self.level) = (
-            word, tasks ?? 8, minutes ?? 60, level ?? 2
+    package init(word: String, tasks: Int?, minutes: Int?, level: Int?, curriculum: String? = nil)
+        throws(DrillError)
+    {
+        // With twenty tasks, each is five percent of a curriculum.
+        let usual = curriculum == nil ? (8, 60, 2) : (20, 120, 1)
+        (self.tasks, self.minutes, self.level) = (
+            tasks ?? usual.0, minutes ?? usual.1, level ?? usual.2
         )
+        (self.word, self.curriculum) = (word, curriculum?.lowercased())
         let limits = [
             ("tasks", self.tasks, Self.mostTasks), ("minutes", self.minutes, Self.mostMinutes),
             ("level", self.level, DrillName.levels.upperBound),
@@ -28,28 +45,46 @@ package struct ExamPaper: Codable, Hashable, Sendable {
     }
 
     private var digest: String {
-        Digest.sha256.hex(Array("\(word) \(tasks) \(minutes) \(level)".utf8))
+        let text = "\(word) \(tasks) \(minutes) \(level)" + (curriculum.map { " " + $0 } ?? "")
+        return Digest.sha256.hex(Array(text.utf8))
     }
 
-    /// The tasks of the learner with this `seed`. The topics take turns, and no fault comes twice.
+    /// The tasks of the learner with this `seed`. No fault and no building task comes twice.
     ///
-    /// **Throws** a sentence if there are too few faults, or one has a mistake.
-    package func names(in catalog: FaultCatalog, seed: UInt64) throws(DrillError) -> [DrillName] {
+    /// **Throws** a sentence if there are too few of them, or one has a mistake.
+    package func items(in catalog: FaultCatalog, seed: UInt64) throws(DrillError) -> [Item] {
         var dice = Dice(seed: 0, for: digest)
-        let fitting = try catalog.faults(fitting: DrillWish(level: level))
-        let piles = dice.shuffled(catalog.topics).map { topic in
-            dice.shuffled(fitting.filter { $0.topic == topic })
+        let repairs = try catalog.entries(fitting: DrillWish(level: level))
+        var chosen: [Choice] = []
+        /// Takes from each pile in turn.
+        func draw(_ count: Int, from piles: [[CatalogEntry]], for domain: String?) {
+            var queue = (0..<(piles.map(\.count).max() ?? 0)).flatMap { round in
+                piles.compactMap { $0.dropFirst(round).first }
+            }[...]
+            let total = chosen.count + count
+            while chosen.count < total, let entry = queue.popFirst() {
+                let used = Set(chosen.flatMap(\.keys))
+                guard !used.contains(entry.key),
+                    let keys = catalog.company(of: entry, at: level, without: used, &dice)
+                else { continue }
+                chosen.append((keys, entry.kind == .task ? 1 : level, domain))
+            }
         }
-        var queue = (0..<(piles.map(\.count).max() ?? 0)).flatMap { round in
-            piles.compactMap { $0.dropFirst(round).first }
-        }[...]
-        var chosen: [[String]] = []
-        while chosen.count < tasks, let fault = queue.popFirst() {
-            let used = Set(chosen.joined())
-            guard !used.contains(fault.name),
-                let company = catalog.company(of: fault, at: level, without: used, &dice)
-            else { continue }
-            chosen.append(company)
+        if let name = curriculum {
+            let curriculum = try catalog.curriculum(name)
+            for (domain, count) in zip(curriculum.domains, curriculum.shares(of: tasks)) {
+                let piles = dice.shuffled(domain.competencies).map { competency in
+                    dice.shuffled(catalog.entries(for: competency))
+                        .filter { $0.kind == .task || repairs.contains($0) }
+                }
+                draw(count, from: piles, for: domain.name)
+            }
+            chosen = dice.shuffled(chosen)
+        } else {
+            let piles = dice.shuffled(catalog.topics).map { topic in
+                dice.shuffled(repairs.filter { $0.topic == topic })
+            }
+            draw(tasks, from: piles, for: nil)
         }
         guard chosen.count == tasks else {
             throw DrillError(
@@ -58,15 +93,16 @@ package struct ExamPaper: Codable, Hashable, Sendable {
             )
         }
         // Learners who have other faults on disk sit another paper.
-        let code = Digest.sha256.hex(Array((digest + chosen.joined().joined(separator: " ")).utf8))
-            .prefix(4)
-        let names = zip(1..., chosen).map { number, faults in
-            DrillName(
-                faults: faults, seed: seed, level: level,
-                task: DrillName.Task(paper: String(code), number: number, count: tasks))
+        let all = chosen.flatMap(\.keys).joined(separator: " ")
+        let code = String(Digest.sha256.hex(Array((digest + all).utf8)).prefix(4))
+        let items = zip(1..., chosen).map { number, choice in
+            let task = DrillName.Task(paper: code, number: number, count: tasks)
+            return Item(
+                name: DrillName(faults: choice.keys, seed: seed, level: choice.level, task: task),
+                domain: choice.domain)
         }
-        // A mistake in a fault's file must show before the time runs.
-        for name in names { _ = try Drill(name, in: catalog) }
-        return names
+        // A mistake in a file must show before the time runs.
+        for item in items { _ = try Drill(item.name, in: catalog) }
+        return items
     }
 }

@@ -1,11 +1,9 @@
 /// One cause of trouble: a file `labs/drills/faults/TOPIC/NAME.txt`.
 package struct Fault: Sendable {
     let file: DrillFile
-    package let name: String
-    package let topic: String
-    package let title: Wording
-    /// The labs that it practises; the first one teaches it.
-    package let labs: [Int]
+    package let entry: CatalogEntry
+    /// The name of the application that it breaks.
+    package let application: String
     /// The parts of the application that it keeps from running, or from being looked at.
     private let stops: [String]
     /// The part that must run before this fault can show; nil if nothing hides it.
@@ -24,6 +22,9 @@ package struct Fault: Sendable {
     let chain: Wording
     package let repair: [String]
 
+    package var name: String { entry.name }
+    package var topic: String { entry.topic }
+    package var labs: [Int] { entry.labs }
     package var lazyRepairs: [String] { part.lazyRepairs }
 
     /// **Throws** a sentence with the file and the line.
@@ -32,21 +33,14 @@ package struct Fault: Sendable {
             Part.keys + [
                 "title", "lab", "stops", "shows-in", "needs", "plant", "symptom", "proof", "look",
                 "clue", "hint",
-                "chain", "repair",
+                "chain", "repair", "application",
             ])
-        (self.file, (topic, name)) = (file, file.place)
-        guard [topic, name].allSatisfy({ $0.wholeMatch(of: /[a-z][a-z0-9-]*/) != nil }) else {
-            throw file.error(1, "a fault is TOPIC/NAME.txt, in small letters, digits and dashes")
-        }
-        let numbers = try file.optional("lab")
-        labs = numbers?.words.compactMap { Int($0) } ?? []
-        if let numbers, numbers.words.count != labs.count {
-            throw file.error(numbers.line, "lab is a list of numbers")
-        }
+        (self.file, entry) = (file, try CatalogEntry(.fault, file))
+        application = try file.optional("application")?.value ?? Application.usual
         (stops, showsIn) = (
             file.all("stops").flatMap(\.words), try file.optional("shows-in")?.value
         )
-        (title, chain) = (try file.one("title").wording, try file.one("chain").wording)
+        chain = try file.one("chain").wording
         (needs, part) = (file.all("needs").flatMap(\.words), try Part(file))
         (plant, repair) = (
             try file.some("plant").map(\.value), try file.some("repair").map(\.value)
@@ -56,12 +50,16 @@ package struct Fault: Sendable {
         _ = try file.one("symptom")
     }
 
+    /// The same for faults of which users report the same.
+    var symptomName: String { application + " " + (file.all("symptom").first?.value ?? "") }
+
     /// Whether it has a `stops:` or a `shows-in:` line.
     package var isMeantForPairs: Bool { !stops.isEmpty || showsIn != nil }
 
     /// Whether `other` shows only once this fault is repaired.
     func hides(_ other: Fault) -> Bool {
-        other.name != name && other.showsIn.map(stops.contains) == true
+        other.name != name && other.application == application
+            && other.showsIn.map(stops.contains) == true
     }
 
     /// Its own symptom, or the one of `shared` that it names.
@@ -73,6 +71,6 @@ package struct Fault: Sendable {
             throw file.error(
                 entry.line, "a symptom needs a proof: line, unless it is one of: \(names)")
         }
-        return Symptom(report: entry.wording, proof: proof.value)
+        return Symptom(reports: [entry.wording], proof: proof.value)
     }
 }

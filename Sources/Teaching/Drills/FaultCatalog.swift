@@ -1,53 +1,79 @@
-import Encoding
-package import Phrases
+import Phrases
 
-/// What a learner asks of the next drill. Whatever is nil is chosen.
-package struct DrillWish: Sendable {
-    package var topic: String?
-    package var fault: String?
-    /// The number of a lab, one of whose faults is wanted.
-    package var lab: Int?
-    package var seed: UInt64?
-    package var level: Int
-
-    package init(
-        topic: String? = nil, fault: String? = nil, lab: Int? = nil, seed: UInt64? = nil,
-        level: Int = 1
-    ) {
-        (self.topic, self.fault, self.lab, self.seed, self.level) = (topic, fault, lab, seed, level)
-    }
-}
-
-/// All faults, with the application that they break.
+/// All faults with the applications that they break, all building tasks, and the exams' curricula.
 package struct FaultCatalog: Sendable {
-    let application: DrillFile
+    /// The files of `labs/drills`. The drills of release 3 have only the shop, parts and faults.
+    package struct Files {
+        let shop: DrillFile
+        package var (applications, parts): ([DrillFile], [DrillFile]) = ([], [])
+        package var (faults, tasks): ([DrillFile], [DrillFile]) = ([], [])
+        package var protections: DrillFile?
+        package var toolbox: DrillFile?
+        package var curricula: DrillFile?
+
+        package init(shop: DrillFile) { self.shop = shop }
+    }
+
+    /// By name.
+    let applications: [String: DrillFile]
     /// By name.
     let parts: [String: DrillFile]
+    let toolbox: DrillFile?
+    private let protections: DrillFile?
     /// **Order**: by topic, then by name.
     package private(set) var faults: [Fault] = []
+    /// **Order**: by topic, then by name.
+    package private(set) var tasks: [BuildingTask] = []
+    package private(set) var competencies: [Competency] = []
+    package private(set) var curricula: [Curriculum] = []
     /// What is wrong with the files that were left out: one faulty file does not stop the others.
     package private(set) var problems: [DrillError]
 
     /// `problems` are those of files that could not be read.
-    package init(
-        application: DrillFile, parts: [DrillFile], faults files: [DrillFile],
-        problems: [DrillError]
-    ) {
-        (self.application, self.problems) = (application, problems)
-        self.parts = Dictionary(parts.map { ($0.place.name, $0) }) { first, _ in first }
-        for file in files {
+    package init(_ files: Files, problems: [DrillError]) {
+        func byName(_ files: [DrillFile]) -> [String: DrillFile] {
+            Dictionary(files.map { ($0.place.name, $0) }) { first, _ in first }
+        }
+        applications = byName(files.applications).merging([Application.usual: files.shop]) { $1 }
+        (parts, toolbox, protections) = (byName(files.parts), files.toolbox, files.protections)
+        self.problems = problems
+        do {
+            if let file = files.curricula { (competencies, curricula) = try Curriculum.read(file) }
+        } catch { self.problems.append(error) }
+        var paths: [String: String] = [:]
+        func claim(_ entry: CatalogEntry, for file: DrillFile) throws(DrillError) {
+            if let other = paths[entry.key] {
+                throw file.error(1, "\(other) has the same name; rename this file")
+            }
+            paths[entry.key] = file.path
+        }
+        for file in files.faults {
             do throws(DrillError) {
                 let fault = try Fault(file)
-                if let other = faults.first(where: { $0.name == fault.name }) {
-                    throw file.error(1, "\(other.file.path) has the same name; rename this file")
+                guard applications[fault.application] != nil else {
+                    let names = applications.keys.sorted().joined(separator: ", ")
+                    throw file.error(
+                        1, "there is no application \(fault.application); there are: \(names)")
                 }
+                try claim(fault.entry, for: file)
                 faults.append(fault)
             } catch { self.problems.append(error) }
         }
+        for file in files.tasks {
+            do throws(DrillError) {
+                let (task, known) = (try BuildingTask(file), competencies.map(\.name))
+                if let other = task.competencies.first(where: { !known.contains($0) }) {
+                    throw file.error(1, "curricula.txt has no competency \(other)")
+                }
+                try claim(task.entry, for: file)
+                tasks.append(task)
+            } catch { self.problems.append(error) }
+        }
         faults.sort { ($0.topic, $0.name) < ($1.topic, $1.name) }
+        tasks.sort { ($0.entry.topic, $0.entry.name) < ($1.entry.topic, $1.entry.name) }
     }
 
-    /// **Order**: sorted.
+    /// Those of the faults. **Order**: sorted.
     package var topics: [String] { Set(faults.map(\.topic)).sorted() }
 
     /// The faults that `name` stands for; nil if one of them is not here.
@@ -58,84 +84,37 @@ package struct FaultCatalog: Sendable {
         return found.count == name.codes.count ? found : nil
     }
 
-    /// The drill for `wish`. Without a seed, `practice` gives one and has a say in the fault.
-    ///
-    /// **Throws** a sentence if no fault fits.
-    package func choose(_ wish: DrillWish, after practice: Practice) throws(DrillError) -> DrillName
-    {
-        var fitting = try faults(fitting: wish)
-        let seed = wish.seed ?? practice.nextSeed
-        let weights = wish.seed == nil ? practice.weights(in: self) : [:]
-        if wish.seed == nil, wish.topic == nil, wish.fault == nil, wish.lab == nil {
-            fitting = practice.learnt(among: fitting)
-        }
-        var dice = Dice(seed: seed, for: "fault")
-        guard let fault = dice.choose(fitting, weight: { weights[$0.name] ?? 1 }),
-            let faults = company(of: fault, at: wish.level, &dice)
-        else { throw DrillError(Phrase("there are no faults", "没有可用的故障")) }
-        return DrillName(faults: faults, seed: seed, level: wish.level)
+    /// The task that `name` stands for, if it does.
+    func task(of name: DrillName) -> BuildingTask? {
+        guard name.level == 1 else { return nil }
+        return tasks.first { [DrillName.code(of: $0.entry.key, seed: name.seed)] == name.codes }
     }
 
-    /// The names of the faults of a drill with `fault`, the front one first; nil if no partner is left.
-    func company(of fault: Fault, at level: Int, without used: Set<String> = [], _ dice: inout Dice)
-        -> [String]?
-    {
-        guard level == 3 else { return [fault.name] }
-        return dice.choose(partners(of: fault).filter { !used.contains($0.name) }).map { other in
-            fault.hides(other) ? [fault.name, other.name] : [other.name, fault.name]
-        }
+    /// The task or the faults of `name`; empty if their files are gone.
+    package func entries(of name: DrillName) -> [CatalogEntry] {
+        task(of: name).map { [$0.entry] } ?? faults(of: name)?.map(\.entry) ?? []
     }
 
-    /// The faults that hide `fault`, or that it hides.
-    package func partners(of fault: Fault) -> [Fault] {
-        faults.filter { $0.hides(fault) || fault.hides($0) }
+    /// Nil for a task.
+    func fault(of entry: CatalogEntry) -> Fault? { faults.first { $0.name == entry.key } }
+
+    /// The tasks and the faults that practise `competency`.
+    package func entries(for competency: Competency) -> [CatalogEntry] {
+        tasks.filter { $0.competencies.contains(competency.name) }.map(\.entry)
+            + faults.filter { competency.faultTopics.contains($0.topic) }.map(\.entry)
     }
 
-    func faults(fitting wish: DrillWish) throws(DrillError) -> [Fault] {
-        guard DrillName.levels.contains(wish.level) else {
-            throw DrillError(Phrase("--level is 1, 2 or 3", "--level 只能是 1、2 或 3"))
-        }
-        if let topic = wish.topic, !topics.contains(topic) {
-            let all = topics.joined(separator: ", ")
-            throw DrillError(
-                Phrase("there is no topic \(topic); there are: \(all)", "没有主题 \(topic)；可选：\(all)"))
-        }
-        let fitting = faults.filter { fault in
-            wish.topic ?? fault.topic == fault.topic && wish.fault ?? fault.name == fault.name
-                && wish.lab.map(fault.labs.contains) ?? true
-        }
-        guard !fitting.isEmpty else {
-            throw DrillError(
-                Phrase(
-                    "no fault fits that; drill --list names them all",
-                    "没有符合条件的故障；drill --list 列出全部故障"))
-        }
-        if wish.level < 3 { return fitting }
-        let paired = fitting.filter { !partners(of: $0).isEmpty }
-        guard !paired.isEmpty else {
-            throw DrillError(
-                Phrase(
-                    "such a fault neither hides another nor can be hidden; take --level 2",
-                    "这类故障既不会掩盖别的故障，也不会被掩盖；请用 --level 2"))
-        }
-        return paired
+    /// **Throws** a sentence that names the exams that there are.
+    package func curriculum(_ name: String) throws(DrillError) -> Curriculum {
+        if let found = curricula.first(where: { $0.name == name.lowercased() }) { return found }
+        let names = curricula.map(\.name).joined(separator: ", ")
+        throw DrillError(Phrase("--for is one of: \(names)", "--for 只能是：\(names)"))
     }
 
-    /// What `drill --list` shows of `topic`, or of all topics.
-    package func list(of topic: String?, in language: Language, width: Int) throws(DrillError)
-        -> String
-    {
-        let shown = try faults(fitting: DrillWish(topic: topic))
-        let column = (shown.map(\.name.count).max() ?? 0) + 4
-        let lines = topics.flatMap { topic -> [String] in
-            let rows = shown.filter { $0.topic == topic }.map { fault in
-                let lab = fault.labs.first.map { Phrase(" (lab \($0))", "（实验 \($0)）") } ?? ""
-                return TextWidth.row(
-                    "  \(fault.name)".padding(to: column),
-                    (Phrase(fault.title.text(in: language)) + lab).text(in: language), width: width)
-            }
-            return rows.isEmpty ? [] : [topic] + rows
-        }
-        return (lines + problems.map { $0.reason.text(in: language) }).map { $0 + "\n" }.joined()
+    /// The part that tests what the cluster refuses, if there is one.
+    func protections(with variables: Variables) throws(DrillError) -> [Part] {
+        guard let file = try protections?.filled(with: variables) else { return [] }
+        try file.allow(["function", "prepare", "stays", "keep", "missing", "lazy"])
+        return [try Part(file)]
     }
 }

@@ -1,22 +1,26 @@
 /// Something that works before the fault is planted, and must work again: the application, an addition
-/// to it such as an Ingress, or what one fault brings along.
+/// to it such as an Ingress, or what one fault brings along. A building task is one part, too.
 package struct Part: Sendable {
     /// A state that must hold, and what `check` says while it does not.
     package struct Goal: Sendable {
         let state: String
-        let missing: Wording
+        let line: Int
+        /// What a task's checklist calls it.
+        let name: Wording?
+        let missing: Wording?
     }
 
     static let keys = [
         "pick", "addons", "etcd-members", "profile", "prepare", "about", "stays", "goal", "keep",
-        "missing",
-        "trial", "lazy",
+        "missing", "trial", "lazy", "function",
     ]
 
     let addOns: [String]
     let etcdMembers: Int
     /// The name of the profile whose cluster it needs.
     let profile: String?
+    /// Shell functions for hidden scripts and states.
+    let functions: [String]
     /// Scripts that make it.
     let preparation: [String]
     /// What the task tells about it.
@@ -33,7 +37,15 @@ package struct Part: Sendable {
 
     init(_ file: DrillFile) throws(DrillError) {
         func goals(_ key: String) throws(DrillError) -> [Goal] {
-            try file.pairs(key, "missing").map { Goal(state: $0.value, missing: $1.wording) }
+            try file.groups(key, with: ["name", "missing"]).map { group throws(DrillError) in
+                let head = group.entries[0]
+                guard group.entries.count > 1 else {
+                    throw file.error(head.line, "\(key): needs a line missing: or name: below it")
+                }
+                return Goal(
+                    state: head.value, line: head.line, name: try group.optional("name")?.wording,
+                    missing: try group.optional("missing")?.wording)
+            }
         }
         let members = try file.optional("etcd-members")
         guard let count = Int(members?.value ?? "1") else {
@@ -41,7 +53,9 @@ package struct Part: Sendable {
         }
         (addOns, etcdMembers) = (file.all("addons").flatMap(\.words), count)
         profile = try file.optional("profile")?.value
-        preparation = file.all("prepare").map(\.value)
+        (functions, preparation) = (
+            file.all("function").map(\.value), file.all("prepare").map(\.value)
+        )
         (description, stays) = (file.all("about").map(\.wording), file.all("stays").map(\.wording))
         (self.goals, protections) = (try goals("goal"), try goals("keep"))
         (trial, lazyRepairs) = (file.all("trial").map(\.value), file.all("lazy").map(\.value))
@@ -50,20 +64,22 @@ package struct Part: Sendable {
 
 /// What a user reports, and the state that proves the report true.
 package struct Symptom: Sendable {
-    let report: Wording
+    /// Different users' words for it.
+    var reports: [Wording]
     package let proof: String
 
-    /// The `symptom:` entries of `file` that have the form `NAME = REPORT`, by name.
+    /// The entries `symptom: NAME = REPORT` of `file`, by name, with the further wordings of its `report:` entries.
     static func named(in file: DrillFile) throws(DrillError) -> [String: Symptom] {
         var symptoms: [String: Symptom] = [:]
         for (entry, proof) in try file.pairs("symptom", "proof") {
-            guard let parts = entry.value.wholeMatch(of: /(\S+) = (.+)/) else {
-                throw file.error(entry.line, "a symptom that faults share is NAME = REPORT")
+            let (name, report) = try file.named(entry)
+            symptoms[name] = Symptom(reports: [report], proof: proof.value)
+        }
+        for entry in file.all("report") {
+            let (name, report) = try file.named(entry)
+            guard symptoms[name]?.reports.append(report) != nil else {
+                throw file.error(entry.line, "this file has no symptom \(name)")
             }
-            let english = String(parts.2)
-            symptoms[String(parts.1)] = Symptom(
-                report: Wording(english: english, chinese: entry.chinese ?? english),
-                proof: proof.value)
         }
         return symptoms
     }

@@ -4,7 +4,7 @@ package struct Practice: Sendable {
     package struct Outcome: Codable, Hashable, Sendable {
         /// A `DrillName`.
         package let name: String
-        /// Whether it was repaired without its solution.
+        /// Whether it got all its points without its solution.
         package let isSolved: Bool
         package let hints: Int
 
@@ -31,34 +31,68 @@ package struct Practice: Sendable {
         return (1...).first { !used.contains($0) } ?? 1
     }
 
-    /// Those of `faults` that a finished lab has prepared for; all if there are none.
-    func learnt(among faults: [Fault]) -> [Fault] {
-        let learnt = faults.filter { $0.labs.contains(where: finishedLabs.contains) }
-        return learnt.isEmpty ? faults : learnt
+    /// Those of `entries` that a finished lab has prepared for; all if there are none.
+    func learnt(among entries: [CatalogEntry]) -> [CatalogEntry] {
+        let learnt = entries.filter { $0.labs.contains(where: finishedLabs.contains) }
+        return learnt.isEmpty ? entries : learnt
     }
 
-    /// How likely each fault is to come next, by its name.
+    /// How many drills must lie between two with the same fault or task.
+    private static let rest = 6
+
+    /// Those of `entries` that the learner has not just had. Each rule applies only if it leaves something.
+    func fresh(among entries: [CatalogEntry], in catalog: FaultCatalog) -> [CatalogEntry] {
+        let recent = outcomes.suffix(Self.rest).compactMap { DrillName($0.name) }
+            .compactMap { catalog.entries(of: $0).first }
+        let faults = recent.compactMap(catalog.fault)
+        let rules: [(CatalogEntry) -> Bool] =
+            recent.reversed().map { had in { $0 != had } } + [
+                { $0.topic != recent.last?.topic },
+                { entry in
+                    let next = catalog.fault(of: entry)?.application
+                    return faults.suffix(2).count { $0.application == next } < 2
+                },
+                { entry in
+                    catalog.fault(of: entry).map { $0.symptomName != faults.last?.symptomName }
+                        ?? true
+                },
+            ]
+        return rules.reduce(entries) { left, rule in
+            left.contains(where: rule) ? left.filter(rule) : left
+        }
+    }
+
+    /// How likely each fault and task is to come next, by its key.
     ///
-    /// | the fault's last drill | weight |
+    /// | its last drill | weight |
     /// | --- | --- |
-    /// | was the very last one, or went well | 1 |
+    /// | went well | 1 |
     /// | none | 8; 24 if its lab, or the last drill of its topic, went badly |
     /// | went badly | 64 |
     func weights(in catalog: FaultCatalog) -> [String: Int] {
-        var (ofFault, ofTopic, latest): ([String: Bool], [String: Bool], [String]) = ([:], [:], [])
-        for outcome in outcomes {
-            let faults = DrillName(outcome.name).flatMap(catalog.faults(of:)) ?? []
-            for fault in faults {
-                (ofFault[fault.name], ofTopic[fault.topic]) = (outcome.wentWell, outcome.wentWell)
-            }
-            latest = faults.map(\.name)
+        var (ofEntry, ofTopic): ([String: Bool], [String: Bool]) = ([:], [:])
+        for (entry, outcome) in history(in: catalog) {
+            (ofEntry[entry.key], ofTopic[entry.topic]) = (outcome.wentWell, outcome.wentWell)
         }
         return Dictionary(
-            uniqueKeysWithValues: catalog.faults.map { fault in
+            uniqueKeysWithValues: (catalog.faults.map(\.entry) + catalog.tasks.map(\.entry)).map {
                 let isWeak =
-                    ofTopic[fault.topic] == false || fault.labs.contains(where: weakLabs.contains)
-                let wentWell = latest.contains(fault.name) ? true : ofFault[fault.name]
-                return (fault.name, wentWell.map { $0 ? 1 : 64 } ?? (isWeak ? 24 : 8))
+                    ofTopic[$0.topic] == false || $0.labs.contains(where: weakLabs.contains)
+                return ($0.key, ofEntry[$0.key].map { $0 ? 1 : 64 } ?? (isWeak ? 24 : 8))
             })
+    }
+
+    /// The faults and tasks that the learner has solved at least once.
+    package func solved(in catalog: FaultCatalog) -> Set<CatalogEntry> {
+        Set(history(in: catalog).filter(\.outcome.isSolved).map(\.entry))
+    }
+
+    /// The first of `labs` that the learner has not finished.
+    package func firstOpen(of labs: [Int]) -> Int? { labs.first { !finishedLabs.contains($0) } }
+
+    private func history(in catalog: FaultCatalog) -> [(entry: CatalogEntry, outcome: Outcome)] {
+        outcomes.flatMap { outcome in
+            (DrillName(outcome.name).map(catalog.entries(of:)) ?? []).map { ($0, outcome) }
+        }
     }
 }

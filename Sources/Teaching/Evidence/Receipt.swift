@@ -3,6 +3,9 @@ package import Simulation
 
 /// Says that a step was finished, and what it was worth at that time.
 package struct Receipt: Hashable, Sendable {
+    /// Stands in the place of a step's name for the partial credit of a building task, until the task is done.
+    package static let part = "part"
+
     package var step: String
     /// What the step was worth.
     package var points: Int

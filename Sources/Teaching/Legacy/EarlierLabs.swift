@@ -2,6 +2,7 @@ import Drills
 import Encoding
 import Foundation
 package import Labs
+import Session
 
 /// Kubarium's labs and drills as the releases without seals had them. The data is in `labs/legacy`.
 package struct EarlierLabs {
@@ -18,7 +19,8 @@ package struct EarlierLabs {
     /// The first release that had `lab`, as far as that is known. A teacher's own lab may be of any.
     package func firstRelease(of lab: Lab) -> Int {
         if lab.course != nil { return 3 }
-        let names = lab.drill?.faults.map(\.name) ?? [lab.name]
+        if lab.drill?.isBuilding == true { return Session.Defaults.firstSealedRelease }
+        let names = lab.drill?.entries.map(\.key) ?? [lab.name]
         let listed = lines(of: "first-releases.txt").compactMap { line -> Int? in
             guard let (name, release) = line.splitOnce(" "), names.contains(name) else {
                 return nil

@@ -21,8 +21,8 @@ extension Room {
             let paper = try settings.library.explaining { () throws(DrillError) in
                 let paper = try ExamPaper(
                     word: Door.newKey(), tasks: value["tasks"].int, minutes: value["minutes"].int,
-                    level: value["level"].int)
-                _ = try paper.names(in: catalog, seed: 0)
+                    level: value["level"].int, curriculum: value["curriculum"].string)
+                _ = try paper.items(in: catalog, seed: 0)
                 return paper
             }
             change(exam: ClassExam(paper: paper, end: time(nil) + paper.minutes * 60))
@@ -49,6 +49,7 @@ extension Room {
                 "word": .string(paper.word), "tasks": Value(count: paper.tasks),
                 "minutes": Value(count: paper.minutes), "level": Value(count: paper.level),
                 "seed": .string(String(LearnerSeed(secret: paper.word).seed(of: seat.name))),
+                "curriculum": paper.curriculum.map(Value.string) ?? .null,
                 "end": Value(count: exam.end),
             ]))
     }

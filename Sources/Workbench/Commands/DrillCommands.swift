@@ -7,21 +7,26 @@ import Tutor
 /// `kubarium drill`: a broken cluster to repair.
 struct DrillCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "drill", abstract: "Repair a cluster that breaks in a new way each time.",
+        commandName: "drill",
+        abstract: "Repair a cluster that breaks in a new way each time, or build something on one.",
         discussion: """
             Without --seed, it picks from the labs that you have finished, and prefers what went badly. \
             With it, the same command gives everybody the same drill.
             """)
 
-    @Argument(help: "The topic, as --list shows it.")
+    @Argument(help: "The topic or, with --build, the competency, as --list shows it.")
     var topic: String?
     @Option(help: "1: one fault; 2: harmless oddities besides; 3: one fault hides another.")
     var level = 1
     @Option(help: "This fault.")
     var fault: String?
-    @Option(help: "A fault that practises this lab.")
+    @Flag(help: "A building task in place of a fault.")
+    var build = false
+    @Option(help: "This building task.")
+    var task: String?
+    @Option(help: "A fault or task that practises this lab.")
     var lab: Int?
-    @Flag(help: "List the faults by topic.")
+    @Flag(help: "List the faults by topic; with --build, the tasks by competency.")
     var list = false
     @Flag(name: .customLong("continue"), help: "Go on with the last drill.")
     var continues = false
@@ -44,12 +49,13 @@ struct DrillCommand: ParsableCommand {
         if let busy = (try? kept.state.examDesk(library))?.busy { throw Failure(busy, code: 1) }
         let desk = kept.state.drillDesk(library)
         let wish = DrillWish(
-            topic: topic, fault: fault, lab: lab, seed: options.chosenSeed, level: level)
+            topic: topic, fault: fault, lab: lab, seed: options.chosenSeed, level: level,
+            builds: build, task: task)
         let found: Lab
         do throws(LabError) {
             switch try DrillDesk.Request(wish, lists: list, continues: continues, language.texts) {
-            case .list(let topic):
-                return print(try desk.list(of: topic, width: ScreenSize.tableWidth), terminator: "")
+            case .list(let wish):
+                return print(try desk.list(wish, width: ScreenSize.tableWidth), terminator: "")
             case .new(let wish): found = try desk.lab(for: wish)
             case .last: found = try desk.lastLab()
             }
@@ -65,7 +71,7 @@ struct DrillCommand: ParsableCommand {
 /// `kubarium exam`: drills against the clock.
 struct ExamCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "exam", abstract: "Repair several clusters against the clock, without hints.",
+        commandName: "exam", abstract: "Solve several drills against the clock, without hints.",
         discussion: """
             While an exam runs, this command goes on with it. With --class and --learner, a class gets \
             the same faults, and each learner instances of their own; `kubarium submit exam` writes the proofs.
@@ -76,11 +82,17 @@ struct ExamCommand: ParsableCommand {
             "A task's number, `new` for another exam, `end` to end this one, or `report` for the last report."
     )
     var word: String?
-    @Option(help: "How many tasks; 8 without it.")
+    @Option(
+        name: .customLong("for"),
+        help:
+            "cka or ckad: building tasks and repairs, in the proportions of that exam's curriculum."
+    )
+    var curriculum: String?
+    @Option(help: "How many tasks; without it 8, or 20 with --for.")
     var tasks: Int?
-    @Option(help: "How long it lasts; 60 without it.")
+    @Option(help: "How many minutes it lasts; without it 60, or 120 with --for.")
     var minutes: Int?
-    @Option(help: "The level of its drills; 2 without it.")
+    @Option(help: "The level of its repairs; without it 2, or 1 with --for.")
     var level: Int?
     @OptionGroup var session: SessionOptions
     @OptionGroup var language: LanguageOptions
@@ -96,6 +108,7 @@ struct ExamCommand: ParsableCommand {
         var order = ExamDesk.Order()
         (order.tasks, order.minutes, order.level) = (tasks, minutes, level)
         (order.seed, order.word) = (options.chosenSeed, options.classWord)
+        order.curriculum = curriculum
         let answer: ExamDesk.Answer
         let desk = try kept.state.examDesk(library)
         do { answer = try desk.answer(ExamDesk.Request(word: word, order, language.texts)) } catch {
@@ -117,7 +130,7 @@ extension StateOptions {
     func drillDesk(_ library: LabLibrary) -> DrillDesk {
         DrillDesk(
             library, book: store?.load().book ?? ProgressBook(),
-            outcomes: (try? store?.practice().drills) ?? [])
+            record: (try? store?.practice()) ?? PracticeRecord())
     }
 
     func examDesk(_ library: LabLibrary) throws(Failure) -> ExamDesk {

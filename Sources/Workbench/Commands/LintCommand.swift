@@ -20,38 +20,49 @@ struct LintCommand: ParsableCommand {
     var labs: [String] = []
     @Flag(help: "Play drills instead. The arguments are then faults or topics; without any, all.")
     var faults = false
+    @Flag(
+        help:
+            "Play building tasks instead. The arguments are then tasks or competencies; without any, all."
+    )
+    var tasks = false
+    @Flag(
+        help:
+            "With --faults or --tasks: each drill tries all false repairs and solutions, not one in turn."
+    )
+    var thorough = false
     @Option(
         help:
-            "With --faults: how many drills, at all levels; without it, each fault once at level 1."
+            "With --faults or --tasks: how many drills, at all levels; without it, each once at level 1."
     )
     var drills: Int?
-    @Option(help: "With --faults: the first drill's seed.")
+    @Option(help: "With --faults or --tasks: the first drill's seed.")
     var from: UInt64?
     @OptionGroup var language: LanguageOptions
 
     func validate() throws {
-        if !faults, drills != nil || from != nil {
-            throw ValidationError("--drills and --from need --faults")
+        if faults, tasks { throw ValidationError("say --faults or --tasks, not both") }
+        if !faults, !tasks, drills != nil || from != nil || thorough {
+            throw ValidationError("--drills, --from and --thorough need --faults or --tasks")
         }
         if let drills, !(1...100_000).contains(drills) {
             throw ValidationError("--drills is a number from 1 to 100000")
         }
     }
 
-    func run() throws { faults ? try playDrills() : try lintLabs() }
+    func run() throws { faults || tasks ? try playDrills() : try lintLabs() }
 
     private func playDrills() throws {
         let library = try language.library()
         let (lint, names): (DrillLint, [DrillName])
         do throws(LabError) {
             lint = try DrillLint(library)
-            names = try lint.drills(of: labs, count: drills, from: from ?? 1)
+            names = try (tasks ? lint.tasks : lint.drills)(labs, drills, from ?? 1)
         } catch { throw Failure(error.description, code: 1) }
         for problem in lint.problems { print(problem) }
         var (played, count) = (0, lint.problems.count)
         let bar = ProgressBar("lint")
         fflush(nil)
-        lint.play(names) { drill, findings in
+        lint.play(names, isThorough: thorough) { drill, findings in
             bar.clear()
             for finding in findings { print("\(drill): \(finding)") }
             fflush(nil)

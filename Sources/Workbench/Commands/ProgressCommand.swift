@@ -22,6 +22,10 @@ struct ProgressCommand: ParsableCommand {
     var reset = false
     @Option(help: "With --reset: only that of this lab.")
     var lab: String?
+    @Option(
+        name: .customLong("for"),
+        help: "cka or ckad: show that exam's competencies in place of the labs.")
+    var curriculum: String?
     @OptionGroup var state: StateOptions
     @OptionGroup var language: LanguageOptions
 
@@ -31,6 +35,9 @@ struct ProgressCommand: ParsableCommand {
         }
         if reset, exportFile ?? importFile != nil {
             throw ValidationError("--reset excludes --export and --import")
+        }
+        if curriculum != nil, reset || exportFile ?? importFile != nil {
+            throw ValidationError("--for excludes --reset, --export and --import")
         }
         if lab != nil, !reset { throw ValidationError("--lab needs --reset") }
     }
@@ -44,10 +51,16 @@ struct ProgressCommand: ParsableCommand {
         if let warning { StandardError.write("kubarium: \(warning)\n") }
         if reset { return try forget(in: store) }
         if let exportFile { return try give(store, to: exportFile) }
-        let labs = try language.library().usableLabs()
-        for line in ProgressReport(labs, book: book, texts: language.texts).lines() {
-            print(line)
+        let library = try language.library()
+        let desk = state.drillDesk(library)
+        if let curriculum {
+            do { return print(try desk.map(of: curriculum).joined(separator: "\n")) } catch {
+                throw Failure(error.description)
+            }
         }
+        let labs = library.usableLabs()
+        let report = ProgressReport(labs, book: book, texts: language.texts)
+        for line in report.lines() + desk.belowProgress { print(line) }
         let unseen = book.labs.keys.filter { name in
             Course.isLabName(name) && !labs.contains { $0.name == name }
         }

@@ -1,9 +1,21 @@
+import Simulation
 package import Machine
 import PKI
 
 extension Cluster {
     /// Where goals and hidden scripts have their own files.
     package static let administratorFolder = "/.inspector"
+
+    private static let notesFolder = administratorFolder + "/notes"
+
+    /// Keeps the texts that a hidden script has in `$NOTES`. Later scripts and goals find them there, and the learner does not.
+    package func keepNotes(from files: FileSystem) {
+        hiddenNotes.value = files.descendants(of: Self.notesFolder).reduce(into: [:]) {
+            notes, name in
+            notes[name] = (try? files.read(Self.notesFolder + "/" + name))
+                .map { String(decoding: $0, as: UTF8.self) }
+        }
+    }
 
     /// `master` with a private copy of its files, in which kubectl and etcdctl are as installed and
     /// have the administrator's credentials; and the variables that lead to them.
@@ -39,7 +51,12 @@ extension Cluster {
         try files.put(folder + "/ca.crt", pki.etcdAuthority.certificatePEM)
         try files.put(folder + "/client.crt", pki.etcdOwner.certificatePEM)
         try files.put(folder + "/client.key", pki.etcdOwner.privateKeyPEM)
+        try files.makeDirectory(Self.notesFolder, withParents: true)
+        for (name, text) in hiddenNotes.value.sorted(by: { $0.key < $1.key }) {
+            try files.put(Self.notesFolder + "/" + name, text)
+        }
         return [
+            "NOTES": Self.notesFolder,
             "PATH": folder + ":/usr/sbin:/usr/bin:/usr/local/sbin:/usr/local/bin",
             "KUBECONFIG": folder + "/config",
             "ETCDCTL_ENDPOINTS": topology.etcdClientURLs.joined(separator: ","),

@@ -64,6 +64,8 @@ package final class Cluster: Sendable {
     private let directory: String?
     private let diskSlot: Confined<KeptDisks?>
     private let notes: Confined<[String]>
+    /// The files that hidden scripts have left in `$NOTES`, by name.
+    let hiddenNotes: Confined<[String: String]>
 
     /// Builds everything and starts nothing.
     ///
@@ -83,6 +85,7 @@ package final class Cluster: Sendable {
         sharedTraces = topology.isStacked ? TraceRecorder(simulation) : nil
         ipam = IPAM(simulation, pool: topology.podNetwork)
         (etcdStarts, storeReplacements) = (WaitQueue(simulation), Confined(simulation, 0))
+        hiddenNotes = Confined(simulation, [:])
         outside = try OutsideWorld(network, topology)
         if let refusal = Self.refusal(of: topology, storage) { throw ClusterError(refusal) }
         etcdGroup = try EtcdGroup(topology, network, directory: storage.directory)

@@ -10,7 +10,9 @@ package struct ExamTable {
         let learner: String
         let task: DrillName.Task
         let drill: Drill
-        let isSolved: Bool
+        let points: Int
+
+        var isSolved: Bool { points == Drill.points }
     }
 
     private let results: [Result]
@@ -24,7 +26,7 @@ package struct ExamTable {
             else { return nil }
             return Result(
                 learner: row.submission.learner, task: task, drill: drill,
-                isSolved: row.verdict.points > 0)
+                points: row.verdict.points)
         }
     }
 
@@ -33,10 +35,16 @@ package struct ExamTable {
         Set(results.map(\.task.paper)).sorted().map { paper in
             let own = results.filter { $0.task.paper == paper }
             let topics = Set(own.map(\.drill.topic)).sorted()
+            // Only building tasks give partial credit.
+            let showsPoints = own.contains(where: \.drill.isBuilding)
             let head =
-                [texts.pick("EXAM \(paper)", "考试 \(paper)"), texts.pick("SOLVED", "解出")] + topics
+                [texts.pick("EXAM \(paper)", "考试 \(paper)"), texts.pick("SOLVED", "解出")]
+                + (showsPoints ? [texts.pick("POINTS", "得分")] : []) + topics
             let rows =
-                [head] + Set(own.map(\.learner)).sorted().map { row(of: $0, among: own, topics) }
+                [head]
+                + Set(own.map(\.learner)).sorted().map {
+                    row(of: $0, among: own, topics, showsPoints: showsPoints)
+                }
             let widths = head.indices.map { column in
                 rows.map { TextWidth.columns($0[column]) }.max() ?? 0
             }
@@ -48,11 +56,20 @@ package struct ExamTable {
         }.joined()
     }
 
-    private func row(of learner: String, among results: [Result], _ topics: [String]) -> [String] {
+    private func row(
+        of learner: String, among results: [Result], _ topics: [String], showsPoints: Bool
+    ) -> [String] {
         func solved(_ results: [Result]) -> Int {
             Set(results.filter { $0.learner == learner && $0.isSolved }.map(\.task.number)).count
         }
-        return [learner.withoutControlCharacters, "\(solved(results))/\(results[0].task.count)"]
+        let (count, byTask) = (
+            results[0].task.count,
+            Dictionary(
+                results.filter { $0.learner == learner }.map { ($0.task.number, $0.points) },
+                uniquingKeysWith: max)
+        )
+        return [learner.withoutControlCharacters, "\(solved(results))/\(count)"]
+            + (showsPoints ? ["\(byTask.values.reduce(0, +))/\(count * Drill.points)"] : [])
             + topics.map { topic in
                 let own = results.filter { $0.drill.topic == topic }
                 return "\(solved(own))/\(Set(own.map(\.task.number)).count)"

@@ -33,6 +33,7 @@ package enum PromptWord: String, CaseIterable, Sendable {
         switch self {
         case .check: "check [hint]"
         case .reset: "reset [lab | cluster]"
+        case .progress: "progress [--for cka | ckad]"
         case .skip: "skip [anyway]"
         case .save: "save FILE"
         default: rawValue
@@ -69,7 +70,7 @@ package struct PromptRequest: Sendable, Hashable {
         case .answer:
             self.init(
                 word, arguments: [String(line.trimmed.dropFirst(word.rawValue.count)).trimmed])
-        case .drill, .exam: self.init(word, arguments: arguments)
+        case .drill, .exam, .progress: self.init(word, arguments: arguments)
         case _ where arguments.count > 1: return nil
         default: self.init(word, arguments: arguments)
         }

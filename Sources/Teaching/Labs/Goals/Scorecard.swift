@@ -38,6 +38,8 @@ package struct Scorecard {
     private var savings: [Turn] = []
     /// Why the open step's last trial has failed.
     private var failedTrial: [String]?
+    /// What that trial has earned of a step that gives partial credit.
+    package private(set) var partialPoints = 0
     /// Why the open step's set-up has failed. Such a step cannot be finished.
     package private(set) var failedSetUp: String?
     /// The set-ups since somebody has taken them.
@@ -203,7 +205,14 @@ package struct Scorecard {
         -> OpenGoals?
     {
         if isAsked, failedSetUp == nil, let step, step.isJudgedOnRequest {
-            failedTrial = Trial(step, texts).reasons(in: view)
+            let trial = Trial(step, texts)
+            if step.givesPartialCredit {
+                let marks = trial.marks(in: view)
+                failedTrial = marks.lines.isEmpty ? nil : marks.lines
+                partialPoints = marks.share(of: lab.pointsOfSteps[stepIndex])
+            } else {
+                failedTrial = trial.reasons(in: view)
+            }
             if failedTrial == nil { finishStep(in: view) }
         }
         while nextCommand == nil, let goals = openGoals(texts, in: view) {
@@ -254,6 +263,6 @@ package struct Scorecard {
 
     private mutating func openStep() {
         sheet = FactSheet(commands == nil ? step.map(lab.facts(of:)) ?? [] : [], of: step)
-        (watch, failedTrial) = (GuardWatch(step?.guards ?? []), nil)
+        (watch, failedTrial, partialPoints) = (GuardWatch(step?.guards ?? []), nil, 0)
     }
 }

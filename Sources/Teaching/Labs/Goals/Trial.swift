@@ -64,14 +64,8 @@ package struct Trial {
 
     /// The same for a step with `trial:`.
     package func failure(in view: any ClusterView) -> String? {
-        var unmet = unmetState(in: view)
-        let run = step.isLive ? view.runHiddenWithClients : view.runHidden
-        for pause in step.isLive ? Self.livePauses : Self.pauses where unmet != nil {
-            _ = run("sleep \(pause)")
-            unmet = unmetState(in: view)
-        }
-        if let unmet { return unmet }
-        let problem = run(step.trial.joined(separator: "\n"))
+        if let unmet = unmetStateAfterWaiting(in: view) { return unmet }
+        let problem = run(step.trial.joined(separator: "\n"), in: view)
         return (unmetState(in: view) ?? problem).map(texts.failedTrial)
     }
 
@@ -79,16 +73,83 @@ package struct Trial {
     package func unmetState(in view: any ClusterView) -> String? {
         for state in step.states {
             guard case .differs(let reason) = view.holds(state) else { continue }
-            if let name = step.names[state.description] {
-                return [
-                    texts.unmet(name, .init(state, reason: reason, texts)),
-                    step.missing[state.description],
-                ]
-                .compactMap(\.self).joined(separator: " ")
-            }
-            return step.missing[state.description] ?? texts.notSo(reason)
+            return sentence(for: state, reason)
         }
         return nil
+    }
+
+    private func run(_ script: String, in view: any ClusterView) -> String? {
+        step.isLive ? view.runHiddenWithClients(script) : view.runHidden(script)
+    }
+
+    private func unmetStateAfterWaiting(in view: any ClusterView) -> String? {
+        var unmet = unmetState(in: view)
+        for pause in step.isLive ? Self.livePauses : Self.pauses where unmet != nil {
+            _ = run("sleep \(pause)", in: view)
+            unmet = unmetState(in: view)
+        }
+        return unmet
+    }
+
+    private func sentence(for state: StateCondition, _ reason: String) -> String {
+        let missing = step.missing[state.description]?
+            .replacing("{found}", with: state.comparison(reason).found)
+        guard let name = step.names[state.description] else {
+            return missing ?? texts.notSo(reason)
+        }
+        return [texts.unmet(name, .init(state, reason: reason, texts)), missing]
+            .compactMap(\.self).joined(separator: " ")
+    }
+
+    // MARK: - Partial credit
+
+    /// How a step that gives partial credit has gone.
+    package struct Marks {
+        /// How many goals hold before the trial and after it; none if a guard is broken.
+        package let reached: Int
+        package let count: Int
+        /// What is left to do; empty if the step is done.
+        package let lines: [String]
+
+        /// Their share of `points`, rounded down.
+        package func share(of points: Int) -> Int { points * reached / count }
+    }
+
+    /// Judges each goal on its own. The trial runs if there is anything to earn.
+    package func marks(in view: any ClusterView) -> Marks {
+        let goals = step.states.filter { !$0.isGuard }
+        var unmet = unmetStateAfterWaiting(in: view) == nil ? [:] : unmetStates(in: view)
+        var isSpoilt: Bool { unmet.keys.contains(where: \.isGuard) }
+        var notes: [String] = []
+        if !isSpoilt, unmet.count < goals.count {
+            let problem = run(step.trial.joined(separator: "\n"), in: view)
+            let later = unmetStates(in: view).filter { unmet[$0.key] == nil }
+            // A trial that fails proves nothing of a step that seemed done.
+            if let problem, unmet.isEmpty, later.isEmpty {
+                return Marks(reached: 0, count: goals.count, lines: [texts.failedTrial(problem)])
+            }
+            if !later.isEmpty { notes = [texts.lostInTrial] }
+            unmet.merge(later) { $1 }
+        }
+        if unmet.isEmpty { return Marks(reached: goals.count, count: goals.count, lines: []) }
+        let gaps = unmet.map { state, reason in
+            (state.description, Checklist.Gap(state, reason: reason, texts).filled(in: view))
+        }
+        let checklist = Checklist(
+            step, unmet: Set(gaps.map(\.0)), gaps: Dictionary(uniqueKeysWithValues: gaps))
+        let unnamed = step.states.filter { step.names[$0.description] == nil }
+            .compactMap { state in unmet[state].map { sentence(for: state, $0) } }
+        return Marks(
+            reached: isSpoilt ? 0 : goals.count - unmet.count, count: goals.count,
+            lines: checklist.lines(texts, withDetails: true) + unnamed + notes
+                + (isSpoilt ? [texts.brokenGuardCosts] : []))
+    }
+
+    /// The states that do not hold now, each with the reason.
+    package func unmetStates(in view: any ClusterView) -> [StateCondition: String] {
+        step.states.reduce(into: [:]) { unmet, state in
+            if case .differs(let reason) = view.holds(state) { unmet[state] = reason }
+        }
     }
 }
 

@@ -26,7 +26,7 @@ package struct Lab: Sendable {
     package var etcdMembers = 1
     /// Its machines, add-ons and objects; nil for the default cluster.
     package var profile: Profile?
-    /// Set if it was made from faults. Such a lab has a name, and its number means nothing.
+    /// Set if it was made from faults or from a building task. Such a lab has a name, and its number means nothing.
     package var drill: Drill?
     /// Set if it is a lab of a course. Its number then counts in that course.
     package var course: CoursePlace?
@@ -91,6 +91,8 @@ package struct Lab: Sendable {
         package var setUp: String?
         /// The lines of a hidden script after which the states must still hold (`Trial`).
         package var trial: [String] = []
+        /// Whether a trial that some goals pass earns their share of the points.
+        package var givesPartialCredit = false
         /// Whether clients outside can react to the trial.
         package var isLive = false
         /// What it needs that a real cluster does not give; it is left out there.

@@ -31,14 +31,23 @@ extension LabLibrary {
                     }
                 }
         }
-        let parts = folders.flatMap { files(below: $0 + "/parts") }
-        let faults = (folders.map { $0 + "/faults" } + [ownFaults].compactMap(\.self)).flatMap(
-            files)
+        func all(_ name: String) -> [DrillFile] {
+            folders.flatMap { files(below: "\($0)/\(name)") }
+        }
+        // These belong to the shop, so a teacher's own shop does not get Kubarium's.
+        func beside(_ name: String) throws(DrillError) -> DrillFile? {
+            let path = "\(folders[0])/\(name).txt"
+            return FileManager.default.fileExists(atPath: path) ? try drillFile(path) : nil
+        }
         return try explaining { () throws(DrillError) in
-            FaultCatalog(
-                application: try drillFile(application), parts: parts,
-                faults: faults,
-                problems: problems)
+            var found = FaultCatalog.Files(shop: try drillFile(application))
+            (found.applications, found.parts) = (all("applications"), all("parts"))
+            (found.faults, found.tasks) = (
+                all("faults") + (ownFaults.map(files) ?? []), all("tasks")
+            )
+            (found.protections, found.toolbox) = (try beside("protections"), try beside("toolbox"))
+            found.curricula = try beside("curricula")
+            return FaultCatalog(found, problems: problems)
         }
     }
 
@@ -57,6 +66,13 @@ extension LabLibrary {
             drill.labText(in: language), file: name.description, name: name.description,
             transcript: Transcript(), isLoose: true, profiles: profile)
         lab.drill = drill
+        lab.blocks = lab.blocks.map { block in
+            guard case .step(var step) = block else { return block }
+            // A goal without a name is in no checklist. `check` speaks of it only while it is not met.
+            step.goalOrder.removeAll { step.names[$0] == nil }
+            step.givesPartialCredit = drill.isBuilding
+            return .step(step)
+        }
         lab.setVersion(texts: [drill.labText(in: .english)])
         return lab
     }

@@ -199,7 +199,8 @@ extension Texts {
         lab N             open lab N on a fresh cluster; exit brings yours back
         next              open the next lab
         drill [TOPIC]     a broken cluster to repair; --level 1|2|3; --list names the faults
-        exam              drills against the clock, without hints; --tasks 8 --minutes 60
+        drill --build     something to build, judged by what it does; --list names the tasks
+        exam              drills against the clock, without hints; --for cka or --for ckad
         task              show again what to do now
         check             what is missing from the open step
         hint              a hint for the open step; again, a clearer one
@@ -210,7 +211,7 @@ extension Texts {
         undo              take back the last command, cluster included; again, the one before
         reset             back to the start of the step; reset lab: of the lab
         reset cluster     outside a lab: back to a fresh cluster
-        progress          labs, steps and points
+        progress          labs, steps and points; --for cka shows competencies
         submit [N]        in a class: hand in your best attempt; elsewhere: how to hand in
         save FILE         write a proof of this session into the workspace folder; save - prints it
         clock             the cluster's time; clock pace instant|real|step; clock advance 1h
@@ -239,7 +240,8 @@ extension Texts {
         lab N             在新集群上打开实验 N；exit 回到你自己的集群
         next              打开下一个实验
         drill [TOPIC]     修复一个出了故障的集群；--level 1|2|3；--list 列出所有故障
-        exam              限时排障考试，没有提示；--tasks 8 --minutes 60
+        drill --build     搭建任务，按实际效果评判；--list 列出所有任务
+        exam              限时考试，没有提示；--for cka 或 --for ckad
         task              再次显示当前任务
         check             当前步骤还缺少什么
         hint              当前步骤的提示；再次输入得到更具体的提示
@@ -250,7 +252,7 @@ extension Texts {
         undo              撤销上一条命令（包括集群状态）；可重复使用
         reset             回到步骤开始；reset lab 回到实验开始
         reset cluster     在实验之外：回到全新的集群
-        progress          实验，步骤和得分
+        progress          实验，步骤和得分；--for cka 显示各项能力
         submit [N]        在课堂中：提交最好的一次尝试；其他情况：说明如何提交
         save FILE         把本次会话的证明写入工作目录；save - 直接显示
         clock             集群时间；clock pace instant|real|step；clock advance 1h

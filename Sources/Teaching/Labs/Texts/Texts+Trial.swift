@@ -3,10 +3,28 @@ import Session
 
 /// The messages about set-ups, trials and clues.
 extension Texts {
-    var typeCheck: String { pick("when you think that it works, type: check", "认为修好之后，请输入：check") }
+    var typeCheck: String { pick("when you think that it works, type: check", "认为完成之后，请输入：check") }
 
     func failedTrial(_ reason: String) -> String {
         pick("it worked for a moment, but not after the trial: ", "刚才是正常的，但没有通过考验：") + reason
+    }
+
+    var lostInTrial: String {
+        pick(
+            "Some of this worked at first, but not when Kubarium tested whether it lasts.",
+            "其中有些起初是正常的，但在 Kubarium 检验它能否持久时失败了。")
+    }
+
+    var brokenGuardCosts: String {
+        pick(
+            "While something that must stay is broken, the task earns no points. `undo` takes back the last change, and `reset` begins the task again.",
+            "只要有必须保持的内容被破坏，本题就不得分。`undo` 撤销上一次修改，`reset` 重新开始本题。")
+    }
+
+    package func earnedSoFar(_ points: Int, of most: Int) -> String {
+        pick(
+            "Your best check so far has earned \(points) of \(most) points.",
+            "到目前为止，最好的一次 check 得了 \(points) 分（满分 \(most) 分）。")
     }
 
     package func failedSetUp(_ reason: String) -> String {

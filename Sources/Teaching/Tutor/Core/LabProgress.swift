@@ -302,6 +302,14 @@ package final class LabProgress: Sendable {
                     instant: entryInstant), of: lab)
             events += leave(place, of: lab, texts, in: view)
         }
+        if isAsked, let step = scorecard.step, !knowsSolution(of: step, in: lab),
+            scorecard.partialPoints > points
+        {
+            enter(
+                Receipt(
+                    step: Receipt.part, points: scorecard.partialPoints, isShown: false,
+                    instant: entryInstant), of: lab)
+        }
         events += .of(TutorEvent.notes, setUp)
         guard let goals, lab.format > 1 else { return events }
         return events + news(of: goals)
@@ -310,6 +318,9 @@ package final class LabProgress: Sendable {
     /// Adds `receipt`. It replaces one for the same step if it is carried, or worth as much.
     private func enter(_ receipt: Receipt, of lab: Lab) {
         var receipts = receipts(of: lab)
+        if lab.drill != nil, receipt.step != Receipt.part, !receipt.isShown {
+            receipts.removeAll { $0.step == Receipt.part }
+        }
         if let place = receipts.firstIndex(where: { $0.step == receipt.step }) {
             guard receipt.carriedFrom != nil || receipt.earned >= receipts[place].earned else {
                 return
@@ -467,7 +478,9 @@ package final class LabProgress: Sendable {
         let listed = goals?.checklist.lines(texts, withDetails: true) ?? []
         let reasons =
             (listed.isEmpty ? goals?.sentences ?? [] : listed) + scorecard.obstacles(in: view)
-        return settled + [.notes(lines + reasons)]
+        let credit =
+            step.givesPartialCredit ? [texts.earnedSoFar(points, of: scorecard.lab.points)] : []
+        return settled + [.notes(lines + reasons + credit)]
             + (goals?.hasUnmetState == true ? manifestExplanation(texts, files: files) : [])
     }
 

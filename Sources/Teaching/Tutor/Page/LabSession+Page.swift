@@ -80,7 +80,7 @@ extension LabSession {
         }
         for (name, _) in tasks where reports[name] == nil {
             reports[name] =
-                (try? workbench.library?.lab(name))?.drill?.report(in: texts.language) ?? ""
+                (try? workbench.library?.lab(name))?.drill?.headline(in: texts.language) ?? ""
         }
         let entries = tasks.map { name, isSolved -> Value in
             [

@@ -9,18 +9,19 @@ package struct DrillDesk {
         case new(DrillWish)
         /// The last drill again, where it was left.
         case last
-        case list(topic: String?)
+        case list(DrillWish)
 
         /// **Throws** a sentence if the options exclude one another.
         package init(_ wish: DrillWish, lists: Bool, continues: Bool, _ texts: Texts)
             throws(LabError)
         {
             let isPlain =
-                wish.fault == nil && wish.lab == nil && wish.seed == nil && wish.level == 1
+                wish.fault == nil && wish.task == nil && wish.lab == nil && wish.seed == nil
+                && wish.level == 1
             switch (lists, continues) {
             case (false, false): self = .new(wish)
-            case (true, false) where isPlain: self = .list(topic: wish.topic)
-            case (false, true) where isPlain && wish.topic == nil: self = .last
+            case (true, false) where isPlain: self = .list(wish)
+            case (false, true) where isPlain && wish.topic == nil && !wish.builds: self = .last
             default: throw LabError(texts.drillUsage)
             }
         }
@@ -28,10 +29,11 @@ package struct DrillDesk {
 
     private let library: LabLibrary
     private let book: ProgressBook
-    private let outcomes: [Practice.Outcome]
+    private let record: PracticeRecord
+    private var outcomes: [Practice.Outcome] { record.drills }
 
-    package init(_ library: LabLibrary, book: ProgressBook, outcomes: [Practice.Outcome]) {
-        (self.library, self.book, self.outcomes) = (library, book, outcomes)
+    package init(_ library: LabLibrary, book: ProgressBook, record: PracticeRecord) {
+        (self.library, self.book, self.record) = (library, book, record)
     }
 
     /// **Throws** a sentence if no fault fits.
@@ -49,12 +51,34 @@ package struct DrillDesk {
         return try library.lab(last.name)
     }
 
-    /// The faults by topic.
-    package func list(of topic: String?, width: Int) throws(LabError) -> String {
+    /// The faults by topic, or the building tasks by competency.
+    package func list(_ wish: DrillWish, width: Int) throws(LabError) -> String {
         let catalog = try library.faultCatalog()
         return try library.explaining { () throws(DrillError) in
-            try catalog.list(of: topic, in: library.language, width: width)
+            try catalog.list(wish, in: library.language, width: width)
         }
+    }
+
+    /// The map of the competencies of the exam `name`. **Throws** a sentence if there is no such exam.
+    package func map(of name: String) throws(LabError) -> [String] {
+        let catalog = try library.faultCatalog()
+        let curriculum = try library.explaining { () throws(DrillError) in
+            try catalog.curriculum(name)
+        }
+        return Texts(library.language).map(of: curriculum, in: catalog, after: practice)
+    }
+
+    /// What plain `progress` adds to the labs: the map of the last exam that had a curriculum, or else, once the
+    /// learner has tried a building task, the way to the maps.
+    package var belowProgress: [String] {
+        if let name = record.exams.compactMap(\.paper.curriculum).last {
+            return (try? map(of: name)) ?? []
+        }
+        guard !outcomes.isEmpty, let catalog = try? library.faultCatalog(),
+            outcomes.compactMap({ DrillName($0.name) }).flatMap(catalog.entries(of:))
+                .contains(where: { $0.kind == .task })
+        else { return [] }
+        return [Texts(library.language).offerMap(of: catalog.curricula.map(\.name))]
     }
 
     private var practice: Practice {

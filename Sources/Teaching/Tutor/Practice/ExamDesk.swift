@@ -39,6 +39,8 @@ package struct ExamDesk {
         package var tasks: Int?
         package var minutes: Int?
         package var level: Int?
+        /// The name of the exam whose proportions it is to have.
+        package var curriculum: String?
         /// Decides the instances, and without `word` also the faults.
         package var seed: UInt64?
         /// A class's word, which decides the faults.
@@ -158,7 +160,8 @@ package struct ExamDesk {
         }
         try change { $0.exams.append(sitting) }
         let first = try go(to: 1, in: sitting)
-        return Answer(lines: [texts.examRules] + first.lines, task: first.task)
+        let more = order.curriculum == nil ? [] : [texts.partialCreditRule, texts.notAffiliated]
+        return Answer(lines: [texts.examRules] + more + first.lines, task: first.task)
     }
 
     /// A class sends its exam at each start of a seat, and again if the teacher ends it early.
@@ -181,9 +184,11 @@ package struct ExamDesk {
         return try library.explaining { () throws(DrillError) in
             let paper = try ExamPaper(
                 word: order.word ?? String(seed), tasks: order.tasks, minutes: order.minutes,
-                level: order.level)
+                level: order.level, curriculum: order.curriculum)
+            let items = try paper.items(in: catalog, seed: seed)
             return Sitting(
-                paper: paper, tasks: try paper.names(in: catalog, seed: seed).map(\.description),
+                paper: paper, tasks: items.map(\.name.description),
+                domains: paper.curriculum.map { _ in items.compactMap(\.domain) },
                 isOfClass: order.end != nil,
                 end: order.end ?? now + paper.minutes * 60)
         }
@@ -202,11 +207,12 @@ package struct ExamDesk {
 
     /// Ends the exam, if it still runs. What was missed comes up more often in practice.
     private func report(on sitting: Sitting) throws(LabError) -> Answer {
-        let (catalog, unsolved) = (try library.faultCatalog(), unsolved(of: sitting))
+        let (catalog, book) = (try library.faultCatalog(), store.load().book)
         let results = sitting.tasks.compactMap(DrillName.init).enumerated().map { index, name in
             ExamResult(
-                name: name, faults: catalog.faults(of: name) ?? [],
-                isSolved: !unsolved.contains(index + 1))
+                name: name, entries: catalog.entries(of: name),
+                domain: sitting.domains?.dropFirst(index).first,
+                points: book.points(ofDrill: name.description))
         }
         try change { record in
             guard let index = record.exams.lastIndex(of: sitting), !sitting.isReported else {
@@ -221,13 +227,18 @@ package struct ExamDesk {
                 },
                 at: max(0, record.drills.count - 1))
         }
-        return Answer(lines: texts.report(on: results) + [texts.offerExam])
+        guard let name = sitting.paper.curriculum, let curriculum = try? catalog.curriculum(name)
+        else {
+            return Answer(lines: texts.report(on: results) + [texts.offerExam])
+        }
+        return Answer(
+            lines: texts.report(on: results, by: curriculum) + [texts.offerExam + " --for " + name])
     }
 
     /// The numbers of the tasks. **Order**: ascending.
     private func unsolved(of sitting: Sitting) -> [Int] {
         let book = store.load().book
-        return zip(1..., sitting.tasks).filter { book.labs[$1]?.values.contains(.done) != true }
+        return zip(1..., sitting.tasks).filter { book.points(ofDrill: $1) < Drill.points }
             .map(\.0)
     }
 
@@ -246,8 +257,10 @@ package struct ExamDesk {
 struct ExamResult {
     let name: DrillName
     /// Empty if their files are gone.
-    let faults: [Fault]
-    let isSolved: Bool
+    let entries: [CatalogEntry]
+    let domain: String?
+    let points: Int
 
-    var topic: String { faults.first?.topic ?? "?" }
+    var isSolved: Bool { points == Drill.points }
+    var topic: String { entries.first?.topic ?? "?" }
 }

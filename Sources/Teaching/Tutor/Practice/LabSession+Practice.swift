@@ -10,11 +10,13 @@ extension LabSession {
     func drill(_ words: [String]) {
         refusing(as: .drill) { () throws(LabError) in
             let options = try WordOptions(
-                words, "level= seed= fault= lab= list continue", usage: texts.drillUsage)
+                words, "level= seed= fault= task= lab= build list continue", usage: texts.drillUsage
+            )
             let wish = DrillWish(
                 topic: options.operand, fault: options.text("fault"),
                 lab: try options.number("lab"),
-                seed: try options.number("seed"), level: try options.number("level") ?? 1)
+                seed: try options.number("seed"), level: try options.number("level") ?? 1,
+                builds: options.has("build"), task: options.text("task"))
             drill(
                 try DrillDesk.Request(
                     wish, lists: options.has("list"), continues: options.has("continue"), texts))
@@ -23,16 +25,34 @@ extension LabSession {
 
     func drill(_ request: DrillDesk.Request) {
         refusing(as: .drill) { () throws(LabError) in
-            guard let library = workbench.library else { throw LabError(texts.noLabsFound) }
             if let busy = examDesk?.busy { throw LabError(busy) }
             save()
-            let desk = DrillDesk(
-                library, book: book, outcomes: (try? store?.practice().drills) ?? kept.drills)
+            let desk = try drillDesk()
             switch request {
             case .new(let wish): switchTo(try desk.lab(for: wish))
             case .last: switchTo(try desk.lastLab(), asks: false)
-            case .list(let topic): show([.table(try desk.list(of: topic, width: columns()))])
+            case .list(let wish): show([.table(try desk.list(wish, width: columns()))])
             }
+        }
+    }
+
+    private func drillDesk() throws(LabError) -> DrillDesk {
+        guard let library = workbench.library else { throw LabError(texts.noLabsFound) }
+        let record = (try? store?.practice()) ?? PracticeRecord(drills: kept.drills)
+        return DrillDesk(library, book: book, record: record)
+    }
+
+    /// The word `progress`: the labs, or with `--for` the competencies of an exam.
+    func showProgress(_ words: [String]) {
+        refusing(as: .progress) { () throws(LabError) in
+            let usage = texts.usage(PromptWord.progress.usage)
+            let options = try WordOptions(words, "for=", usage: usage)
+            guard options.operand == nil else { throw LabError(usage) }
+            if let name = options.text("for") { return say(lines: try drillDesk().map(of: name)) }
+            let report = ProgressReport(readableLabs, book: book, texts: texts)
+            say(
+                lines: report.lines(open: progress.lab, spent: progress.spent)
+                    + ((try? drillDesk().belowProgress) ?? []))
         }
     }
 
@@ -40,7 +60,7 @@ extension LabSession {
     func savePractice() throws(ProgressStore.Failure) {
         guard let lab = progress.lab, lab.drill != nil, !lab.isExam else { return }
         let outcome = Practice.Outcome(
-            name: lab.name, isSolved: progress.book.points(of: lab) > 0,
+            name: lab.name, isSolved: progress.book.points(of: lab) == lab.points,
             hints: progress.understanding?.hints ?? 0)
         func note(in drills: inout [Practice.Outcome]) {
             drills = drills.filter { $0.name != outcome.name } + [outcome]
@@ -60,12 +80,13 @@ extension LabSession {
     func exam(_ words: [String]) {
         refusing(as: .exam) { () throws(LabError) in
             let options = try WordOptions(
-                words, "tasks= minutes= level= seed=", usage: texts.examUsage)
+                words, "tasks= minutes= level= seed= for=", usage: texts.examUsage)
             var order = ExamDesk.Order()
             (order.tasks, order.minutes) = (
                 try options.number("tasks"), try options.number("minutes")
             )
             (order.level, order.seed) = (try options.number("level"), try options.number("seed"))
+            order.curriculum = options.text("for")
             exam(try ExamDesk.Request(word: options.operand, order, texts))
         }
     }

@@ -9,6 +9,8 @@ package struct PracticeRecord: Codable, Equatable, Sendable {
         let paper: ExamPaper
         /// The names of its tasks' labs.
         let tasks: [String]
+        /// For each task the name of its domain, if the paper follows a curriculum.
+        var domains: [String]?
         /// Whether a class has set it.
         let isOfClass: Bool
         /// When the time is up, or was. **Unit**: seconds since 1970.
@@ -25,6 +27,8 @@ package struct PracticeRecord: Codable, Equatable, Sendable {
     package var drills: [Practice.Outcome] = []
     /// **Order**: oldest first.
     var exams: [Sitting] = []
+
+    package init(drills: [Practice.Outcome] = []) { self.drills = drills }
 }
 
 extension ProgressStore {

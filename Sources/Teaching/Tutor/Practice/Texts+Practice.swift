@@ -8,16 +8,16 @@ extension Texts {
 
     var drillUsage: String {
         usage(
-            "drill [TOPIC] [--level 1|2|3] [--seed N] [--fault NAME] [--lab N] | drill --list [TOPIC] | drill --continue"
+            "drill [TOPIC] [--level 1|2|3] [--seed N] [--fault NAME] [--lab N] | drill --build [COMPETENCY] [--seed N] [--task NAME] [--lab N] | drill [--build] --list [TOPIC] | drill --continue"
         )
     }
     var noDrillYet: String {
         pick("there was no drill yet; begin one with: drill", "还没有做过排障练习；请用 drill 开始")
     }
-    func offerDrill(after name: DrillName) -> String {
-        let harder = name.level + 1
+    func offerDrill(after drill: Drill) -> String {
+        let harder = drill.name.level + 1
         return pick("another one: next", "再来一个：next")
-            + (DrillName.levels.contains(harder)
+            + (DrillName.levels.contains(harder) && !drill.isBuilding
                 ? pick("; a harder one: drill --level \(harder)", "；更难的：drill --level \(harder)")
                 : "")
     }
@@ -37,7 +37,7 @@ extension Texts {
 
     var examUsage: String {
         usage(
-            "exam [new] [--tasks N] [--minutes N] [--level 1|2|3] [--seed N] | exam TASK | exam end | exam report"
+            "exam [new] [--for cka|ckad] [--tasks N] [--minutes N] [--level 1|2|3] [--seed N] | exam TASK | exam end | exam report"
         )
     }
     var examRules: String {
@@ -47,14 +47,19 @@ extension Texts {
             "每道题都有自己的集群，离开时保持原样。题目通过 `check` 后才算解出。`next` 或 `exam N` 切换题目，`exam` 显示剩余时间。关闭窗口后，时间仍在继续。"
         )
     }
+    var partialCreditRule: String {
+        pick(
+            "A building task earns the share of its goals that its best `check` has found, so type `check` before you leave it.",
+            "搭建任务按最好的一次 `check` 所达成目标的比例得分，所以离开一道题之前请先输入 `check`。")
+    }
     var teacherEndsExam: String {
         pick("a class's exam ends for all at once; the report comes then", "课堂考试对所有人同时结束；届时会显示报告")
     }
     var offerExam: String { pick("for another exam, type: exam new", "再考一场请输入：exam new") }
     func endIsNear(minutes: Int) -> String {
         pick(
-            "the exam ends in \(counted(minutes, "minute")); a repair counts only once it has passed check",
-            "考试还剩 \(minutes) 分钟；修复须通过 check 才算数")
+            "the exam ends in \(counted(minutes, "minute")); work counts only once check has seen it",
+            "考试还剩 \(minutes) 分钟；成果须经过 check 才算数")
     }
     var examNeedsState: String {
         pick("an exam must be saved; start without --no-state", "考试需要保存进度；请不带 --no-state 启动")
@@ -129,12 +134,13 @@ extension Texts {
         ] + rows
     }
 
-    private func missed(_ result: ExamResult) -> [String] {
+    func missed(_ result: ExamResult) -> [String] {
         let (number, name) = (result.name.task?.number ?? 0, result.name.asPractice)
-        let causes = result.faults.map { $0.title.text(in: language) }.joined(
+        let causes = result.entries.map { $0.title.text(in: language) }.joined(
             separator: pick("; ", "；"))
+        let credit = result.points > 0 ? " (\(result.points)/\(Drill.points))" : ""
         return [
-            pick("  task \(number): \(causes)", "  第 \(number) 题：\(causes)"),
+            pick("  task \(number): \(causes)", "  第 \(number) 题：\(causes)") + credit,
             pick("  again, with hints: `lab \(name)`", "  带提示重做：`lab \(name)`"),
         ]
     }

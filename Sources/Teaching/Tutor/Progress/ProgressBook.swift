@@ -1,3 +1,4 @@
+import Drills
 import Evidence
 package import Labs
 import API
@@ -91,6 +92,12 @@ package struct ProgressBook: Sendable, Hashable {
             mark(pair.0, of: lab) == .done ? sum + pair.1 : sum
         }
         return max(today, min(earned[lab.name] ?? 0, lab.points))
+    }
+
+    /// The same for a drill or an exam's task, by its name alone.
+    func points(ofDrill name: String) -> Int {
+        let isDone = labs[name]?.contains { $0.key != Receipt.part && $0.value == .done } == true
+        return isDone ? Drill.points : min(earned[name] ?? 0, Drill.points)
     }
 
     /// Receipts for an attempt of release 3 that had done so many `steps` for so many `points`, in what may have been

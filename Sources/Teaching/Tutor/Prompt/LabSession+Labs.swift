@@ -143,7 +143,7 @@ extension LabSession {
             save()
             lines =
                 troubles + [
-                    texts.offerDrill(after: drill.name), aside.map { _ in texts.exitBringsBack },
+                    texts.offerDrill(after: drill), aside.map { _ in texts.exitBringsBack },
                 ]
         } else {
             let hasDrill =
@@ -165,9 +165,9 @@ extension LabSession {
     /// Opens the lab behind the open one; without one, the first that is not done. After a drill it
     /// opens another, and in an exam the next task.
     func openNext() {
-        if let name = progress.lab?.drill?.name {
-            return name.task.map { exam(.next(after: $0.number)) }
-                ?? drill(.new(DrillWish(level: name.level)))
+        if let last = progress.lab?.drill {
+            return last.name.task.map { exam(.next(after: $0.number)) }
+                ?? drill(.new(DrillWish(level: last.name.level, builds: last.isBuilding)))
         }
         let next =
             progress.lab.map { workbench.library?.lab(after: $0) }

@@ -174,6 +174,7 @@ extension LabSession {
         replay(Array(rewind.entries.dropFirst(session.inputLog.count)), until: rewind.instant)
         progress.clues.remember(rewind.clues)
         state.attempt.provedSteps = progress.lab.map(progress.book.doneSteps) ?? 0
+        state.attempt.provedPoints = progress.points
         state.attempt.provedAnswers = progress.understanding?.understood ?? 0
         let dropsPrediction = rewind.hadPrediction && !progress.hasPrediction
         say(lines: rewind.message + (dropsPrediction ? [texts.predictionTakenBack] : []))

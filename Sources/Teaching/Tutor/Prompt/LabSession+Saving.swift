@@ -101,6 +101,7 @@ extension LabSession {
         let answers = progress.understanding?.understood ?? 0
         let isFurther =
             steps > state.attempt.provedSteps || steps > 0 && answers > state.attempt.provedAnswers
+            || progress.points > state.attempt.provedPoints
         let text = isFurther && draft.excess == nil ? proof.rendered : nil
         if let text, let lab, state.attempt.unsavedSteps != steps { handInStep(text, of: lab) }
         if let attempts = store?.attempts(at: lab) {
@@ -110,6 +111,7 @@ extension LabSession {
         }
         if text != nil {
             (state.attempt.provedSteps, state.attempt.provedAnswers) = (steps, answers)
+            state.attempt.provedPoints = progress.points
         }
     }
 
@@ -151,7 +153,7 @@ extension LabSession {
         // Work that cannot be handed in can go on, to be taken back.
         summary.isFinished = progress.lab != nil && progress.step == nil && draft.excess == nil
         summary.isLook =
-            summary.steps == 0 && !state.attempt.goesOn
+            summary.steps == 0 && progress.points == 0 && !state.attempt.goesOn
             && typed.allSatisfy { !$0.isLine || $0.text == "exit" || !$0.mayHaveChanged }
         summary.hasLearnersSeed = state.attempt.hasLearnersSeed
         summary.hasBrokenStamps = state.attempt.hasBrokenStamps ? true : nil

@@ -19,9 +19,7 @@ extension LabSession {
         case (.help, nil): show([.table(OwnLines.wrappedHelp(texts.help, to: columns()))])
         case (.labs, nil): showLabs()
         case (.next, nil): openNext()
-        case (.progress, nil):
-            let report = ProgressReport(readableLabs, book: book, texts: texts)
-            say(lines: report.lines(open: progress.lab, spent: progress.spent))
+        case (.progress, _): showProgress(request.arguments)
         case (.undo, nil): undo()
         case (.reset, nil): reset(toLab: false)
         case (.reset, "lab"): reset(toLab: true)

@@ -27,6 +27,8 @@ struct SessionState {
         var provedSteps = 0
         /// How many questions were understood then.
         var provedAnswers = 0
+        /// The points that the last proof has.
+        var provedPoints = 0
         /// How many steps were done at the last proof that the folder of state could not take.
         var unsavedSteps: Int?
         /// The first entry of the command since which the session has an `Excess`.

@@ -54,8 +54,10 @@ package struct SessionCompletion: CompletionContext {
         case "timeline": ["--svg"]
         case "draw": SceneName.Kind.allCases.map(\.rawValue)
         case "reset": ["lab"]
-        case "drill": ["--list", "--level", "--seed", "--fault", "--lab", "--continue"]
-        case "exam": ["new", "end", "report", "--tasks", "--minutes", "--level"]
+        case "drill":
+            ["--list", "--level", "--seed", "--fault", "--build", "--task", "--lab", "--continue"]
+        case "exam": ["new", "end", "report", "--for", "--tasks", "--minutes", "--level"]
+        case "progress": ["--for"]
         case "lab": labs
         case "ssh": session.cluster.machines.map(\.plan.name)
         case "systemctl":

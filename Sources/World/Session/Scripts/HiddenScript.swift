@@ -45,6 +45,7 @@ struct HiddenScript {
                 exit.value != nil
             }
         }
+        session.cluster.keepNotes(from: master.files)
         guard let status = exit.value else {
             process.killWithDescendants()
             return hasWaited

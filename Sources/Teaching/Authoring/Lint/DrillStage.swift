@@ -1,0 +1,44 @@
+import Grading
+import Labs
+import Session
+
+/// The cluster on which lint plays one drill.
+struct DrillStage {
+    static let limits = ForkPool.Limits(seconds: 600)
+
+    let console: SessionConsole
+
+    /// Types `command` as a learner would.
+    func type(_ command: String) -> ConsoleResult {
+        console.run(ConsoleCommand(input: command.split(separator: "\n").map(String.init)))
+    }
+
+    /// Types `command`; nil if it succeeds.
+    func failure(of command: String) -> String? {
+        let result = type(command)
+        return result.exitCode == 0 ? nil : "`\(command)` fails: \(result.output.last ?? "")"
+    }
+
+    /// Runs `body` in a copy of the cluster.
+    func aside(_ body: () -> [String]) -> [String] {
+        var findings: [String] = []
+        ForkPool(limits: Self.limits, width: 1).run(1) { _ in
+            Self.bytes(body())
+        } finished: {
+            findings = Self.lines($1)
+        }
+        return findings
+    }
+
+    /// Findings, as a copy of the process hands them back.
+    static func bytes(_ lines: [String]) -> [UInt8] { Array(lines.joined(separator: "\0").utf8) }
+
+    static func lines(_ answer: ForkPool.Answer) -> [String] {
+        switch answer {
+        case .bytes(let bytes):
+            bytes.split(separator: 0).map { String(decoding: $0, as: UTF8.self) }
+        case .late: ["it takes too long"]
+        case .crashed(let signal): ["it crashes with signal \(signal)"]
+        }
+    }
+}

@@ -1,0 +1,59 @@
+import Drills
+import Grading
+import Labs
+import Session
+
+/// One building task on its cluster, for `DrillLint`.
+///
+/// 1. At first no goal holds, and all guards do. Waiting earns no points.
+/// 2. Each `wrong:` gets fewer than all points, and each `also:` gets all.
+/// 3. The model solution gets all points.
+struct TaskPlay {
+    let drill: BuildingDrill
+    let step: Lab.Step
+    let trial: Trial
+    let stage: DrillStage
+
+    /// With a `turn`, only one of the attempts is tried, or the wait.
+    func findings(turn: Int?) -> [String] {
+        if let failure = stage.console.runHidden(drill.preparation) {
+            return ["prepare: fails: \(failure)"]
+        }
+        let others =
+            [idleFindings] + drill.task.attempts.map { attempt in { findings(of: attempt) } }
+        let chosen = turn.map { [others[$0 % others.count]] } ?? others
+        return chosen.flatMap(stage.aside) + findings(typing: drill.task.solution, "the solution")
+    }
+
+    private func idleFindings() -> [String] {
+        let unmet = trial.unmetStates(in: stage.console)
+        let early = step.states.filter { $0.isGuard == (unmet[$0] != nil) }.map { state in
+            let name = step.names[state.description] ?? state.description
+            return unmet[state].map { "at first, a guard is broken: \(name): \($0)" }
+                ?? "at first, a goal holds already: \(name)"
+        }
+        guard early.isEmpty else { return early }
+        return trial.marks(in: stage.console).reached == 0 ? [] : ["waiting earns points"]
+    }
+
+    private func findings(of attempt: BuildingTask.Attempt) -> [String] {
+        if attempt.isCorrect {
+            return findings(typing: attempt.commands, "also: in line \(attempt.line)")
+        }
+        let label = "wrong: in line \(attempt.line)"
+        // A false solution that cannot be typed would fail for the wrong reason.
+        if let failure = attempt.commands.lazy.compactMap(stage.failure).first {
+            return ["\(label): \(failure)"]
+        }
+        return trial.marks(in: stage.console).lines.isEmpty ? ["\(label) gets all points"] : []
+    }
+
+    private func findings(typing commands: [String], _ label: String) -> [String] {
+        if let failure = commands.lazy.compactMap(stage.failure).first {
+            return ["\(label): \(failure)"]
+        }
+        let lines = trial.marks(in: stage.console).lines
+        return lines.isEmpty
+            ? [] : [(["\(label) does not pass:"] + lines).joined(separator: "\n    ")]
+    }
+}

@@ -1,0 +1,62 @@
+import Phrases
+
+/// One instance of a building task.
+package struct BuildingDrill: Sendable {
+    let name: DrillName
+    /// With the values of its variables.
+    package let task: BuildingTask
+    let namespace: String
+    /// What all tasks share, the task's own, and the cluster's protections.
+    private let parts: [Part]
+
+    /// For a task without a trial of its own: a container that has just started may still fail.
+    private static let usualTrial = ["sleep 45"]
+
+    /// **Throws** a sentence if a file has a mistake.
+    init(_ name: DrillName, of template: BuildingTask, in catalog: FaultCatalog) throws(DrillError)
+    {
+        guard let toolbox = catalog.toolbox else {
+            throw template.file.error(1, "a task needs the file labs/drills/toolbox.txt")
+        }
+        let variables = try Variables(seed: name.seed, salt: name.codes.joined())
+            .adding(picksOf: toolbox).adding(picksOf: template.file)
+        let common = try toolbox.filled(with: variables)
+        try common.allow(["pick", "namespace", "function"])
+        task = try BuildingTask(template.file.filled(with: variables))
+        (self.name, namespace) = (name, try common.one("namespace").value)
+        parts =
+            [try Part(common), task.part]
+            + (task.keepsProtections ? try catalog.protections(with: variables) : [])
+    }
+
+    /// The script that makes what the learner starts from.
+    package var preparation: String {
+        (parts.flatMap(\.functions) + parts.flatMap(\.preparation)).joined(separator: "\n")
+    }
+
+    /// A task of an exam has no hints, no solution and no debrief.
+    func labText(in language: Language) -> String {
+        let (text, isExam) = (
+            LabText(name: name, parts: parts, language: language), name.task != nil
+        )
+        let trial =
+            task.part.trial.isEmpty
+            ? Self.usualTrial : parts.flatMap(\.functions) + task.part.trial
+        let order =
+            LabText.oneLine(task.order.text(in: language))
+            + Phrase(" Then type `check`.", "完成后输入 `check`。").text(in: language)
+        let help =
+            task.hints.map { "hint: " + LabText.oneLine($0.text(in: language)) }
+            + task.solution.map { LabText.continued("solution", $0) }
+        let step =
+            ["```step build", "do: " + order] + text.goals
+            + trial.map { LabText.continued("trial", $0) } + (isExam ? [] : help) + ["```"]
+        let debrief =
+            task.debrief.map { [$0.text(in: language)] }
+            + [text.list(Phrase("One solution:", "一种解法："), task.solution)]
+            + text.teacher(among: task.entry.labs)
+        return text.text(
+            title: Phrase("Task: ", "任务：") + Phrase(task.entry.title.text(in: language)),
+            setUp: [preparation], [step] + (isExam ? [] : debrief))
+    }
+}

@@ -1,0 +1,79 @@
+import Encoding
+
+/// Something to build: a file `labs/drills/tasks/COMPETENCY/NAME.txt`.
+package struct BuildingTask: Sendable {
+    /// Commands that a learner might type in place of the model solution.
+    package struct Attempt: Sendable {
+        package let commands: [String]
+        /// Whether they must get all points.
+        package let isCorrect: Bool
+        package let line: Int
+    }
+
+    let file: DrillFile
+    package let entry: CatalogEntry
+    /// That of its folder first.
+    package let competencies: [String]
+    let part: Part
+    /// What the learner is to do.
+    let order: Wording
+    let hints: [Wording]
+    package let solution: [String]
+    package let attempts: [Attempt]
+    let debrief: [Wording]
+    /// False if the task is to change what the cluster refuses, or has no cluster at first.
+    let keepsProtections: Bool
+
+    /// **Throws** a sentence with the file and the line.
+    package init(_ file: DrillFile) throws(DrillError) {
+        try file.allow(
+            Part.keys.filter { !["stays", "lazy"].contains($0) } + [
+                "title", "lab", "competency", "do", "name", "hint", "solution", "also", "wrong",
+                "debrief", "protections",
+            ])
+        (self.file, entry, part) = (file, try CatalogEntry(.task, file), try Part(file))
+        competencies = [entry.topic] + file.all("competency").flatMap(\.words)
+        _ = try file.some("goal")
+        if let goal = (part.goals + part.protections).first(where: { $0.name == nil }) {
+            throw file.error(goal.line, "each goal and keep of a task needs a line name: below it")
+        }
+        guard part.goals.count <= Drill.points else {
+            throw file.error(1, "a task has at most \(Drill.points) goals")
+        }
+        (order, hints) = (try file.one("do").wording, try file.some("hint").map(\.wording))
+        debrief = try file.some("debrief").map(\.wording)
+        let solution = try file.some("solution").map(\.value)
+        attempts = try (file.all("also") + file.some("wrong")).map { entry throws(DrillError) in
+            guard let commands = Self.commands(of: entry.value, like: solution) else {
+                throw file.error(entry.line, "the solution does not have the text in front of =>")
+            }
+            return Attempt(commands: commands, isCorrect: entry.key == "also", line: entry.line)
+        }
+        self.solution = solution
+        let protections = try file.optional("protections")
+        if let protections, protections.value != "no" {
+            throw file.error(protections.line, "write `protections: no`, or leave it out")
+        }
+        keepsProtections = protections == nil
+    }
+
+    /// `text` is either lines `OLD => NEW`, which edit `solution`, or a script in which the line `solve` stands for it.
+    ///
+    /// Nil if an edit finds nothing.
+    private static func commands(of text: String, like solution: [String]) -> [String]? {
+        let lines = text.parts(between: "\n")
+        let edits = lines.compactMap { ($0 + " ").splitOnce(" => ") }
+        guard edits.count == lines.count else {
+            return Array(
+                lines.split(separator: "solve", omittingEmptySubsequences: false)
+                    .map { $0.isEmpty ? [] : [$0.joined(separator: "\n")] }
+                    .joined(separator: solution))
+        }
+        var commands = solution
+        for (old, new) in edits {
+            guard commands.contains(where: { $0.contains(old) }) else { return nil }
+            commands = commands.map { $0.replacing(old, with: new.trimmed) }
+        }
+        return commands
+    }
+}

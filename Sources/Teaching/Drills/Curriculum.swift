@@ -1,0 +1,75 @@
+import Encoding
+
+/// Something that an exam asks a candidate to be able to do.
+package struct Competency: Sendable {
+    package let name: String
+    package let title: Wording
+    /// The labs that teach it.
+    package let labs: [Int]
+    /// The topics of the faults that practise it.
+    let faultTopics: [String]
+}
+
+/// The domains of one exam, as `labs/drills/curricula.txt` has them.
+package struct Curriculum: Sendable {
+    package struct Domain: Sendable {
+        package let name: String
+        package let title: Wording
+        /// Its share of the exam.
+        package let percent: Int
+        package let competencies: [Competency]
+    }
+
+    package let name: String
+    package let domains: [Domain]
+
+    /// The competencies and the exams of `file`. **Throws** a sentence with the file and the line.
+    static func read(_ file: DrillFile) throws(DrillError) -> ([Competency], [Curriculum]) {
+        var (competencies, curricula): ([Competency], [Curriculum]) = ([], [])
+        for section in try file.sections(beginningWith: ["competency", "exam"]) {
+            if section.entries[0].key == "exam" {
+                curricula.append(try Curriculum(section, among: competencies))
+                continue
+            }
+            try section.allow(["competency", "lab", "faults"])
+            let (name, title) = try section.named(section.entries[0])
+            competencies.append(
+                Competency(
+                    name: name, title: title, labs: try section.numbers("lab"),
+                    faultTopics: section.all("faults").flatMap(\.words)))
+        }
+        return (competencies, curricula)
+    }
+
+    private init(_ file: DrillFile, among known: [Competency]) throws(DrillError) {
+        name = file.entries[0].value
+        domains = try file.sections(beginningWith: ["exam", "domain"]).dropFirst().map {
+            section throws(DrillError) in
+            try section.allow(["domain", "percent", "has"])
+            let ((name, title), list) = (
+                try section.named(section.entries[0]), try section.one("has")
+            )
+            return Domain(
+                name: name, title: title, percent: try section.numbers("percent").first ?? 0,
+                competencies: try list.words.map { word throws(DrillError) in
+                    guard let found = known.first(where: { $0.name == word }) else {
+                        throw file.error(list.line, "there is no competency \(word) above")
+                    }
+                    return found
+                })
+        }
+        guard domains.map(\.percent).reduce(0, +) == 100 else {
+            throw file.error(file.entries[0].line, "the domains' percent: lines must add up to 100")
+        }
+    }
+
+    /// How many of `tasks` each domain gets. What rounding leaves goes to the largest remainders.
+    func shares(of tasks: Int) -> [Int] {
+        var shares = domains.map { $0.percent * tasks / 100 }
+        let byRemainder = domains.indices.sorted {
+            (domains[$0].percent * tasks % 100, $1) > (domains[$1].percent * tasks % 100, $0)
+        }
+        for index in byRemainder.prefix(tasks - shares.reduce(0, +)) { shares[index] += 1 }
+        return shares
+    }
+}

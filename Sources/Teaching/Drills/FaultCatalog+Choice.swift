@@ -1,0 +1,140 @@
+import Encoding
+package import Phrases
+
+/// What a learner asks of the next drill. Whatever is nil is chosen.
+package struct DrillWish: Sendable {
+    /// For a building task, a competency.
+    package var topic: String?
+    package var fault: String?
+    /// The number of a lab that the fault or task is to practise.
+    package var lab: Int?
+    package var seed: UInt64?
+    package var level: Int
+    /// Whether a building task is wanted in place of a fault.
+    package var builds: Bool
+    /// The name of that task.
+    package var task: String?
+
+    package init(
+        topic: String? = nil, fault: String? = nil, lab: Int? = nil, seed: UInt64? = nil,
+        level: Int = 1, builds: Bool = false, task: String? = nil
+    ) {
+        (self.topic, self.fault, self.lab, self.seed, self.level) = (topic, fault, lab, seed, level)
+        (self.builds, self.task) = (builds || task != nil, task)
+    }
+}
+
+/// Which faults and tasks fit a wish.
+extension FaultCatalog {
+    /// The drill for `wish`. Without a seed, `practice` gives one and has a say in the choice.
+    ///
+    /// **Throws** a sentence if nothing fits.
+    package func choose(_ wish: DrillWish, after practice: Practice) throws(DrillError) -> DrillName
+    {
+        var fitting = try entries(fitting: wish)
+        let seed = wish.seed ?? practice.nextSeed
+        let weights = wish.seed == nil ? practice.weights(in: self) : [:]
+        if wish.seed == nil {
+            if wish.topic == nil, wish.lab == nil { fitting = practice.learnt(among: fitting) }
+            fitting = practice.fresh(among: fitting, in: self)
+        }
+        var dice = Dice(seed: seed, for: "fault")
+        guard let entry = dice.choose(fitting, weight: { weights[$0.key] ?? 1 }),
+            let keys = company(of: entry, at: wish.level, &dice)
+        else { throw DrillError(Phrase("there are no faults", "没有可用的故障")) }
+        return DrillName(faults: keys, seed: seed, level: wish.level)
+    }
+
+    /// The keys of a drill with `entry`, the front fault first; nil if no partner is left.
+    func company(
+        of entry: CatalogEntry, at level: Int, without used: Set<String> = [], _ dice: inout Dice
+    ) -> [String]? {
+        guard level == 3, let fault = fault(of: entry) else { return [entry.key] }
+        return dice.choose(partners(of: fault).filter { !used.contains($0.name) }).map { other in
+            fault.hides(other) ? [fault.name, other.name] : [other.name, fault.name]
+        }
+    }
+
+    /// The faults that hide `fault`, or that it hides.
+    package func partners(of fault: Fault) -> [Fault] {
+        faults.filter { $0.hides(fault) || fault.hides($0) }
+    }
+
+    func entries(fitting wish: DrillWish) throws(DrillError) -> [CatalogEntry] {
+        wish.builds ? try tasks(fitting: wish).map(\.entry) : try faults(fitting: wish).map(\.entry)
+    }
+
+    private func require(_ topic: String?, among topics: [String]) throws(DrillError) {
+        guard let topic, !topics.contains(topic) else { return }
+        let all = topics.joined(separator: ", ")
+        throw DrillError(
+            Phrase("there is no topic \(topic); there are: \(all)", "没有主题 \(topic)；可选：\(all)"))
+    }
+
+    private func tasks(fitting wish: DrillWish) throws(DrillError) -> [BuildingTask] {
+        guard wish.level == 1, wish.fault == nil else {
+            throw DrillError(
+                Phrase(
+                    "a building task has no fault and no level; leave out --fault and --level",
+                    "搭建任务没有故障和级别；请去掉 --fault 和 --level"))
+        }
+        try require(wish.topic, among: Set(tasks.flatMap(\.competencies)).sorted())
+        let fitting = tasks.filter { task in
+            wish.topic.map(task.competencies.contains) ?? true
+                && wish.task ?? task.entry.name == task.entry.name
+                && wish.lab.map(task.entry.labs.contains) ?? true
+        }
+        guard !fitting.isEmpty else {
+            throw DrillError(
+                Phrase(
+                    "no task fits that; drill --build --list names them all",
+                    "没有符合条件的任务；drill --build --list 列出全部任务"))
+        }
+        return fitting
+    }
+
+    private func faults(fitting wish: DrillWish) throws(DrillError) -> [Fault] {
+        guard DrillName.levels.contains(wish.level) else {
+            throw DrillError(Phrase("--level is 1, 2 or 3", "--level 只能是 1、2 或 3"))
+        }
+        try require(wish.topic, among: topics)
+        let fitting = faults.filter { fault in
+            wish.topic ?? fault.topic == fault.topic && wish.fault ?? fault.name == fault.name
+                && wish.lab.map(fault.labs.contains) ?? true
+        }
+        guard !fitting.isEmpty else {
+            throw DrillError(
+                Phrase(
+                    "no fault fits that; drill --list names them all",
+                    "没有符合条件的故障；drill --list 列出全部故障"))
+        }
+        if wish.level < 3 { return fitting }
+        let paired = fitting.filter { !partners(of: $0).isEmpty }
+        guard !paired.isEmpty else {
+            throw DrillError(
+                Phrase(
+                    "such a fault neither hides another nor can be hidden; take --level 2",
+                    "这类故障既不会掩盖别的故障，也不会被掩盖；请用 --level 2"))
+        }
+        return paired
+    }
+
+    /// What `drill --list` shows of the faults or tasks that fit `wish`.
+    package func list(_ wish: DrillWish, in language: Language, width: Int) throws(DrillError)
+        -> String
+    {
+        let shown = try entries(fitting: wish)
+        let column = (shown.map(\.name.count).max() ?? 0) + 4
+        let lines = Set(shown.map(\.topic)).sorted().flatMap { topic in
+            [topic]
+                + shown.filter { $0.topic == topic }.map { entry in
+                    let lab = entry.labs.first.map { Phrase(" (lab \($0))", "（实验 \($0)）") } ?? ""
+                    return TextWidth.row(
+                        "  \(entry.name)".padding(to: column),
+                        (Phrase(entry.title.text(in: language)) + lab).text(in: language),
+                        width: width)
+                }
+        }
+        return (lines + problems.map { $0.reason.text(in: language) }).map { $0 + "\n" }.joined()
+    }
+}

@@ -1,0 +1,103 @@
+import Phrases
+
+/// One instance: the application with the names that the seed gives it, and one or two faults.
+package struct RepairDrill: Sendable {
+    package let name: DrillName
+    /// The front one first.
+    package let faults: [Fault]
+    /// One for each fault.
+    package let symptoms: [Symptom]
+    private let application: Application
+    /// The application's, those that the faults need, and the faults' own.
+    private let ownParts: [Part]
+    /// The part that tests what the cluster refuses, if there is one.
+    private let protections: [Part]
+
+    var parts: [Part] { ownParts + protections }
+
+    /// How many oddities there are from level 2 on.
+    private static let oddities = 3
+
+    /// **Throws** a sentence if a fault is unknown, or a file has a mistake.
+    init(_ name: DrillName, in catalog: FaultCatalog) throws(DrillError) {
+        guard let templates = catalog.faults(of: name),
+            let broken = catalog.applications[templates[0].application]
+        else {
+            throw DrillError(
+                Phrase(
+                    "\(name) needs a fault that is not here; set KUBARIUM_FAULTS to the folder that has it",
+                    "\(name) 需要的故障不在这里；请把 KUBARIUM_FAULTS 设为包含它的文件夹"))
+        }
+        var variables = try Variables(seed: name.seed, salt: name.codes.joined())
+            .adding(picksOf: broken)
+        // A part with a profile has other machines, and says which of them the application uses.
+        let clusters = templates.flatMap(\.needs).compactMap { catalog.parts[$0] }.filter {
+            !$0.all("profile").isEmpty
+        }
+        for part in clusters { variables = try variables.adding(picksOf: part) }
+        let file = try broken.filled(with: variables)
+        application = try Application(file)
+        var (parts, shared, added) = (
+            [application.part], try Symptom.named(in: file), Set<String>()
+        )
+        var dice = Dice(seed: name.seed, for: "parts " + name.codes.joined())
+        let decoys = file.all("sometimes").flatMap(\.words).filter { _ in
+            name.level > 1 && clusters.isEmpty && dice.below(3) == 0
+        }
+        let wanted =
+            decoys.map { (file, $0) }
+            + templates.flatMap { fault in fault.needs.map { (fault.file, $0) } }
+        for (asker, needed) in wanted where added.insert(needed).inserted {
+            guard let template = catalog.parts[needed] else {
+                let names = catalog.parts.keys.sorted().joined(separator: ", ")
+                throw asker.error(1, "there is no part \(needed); there are: \(names)")
+            }
+            variables = try variables.adding(picksOf: template)
+            let file = try template.filled(with: variables)
+            try file.allow(Part.keys + ["symptom", "proof", "report"])
+            parts.append(try Part(file))
+            shared.merge(try Symptom.named(in: file)) { $1 }
+        }
+        faults = try templates.map { fault throws(DrillError) in
+            try Fault(fault.file.filled(with: variables.adding(picksOf: fault.file)))
+        }
+        symptoms = try faults.map { fault throws(DrillError) in try fault.symptom(among: shared) }
+        (self.name, ownParts) = (name, parts + faults.map(\.part))
+        protections = try catalog.protections(with: variables)
+    }
+
+    /// The application's.
+    package var namespace: String { application.namespace }
+
+    /// What would get rid of any symptom by removing a protection of the application or of the cluster.
+    package var commonLazyRepairs: [String] {
+        ([application.part] + protections).flatMap(\.lazyRepairs)
+    }
+
+    /// The states of the protections that only come with a fault.
+    package var plantedProtections: [String] {
+        faults.flatMap(\.part.protections).map { LabText.oneLine($0.state) }
+    }
+
+    /// The command that replaces the application's pods.
+    package var restart: String { application.restart }
+
+    /// The script that makes the working application.
+    package var preparation: String {
+        var dice = Dice(seed: name.seed, for: "oddities " + name.codes.joined())
+        let oddities = dice.shuffled(application.oddities).prefix(
+            name.level > 1 ? Self.oddities : 0)
+        return script(
+            ownParts.flatMap(\.preparation) + application.startUp + oddities
+                + protections.flatMap(\.preparation))
+    }
+
+    /// The script that breaks it. The front fault comes last, since it may stop kubectl.
+    package var planting: String { script(faults.reversed().flatMap(\.plant)) }
+
+    var trial: [String] { parts.flatMap(\.functions) + parts.reversed().flatMap(\.trial) }
+
+    private func script(_ pieces: [String]) -> String {
+        (parts.flatMap(\.functions) + pieces).joined(separator: "\n")
+    }
+}
