@@ -35,7 +35,8 @@ func optimization(of name: String, in tier: String) -> [SwiftSetting] {
 
 /// These have a folder `Embedded`, which `Scripts/embed.sh` turns into `Embedded.swift`.
 let withEmbeddedFiles = [
-    "API", "APIServer", "Cluster", "ImageCatalog", "Ingress", "JQ", "Kubectl", "LoadBalancer",
+    "API", "APIServer", "CertManager", "Cluster", "ImageCatalog", "Ingress", "JQ", "Kubectl",
+    "LoadBalancer",
     "LogCollection", "Metrics", "PublicFiles", "Scheduler", "Settings", "Storage",
 ]
 
@@ -207,6 +208,7 @@ let addOns: [Target] =
     + component("AddOnSupport", in: "AddOns", imports: inContainer, tests: nil)
     + component("PromQL", in: "AddOns", imports: ["API", "Encoding"], testdata: ["testdata"])
     + addOn("Ingress", ["Digests", "PKI"]) + addOn("LoadBalancer") + addOn("Storage")
+    + addOn("CertManager", ["PKI"])
     + addOn("Metrics", ["PKI", "PromQL"]) + addOn("LogCollection") + addOn("PublicFiles")
 
 /// An add-on that runs as pods; the sessions in `SessionTests` test it.
@@ -253,7 +255,8 @@ let world: [Target] =
             "Digests", "Encoding", "Etcd", "Kubectl", "Kubelet", "Machine", "NodeTools", "PKI",
             "PodNetwork",
             "Proxy", "Scheduler", "Settings", "Simulation", "Userland", "Etcdctl",
-            "AddOnSupport", "Ingress", "LoadBalancer", "LogCollection", "Metrics", "Storage",
+            "AddOnSupport", "CertManager", "Ingress", "LoadBalancer", "LogCollection", "Metrics",
+            "Storage",
             "Databases", "Docker", "Helm", "ImageCatalog", "Kinds", "PublicFiles",
             "UserFiles", "CSQLite", grdb,
         ], tests: ["ManifestFuzz"])

@@ -241,7 +241,8 @@ class PlatformTests(InFolder):
 
     def test_a_stand_in_is_named_only_by_a_failed_check_and_by_lint(self):
         script = "helm install r oci://docker.io/bitnamicharts/redis >&-; openssl genrsa 4096 &>/dev/null"
-        script += "; curl -s https://github.com/cert-manager/cert-manager/releases/download/v1.16.2/cert-manager.yaml"
+        script += "; curl -s https://raw.githubusercontent.com/kubernetes/autoscaler/master"
+        script += "/vertical-pod-autoscaler/deploy/vpa-v1-crd-gen.yaml"
         script += "; cat /proc/net/tcp || true"
         checker = "openssl x509 -in /etc/kubernetes/pki/ca.crt -text | grep -q 'Key Usage'"
         files = {"setup.sh": script, "step.md": "Go.", "verify.sh": checker}
@@ -250,7 +251,7 @@ class PlatformTests(InFolder):
         self.assertNotIn("stand-in", opened)
         for shown in [checked, self.kubarium("lint", "s", code=1)]:
             self.assertRegex(
-                shown, "(?s)stand-in for the chart redis.*Ed25519.*cert-manager.*/proc/net/tcp.*x509 -text"
+                shown, "(?s)stand-in for the chart redis.*Ed25519.*vpa.*/proc/net/tcp.*x509 -text"
             )
 
     def test_a_checker_that_passes_names_a_gap_that_the_set_up_has_met_before(self):

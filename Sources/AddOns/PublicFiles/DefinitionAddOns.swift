@@ -1,24 +1,15 @@
 import API
 package import AddOnSupport
 
-/// Differs: cert-manager and the VerticalPodAutoscaler have only their kinds, without
-/// schemas; no controller acts on their objects.
 extension AddOn {
-    /// The add-ons that exercises install for their objects alone.
-    package static let withoutControllers = [
-        AddOn(
-            "cert-manager",
-            url:
-                "https://github.com/cert-manager/cert-manager/releases/latest/download/cert-manager.yaml",
-            manifest: kinds(
-                of: "cert-manager.io", ["Certificate cert", "CertificateRequest", "Issuer"],
-                global: "ClusterIssuer") + certManagerNamespace),
-        AddOn(
-            "vpa",
-            url:
-                "https://raw.githubusercontent.com/kubernetes/autoscaler/master/vertical-pod-autoscaler/deploy/vpa-v1-crd-gen.yaml",
-            manifest: kinds(of: "autoscaling.k8s.io", ["VerticalPodAutoscaler vpa"])),
-    ]
+    /// Exercises install it for its objects alone.
+    ///
+    /// Differs: the VerticalPodAutoscaler has only its kind, without a schema; no controller acts on its objects.
+    package static let verticalAutoscaler = AddOn(
+        "vpa",
+        url:
+            "https://raw.githubusercontent.com/kubernetes/autoscaler/master/vertical-pod-autoscaler/deploy/vpa-v1-crd-gen.yaml",
+        manifest: kinds(of: "autoscaling.k8s.io", ["VerticalPodAutoscaler vpa"]))
 
     /// Its program needs the node, and is therefore one of the cluster's own.
     package static let flannel = AddOn(
@@ -31,12 +22,4 @@ extension AddOn {
         "nginx-gateway-fabric-kinds",
         url: "https://raw.githubusercontent.com/nginx/nginx-gateway-fabric/v2.6.7/deploy/crds.yaml",
         manifest: Embedded.chartsNginxGatewayFabricCrdsKinds)
-
-    private static let certManagerNamespace = """
-        ---
-        apiVersion: v1
-        kind: Namespace
-        metadata: {name: cert-manager}
-
-        """
 }

@@ -19,8 +19,7 @@ package struct PublicSite: Sendable {
     private static let otherAddresses = [
         "raw.githubusercontent.com/flannel-io/flannel/Documentation/kube-flannel.yml": "flannel",
         "raw.githubusercontent.com/coreos/flannel/Documentation/kube-flannel.yml": "flannel",
-        "github.com/cert-manager/cert-manager/releases/cert-manager.crds.yaml": "cert-manager",
-        "github.com/jetstack/cert-manager/releases/cert-manager.crds.yaml": "cert-manager",
+        "github.com/jetstack/cert-manager/releases/cert-manager.crds.yaml": "cert-manager-kinds",
         "github.com/jetstack/cert-manager/releases/cert-manager.yaml": "cert-manager",
     ]
 
@@ -54,7 +53,7 @@ package struct PublicSite: Sendable {
         if let addOn = choice.first(where: { $0.url.hasSuffix(end) }) ?? choice.first {
             let manifest = addOn.manifest()
             noteVersion(of: manifest, for: host + path)
-            if AddOn.withoutControllers.contains(where: { $0.name == addOn.name }) {
+            if addOn.name == AddOn.verticalAutoscaler.name {
                 gaps?.note(.standIn("\(addOn.name), without its controllers and schemas"))
             }
             return .text(manifest)

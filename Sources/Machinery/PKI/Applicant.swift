@@ -14,20 +14,31 @@ package struct Applicant: Sendable {
     package init(
         subject: String, privateKey: [UInt8], names: [String] = [], addresses: [String] = []
     ) throws {
+        let attributes = try subject.split(separator: "/").map { part in
+            let halves = part.split(separator: "=", maxSplits: 1).map(String.init)
+            guard subject.hasPrefix("/"), halves.count == 2 else { throw Self.malformedSubject }
+            return (halves[0], halves[1])
+        }
+        try self.init(
+            attributes: attributes, privateKey: privateKey, names: names, addresses: addresses)
+    }
+
+    private static let malformedSubject = PKIError(
+        "the subject must look like /CN=name/O=group, with CN, O, OU, C, ST or L")
+
+    /// `attributes` are the parts of the subject, such as `("CN", "alice")`.
+    package init(
+        attributes: [(String, String)], privateKey: [UInt8], names: [String], addresses: [String]
+    ) throws {
         typealias Types = ASN1ObjectIdentifier.RDNAttributeType
-        let types: [Substring: ASN1ObjectIdentifier] = [
+        let types: [String: ASN1ObjectIdentifier] = [
             "CN": Types.commonName, "O": Types.organizationName, "OU": Types.organizationalUnitName,
             "C": Types.countryName, "ST": Types.stateOrProvinceName, "L": Types.localityName,
         ]
-        self.subject = try DistinguishedName(
-            subject.split(separator: "/").map { part in
-                let halves = part.split(separator: "=", maxSplits: 1)
-                guard subject.hasPrefix("/"), halves.count == 2, let type = types[halves[0]] else {
-                    throw PKIError(
-                        "the subject must look like /CN=name/O=group, with CN, O, OU, C, ST or L")
-                }
-                return RelativeDistinguishedName.Attribute(
-                    type: type, utf8String: String(halves[1]))
+        subject = try DistinguishedName(
+            attributes.map { name, text in
+                guard let type = types[name] else { throw Self.malformedSubject }
+                return RelativeDistinguishedName.Attribute(type: type, utf8String: text)
             })
         key = Certificate.PrivateKey(
             try Curve25519.Signing.PrivateKey(rawRepresentation: privateKey))

@@ -101,7 +101,7 @@ package final class CertificateAuthority: Sendable {
             let certificate = try Certificate(
                 version: .v3, serialNumber: Certificate.SerialNumber(0),
                 publicKey: key.publicKey,
-                notValidBefore: Date(birth.now).addingTimeInterval(-300),
+                notValidBefore: Date(birth.now).addingTimeInterval(-Defaults.backdating.inSeconds),
                 notValidAfter: Date(
                     CertificateAuthority.end(bornAt: birth.now, now: simulation.now)),
                 issuer: name, subject: name, signatureAlgorithm: .ed25519,
@@ -131,6 +131,18 @@ package final class CertificateAuthority: Sendable {
         )
         (self.simulation, birth, random) = (simulation, simulation, simulation.random("openssl"))
         privateKeyPEM = Identity(chain: [], privateKey: key).privateKeyPEM
+    }
+
+    /// The holder of the key in `keyPEM`, who signs their own `request`. It has no certificate yet.
+    package init(selfSigning request: CertificateRequest, keyPEM: String, simulation: Simulation)
+        throws
+    {
+        privateKey = Certificate.PrivateKey(
+            try Curve25519.Signing.PrivateKey(
+                rawRepresentation: PEM.ed25519PrivateKey(keyPEM) ?? []))
+        (certificate, issuer, commonName) = ([], request.request.subject, request.commonName)
+        (self.simulation, birth, random) = (simulation, simulation, simulation.random("openssl"))
+        privateKeyPEM = keyPEM
     }
 
     /// When an authority ends: it is renewed for ten years at a time, with the key it has, before its
@@ -173,19 +185,23 @@ package final class CertificateAuthority: Sendable {
     /// A certificate (DER) for somebody's public key.
     func sign(
         subject: DistinguishedName, key: Certificate.PublicKey, names: [GeneralName],
-        usage: KeyUsage, extended: [ExtendedKeyUsage.Usage], lifetime: Duration
+        usage: KeyUsage, extended: [ExtendedKeyUsage.Usage], lifetime: Duration,
+        backdating: Duration = Defaults.backdating
     ) throws(PKIError) -> [UInt8] {
         let now = Date(simulation.now)
         do {
             return try Certificate(
                 version: .v3, serialNumber: Certificate.SerialNumber(bytes: serial()),
-                publicKey: key, notValidBefore: now.addingTimeInterval(-300),
+                publicKey: key, notValidBefore: now.addingTimeInterval(-backdating.inSeconds),
                 notValidAfter: now.addingTimeInterval(lifetime.inSeconds), issuer: issuer,
                 subject: subject, signatureAlgorithm: .ed25519,
                 extensions: try Certificate.Extensions {
                     if usage != KeyUsage() { Critical(usage) }
                     if !extended.isEmpty { try ExtendedKeyUsage(extended) }
-                    Critical(BasicConstraints.notCertificateAuthority)
+                    Critical(
+                        usage.keyCertSign
+                            ? BasicConstraints.isCertificateAuthority(maxPathLength: nil)
+                            : .notCertificateAuthority)
                     // Without it Python 3.13 and later refuse the certificate.
                     AuthorityKeyIdentifier(
                         keyIdentifier: SubjectKeyIdentifier(hash: privateKey.publicKey)

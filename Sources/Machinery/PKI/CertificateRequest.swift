@@ -12,7 +12,10 @@ package struct CertificateRequest: Sendable {
     package let dnsNames: [String]
     /// Dotted quads.
     package let addresses: [String]
-    fileprivate let request: CertificateSigningRequest
+    let request: CertificateSigningRequest
+
+    /// The whole subject, for a comparison with another.
+    package var subject: String { request.subject.description }
 
     /// Parses base64 of PEM text, as `spec.request` of a CertificateSigningRequest holds it; nil if
     /// the request is malformed or not signed with its own key.
@@ -61,16 +64,17 @@ extension CertificateAuthority {
     ///
     /// `usages` are those of `spec.usages`: `client auth`, `server auth`, `digital signature`, ...
     package func sign(
-        _ wish: CertificateRequest, usages: [String], lifetime: Duration
+        _ wish: CertificateRequest, usages: [String], lifetime: Duration, isAuthority: Bool = false,
+        backdating: Duration = Defaults.backdating
     ) throws(PKIError) -> [UInt8] {
         try sign(
             subject: wish.request.subject, key: wish.request.publicKey,
             names: Self.generalNames(wish.dnsNames, wish.addresses),
             usage: KeyUsage(
                 digitalSignature: usages.contains("digital signature"),
-                keyEncipherment: usages.contains("key encipherment")),
+                keyEncipherment: usages.contains("key encipherment"), keyCertSign: isAuthority),
             extended: (usages.contains("server auth") ? [.serverAuth] : [])
                 + (usages.contains("client auth") ? [.clientAuth] : []),
-            lifetime: lifetime)
+            lifetime: lifetime, backdating: backdating)
     }
 }

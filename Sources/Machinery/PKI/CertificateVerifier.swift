@@ -126,6 +126,8 @@ package struct CertificateVerifier: Sendable {
     private func checkPath(
         from leaf: Certificate, through intermediates: ArraySlice<Certificate>, at date: Date
     ) throws(Failure) {
+        // A self-signed certificate can be trusted as it is, even if it is no authority.
+        if leaf.subject == leaf.issuer, roots.contains(leaf) { return }
         var current = leaf
         for _ in 0..<Defaults.chainDepthMax {
             if let root = roots.first(where: { signs($0, current) }) {

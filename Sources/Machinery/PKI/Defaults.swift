@@ -6,6 +6,8 @@ package enum Defaults {
     package static let authorityLifetime: Duration = .hours(24 * 365 * 10)
     /// Source: kubeadm, one year.
     package static let leafLifetime: Duration = .hours(24 * 365)
+    /// How long before its issue a certificate becomes valid. Source: kubeadm and the CSR signers.
+    package static let backdating: Duration = .minutes(5)
     /// How far an issuer's clock may be ahead of the cluster's: a busy cluster lags behind the wall
     /// clock, and clients use new certificates at once.
     static let clockSkew: Duration = .minutes(1)

@@ -8,7 +8,7 @@ package enum UnsimulatedKinds {
         case "gateway.networking.k8s.io":
             !["GatewayClass", "Gateway", "HTTPRoute", "ReferenceGrant"].contains(kind.kind)
         case "gateway.nginx.org": kind.kind != "NginxProxy"
-        case "traefik.io", "cert-manager.io", "autoscaling.k8s.io": true
+        case "traefik.io", "autoscaling.k8s.io": true
         default: false
         }
     }

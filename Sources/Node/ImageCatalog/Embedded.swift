@@ -23,6 +23,12 @@ ghcr.io/nginx/nginx-gateway-fabric/nginx:
   tags: '2.[0-6].[0-9]'
   bin: nginx-agent
   entrypoint: /usr/bin/nginx-agent
+quay.io/jetstack/cert-manager-controller:
+  is: part of an add-on
+  mb: 25
+  tags: 'v1.[0-19].[0-5]'
+  bin: cert-manager-controller
+  entrypoint: /usr/bin/cert-manager-controller
 quay.io/metallb/controller:
   is: part of an add-on
   mb: 30
@@ -847,6 +853,12 @@ zookeeper: {from: .standIn, ports: 2181, tags: '3.[4-9].[0-14]'}
 cassandra: {from: .standIn, ports: 9042, tags: '[3-5].[0-11].[0-19]'}
 influxdb: {from: .standIn, ports: 8086, tags: '[1-2].[0-11].[0-12]'}
 nats: {from: .standIn, ports: 4222 8222, tags: '2.[0-12].[0-29]'}
+quay.io/jetstack/cert-manager-cainjector:
+  from: .agent
+  tags: 'v1.[0-19].[0-5]'
+quay.io/jetstack/cert-manager-webhook:
+  from: .agent
+  tags: 'v1.[0-19].[0-5]'
 
 """###
     static let `imagesSystems`: String = ###"""

@@ -1,4 +1,5 @@
 package import AddOnSupport
+import CertManager
 import ContainerRuntime
 import Encoding
 import Ingress
@@ -23,7 +24,8 @@ package enum AddOns {
                 url:
                     "https://raw.githubusercontent.com/projectcalico/calico/v3.25.0/manifests/calico.yaml",
                 manifest: Embedded.calico),
-        ] + AddOn.withoutControllers + [.flannel, .gatewayAPI, .gatewayFabric]
+            .certManager, .verticalAutoscaler, .flannel, .gatewayAPI, .gatewayFabric,
+        ]
 
     /// The add-on of this name. **Throws** a sentence that lists the names.
     package static func named(_ name: String) throws(ClusterError) -> AddOn {

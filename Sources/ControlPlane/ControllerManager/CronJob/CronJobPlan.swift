@@ -62,7 +62,7 @@ enum CronJobPlan {
         var annotations = template["metadata"]["annotations"].stringMap ?? [:]
         annotations["batch.kubernetes.io/cronjob-scheduled-timestamp"] = CivilTime(time).rfc3339
         job.metadata.annotations = annotations
-        job.metadata.ownerReferences = [controllerReference(to: owner)]
+        job.metadata.ownerReferences = [OwnerReference(controller: owner)]
         job.value["spec"] = template["spec"]
         return job
     }

@@ -71,7 +71,7 @@ struct ReplicaSetHistory: Sendable {
         set.metadata.labels = template.metadata.labels
         set.metadata.labels[DeploymentNames.hashLabel] = hash
         set.metadata.annotations = annotations(of: nil, revision: nextRevision)
-        set.metadata.ownerReferences = [controllerReference(to: deployment)]
+        set.metadata.ownerReferences = [OwnerReference(controller: deployment)]
         let total = oldSets.reduce(0) { $0 + $1.spec.replicas }
         set.spec.replicas = RolloutPlan.newSize(deployment, new: 0, all: total)
         if deployment.spec.minReadySeconds > 0 {

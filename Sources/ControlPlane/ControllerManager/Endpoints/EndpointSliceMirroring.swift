@@ -96,7 +96,7 @@ struct EndpointSliceMirroring: Reconciler {
         slice.metadata.labels = endpoints.metadata.labels
         slice.metadata.labels[EndpointSliceReconciler.managedBy] = manager
         slice.metadata.labels[EndpointSliceReconciler.serviceName] = endpoints.metadata.name
-        slice.metadata.ownerReferences = [controllerReference(to: endpoints)]
+        slice.metadata.ownerReferences = [OwnerReference(controller: endpoints)]
         slice.addressType = type
         slice.endpoints = Array(mirrored.prefix(Defaults.mirroredEndpointsMax))
         slice.ports = subset.ports.map { port in

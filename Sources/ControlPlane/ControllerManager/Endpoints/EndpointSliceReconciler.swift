@@ -91,7 +91,7 @@ struct EndpointSliceReconciler: Reconciler {
         labels[serviceName] = service.metadata.name
         labels[ServiceEndpoints.headlessLabel] = service.spec.isHeadless ? "" : nil
         slice.metadata.labels = labels
-        slice.metadata.ownerReferences = [controllerReference(to: service)]
+        slice.metadata.ownerReferences = [OwnerReference(controller: service)]
         slice.addressType = "IPv4"
         slice.value["endpoints"] = []
         // Slices, unlike Endpoints, name a port even when its name is empty.

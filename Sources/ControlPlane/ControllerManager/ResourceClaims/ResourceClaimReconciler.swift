@@ -127,7 +127,7 @@ struct ResourceClaimReconciler: Reconciler {
         claim.metadata.labels = meant.labels
         claim.metadata.annotations = meant.annotations
         claim.metadata.annotations[Self.podClaimName] = name
-        claim.metadata.ownerReferences = [controllerReference(to: pod)]
+        claim.metadata.ownerReferences = [OwnerReference(controller: pod)]
         claim.value["spec"] = found.value["spec"]["spec"]
         return try await client.create(claim)
     }

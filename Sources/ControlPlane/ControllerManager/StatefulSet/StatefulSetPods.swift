@@ -42,7 +42,7 @@ extension StatefulSet {
             claim.metadata.labels = labels
             claim.metadata.annotations = template.metadata.annotations
             claim.spec = template.spec
-            if deletesClaims { claim.metadata.ownerReferences = [controllerReference(to: self)] }
+            if deletesClaims { claim.metadata.ownerReferences = [OwnerReference(controller: self)] }
             return claim
         }
     }
@@ -63,9 +63,9 @@ extension StatefulSet {
         let isWanted = ordinal(of: pod).map(ordinals.contains) ?? false
         var owned = claim
         if !isWanted, deletesClaimsWhenScaled {
-            owned.metadata.ownerReferences = others + [controllerReference(to: pod)]
+            owned.metadata.ownerReferences = others + [OwnerReference(controller: pod)]
         } else if deletesClaims {
-            owned.metadata.ownerReferences = others + [controllerReference(to: self)]
+            owned.metadata.ownerReferences = others + [OwnerReference(controller: self)]
         } else {
             owned.metadata.ownerReferences = others
         }

@@ -55,7 +55,7 @@ struct EphemeralVolumes: Reconciler {
         for member in ["labels", "annotations"] {
             claim.value["metadata"][member] = template["metadata"][member]
         }
-        claim.metadata.ownerReferences = [controllerReference(to: pod)]
+        claim.metadata.ownerReferences = [OwnerReference(controller: pod)]
         do { try await client.create(claim) } catch {
             if error.reason != .alreadyExists { throw error }
         }

@@ -46,7 +46,7 @@ struct Ownership<Owner: APIObject>: Sendable {
     }
 
     private func adopt<Kind: APIObject>(_ object: Kind) async throws(Status) -> Kind {
-        let references = object.metadata.ownerReferences + [controllerReference(to: owner)]
+        let references = object.metadata.ownerReferences + [OwnerReference(controller: owner)]
         return try await patch(object, references)
     }
 

@@ -18,7 +18,7 @@ struct PodControl: Sendable {
         metadata.labels = template.metadata.labels
         metadata.annotations = template.metadata.annotations
         metadata.finalizers = template.metadata.finalizers
-        metadata.ownerReferences = [controllerReference(to: owner)]
+        metadata.ownerReferences = [OwnerReference(controller: owner)]
         pod.metadata = metadata
         pod.spec = template.spec
         return pod
@@ -62,13 +62,4 @@ struct PodControl: Sendable {
     static func isNamespaceTerminating(_ error: Status) -> Bool {
         error.details?.causes.contains { $0.reason == "NamespaceTerminating" } ?? false
     }
-}
-
-/// The reference by which `owner` controls what it makes.
-func controllerReference<Owner: APIObject>(to owner: Owner) -> OwnerReference {
-    OwnerReference([
-        "apiVersion": .string(Owner.resource.groupVersion.description),
-        "kind": .string(Owner.kind), "name": .string(owner.metadata.name),
-        "uid": .string(owner.metadata.uid), "controller": true, "blockOwnerDeletion": true,
-    ])
 }

@@ -93,7 +93,7 @@ struct Revisions<Owner: RevisionedObject>: Sendable {
         new.metadata.labels = labels
         new.metadata.annotations = owner.metadata.annotations
         new.metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"] = nil
-        new.metadata.ownerReferences = [controllerReference(to: owner)]
+        new.metadata.ownerReferences = [OwnerReference(controller: owner)]
         new.data = data
         new.revision = revision
         do { try await client.create(new) } catch {

@@ -20,4 +20,13 @@ package struct ObjectMeta: ValueView {
 package struct OwnerReference: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
+
+    /// The reference by which `owner` controls what it makes.
+    package init<Owner: APIObject>(controller owner: Owner) {
+        value = [
+            "apiVersion": .string(Owner.resource.groupVersion.description),
+            "kind": .string(Owner.kind), "name": .string(owner.metadata.name),
+            "uid": .string(owner.metadata.uid), "controller": true, "blockOwnerDeletion": true,
+        ]
+    }
 }

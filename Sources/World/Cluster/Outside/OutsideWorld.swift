@@ -1,3 +1,4 @@
+import CertManager
 import Ingress
 import AddOnSupport
 import Encoding
@@ -46,7 +47,10 @@ final class OutsideWorld: Sendable {
         addOns =
             AddOns.all.map { $0.fitting(topology) }
             + (topology.has(.addOnManifests)
-                ? [.ingressNginxOnBareMetal, .gatewayFabricKinds, .gatewayFabric2Kinds]
+                ? [
+                    .ingressNginxOnBareMetal, .gatewayFabricKinds, .gatewayFabric2Kinds,
+                    .certManagerKinds,
+                ]
                     + AddOn.gatewayFabricVariants : [])
         simulation = network.simulation
         hasChartsOfRelease3 = Confined(network.simulation, false)

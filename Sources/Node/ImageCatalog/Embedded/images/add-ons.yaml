@@ -18,6 +18,12 @@ ghcr.io/nginx/nginx-gateway-fabric/nginx:
   tags: '2.[0-6].[0-9]'
   bin: nginx-agent
   entrypoint: /usr/bin/nginx-agent
+quay.io/jetstack/cert-manager-controller:
+  is: part of an add-on
+  mb: 25
+  tags: 'v1.[0-19].[0-5]'
+  bin: cert-manager-controller
+  entrypoint: /usr/bin/cert-manager-controller
 quay.io/metallb/controller:
   is: part of an add-on
   mb: 30

@@ -73,3 +73,9 @@ zookeeper: {from: .standIn, ports: 2181, tags: '3.[4-9].[0-14]'}
 cassandra: {from: .standIn, ports: 9042, tags: '[3-5].[0-11].[0-19]'}
 influxdb: {from: .standIn, ports: 8086, tags: '[1-2].[0-11].[0-12]'}
 nats: {from: .standIn, ports: 4222 8222, tags: '2.[0-12].[0-29]'}
+quay.io/jetstack/cert-manager-cainjector:
+  from: .agent
+  tags: 'v1.[0-19].[0-5]'
+quay.io/jetstack/cert-manager-webhook:
+  from: .agent
+  tags: 'v1.[0-19].[0-5]'

@@ -1,0 +1,192 @@
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: certificates.cert-manager.io
+  labels: {app: cert-manager, app.kubernetes.io/name: cert-manager}
+spec:
+  group: cert-manager.io
+  scope: Namespaced
+  names: {kind: Certificate, plural: certificates, shortNames: [cert, certs], categories: [cert-manager]}
+  versions:
+  - name: v1
+    served: true
+    storage: true
+    subresources: {status: {}}
+    additionalPrinterColumns:
+    - {name: Ready, type: string, jsonPath: '.status.conditions[?(@.type=="Ready")].status'}
+    - {name: Secret, type: string, jsonPath: .spec.secretName}
+    - {name: Issuer, type: string, priority: 1, jsonPath: .spec.issuerRef.name}
+    - {name: Status, type: string, priority: 1, jsonPath: '.status.conditions[?(@.type=="Ready")].message'}
+    - {name: Age, type: date, jsonPath: .metadata.creationTimestamp}
+    schema:
+      openAPIV3Schema:
+        type: object
+        description: Asks for a Secret with a private key and a signed certificate. cert-manager renews it before it expires.
+        properties:
+          spec:
+            type: object
+            description: What the certificate is to say, who signs it, and where it goes.
+            required: [issuerRef, secretName]
+            x-kubernetes-validations:
+            - rule: has(self.commonName) || has(self.literalSubject) || has(self.dnsNames) || has(self.uris) || has(self.ipAddresses) || has(self.emailAddresses) || has(self.otherNames)
+              message: at least one of commonName (from the commonName field or from a literalSubject), dnsNames, uriSANs, ipAddresses, emailSANs or otherNames must be set
+            - rule: "!has(self.renewBefore) || duration(self.renewBefore) < duration(has(self.duration) ? self.duration : '2160h')"
+              message: certificate duration must be greater than renewBefore
+            - rule: "!has(self.renewBefore) || !has(self.renewBeforePercentage)"
+              message: renewBefore and renewBeforePercentage are mutually exclusive and cannot both be set
+            properties:
+              secretName: {type: string, minLength: 1, description: 'The Secret that gets tls.crt, tls.key and ca.crt, in the namespace of the Certificate.'}
+              commonName: {type: string, maxLength: 64, description: The common name (CN) of the subject. TLS clients look at dnsNames instead.}
+              dnsNames: {type: array, items: {type: string}, description: The host names for which the certificate is valid.}
+              ipAddresses: {type: array, items: {type: string}, description: The IP addresses for which the certificate is valid.}
+              issuerRef:
+                type: object
+                description: The issuer that is to sign.
+                required: [name]
+                x-kubernetes-validations:
+                - rule: "!has(self.kind) || has(self.group) && !(self.group in ['', 'cert-manager.io']) || self.kind in ['', 'Issuer', 'ClusterIssuer']"
+                  message: kind must be one of Issuer or ClusterIssuer
+                properties:
+                  name: {type: string, minLength: 1, description: The issuer's name.}
+                  kind: {type: string, maxLength: 63, description: 'Issuer, which is the default, or ClusterIssuer.'}
+                  group: {type: string, maxLength: 253, description: The default is cert-manager.io.}
+              duration:
+                type: string
+                maxLength: 64
+                description: How long the certificate is valid, such as 720h. The default is 90 days, and the least is 1h.
+                x-kubernetes-validations:
+                - {rule: "duration(self) >= duration('1h')", message: certificate duration must be greater than 1h0m0s}
+              isCA: {type: boolean, description: Whether the certificate may sign others.}
+              usages:
+                type: array
+                description: What the key may be used for. The default is digital signature and key encipherment.
+                items:
+                  type: string
+                  enum: [signing, digital signature, content commitment, key encipherment, key agreement, data encipherment, cert sign,
+                    crl sign, encipher only, decipher only, any, server auth, client auth, code signing, email protection, s/mime,
+                    ipsec end system, ipsec tunnel, ipsec user, timestamping, ocsp signing, microsoft sgc, netscape sgc]
+              renewBefore:
+                type: string
+                maxLength: 64
+                description: How long before its end the certificate is renewed. The default is a third of its duration.
+                x-kubernetes-validations:
+                - {rule: "duration(self) >= duration('5m')", message: certificate renewBefore must be greater than 5m0s}
+              renewBeforePercentage: {type: integer, format: int32, minimum: 1, maximum: 99, description: 'The same as renewBefore, as a share of the duration.'}
+              revisionHistoryLimit: {type: integer, format: int32, minimum: 1, description: How many CertificateRequests are kept. The default is 1.}
+              subject:
+                type: object
+                description: The parts of the subject besides its common name.
+                properties:
+                  organizations: {type: array, items: {type: string}, description: The organizations (O).}
+                  organizationalUnits: {type: array, items: {type: string}, description: The organizational units (OU).}
+                  countries: {type: array, items: {type: string}, description: The countries (C).}
+                  provinces: {type: array, items: {type: string}, description: The states or provinces (ST).}
+                  localities: {type: array, items: {type: string}, description: The cities (L).}
+                  postalCodes: {type: array, items: {type: string}, description: The postal codes. Not simulated.}
+                  streetAddresses: {type: array, items: {type: string}, description: The street addresses. Not simulated.}
+                  serialNumber: {type: string, description: The serial number in the subject. Not simulated.}
+              privateKey:
+                type: object
+                description: How the private key is made. In Kubarium, every key is Ed25519 in PKCS8.
+                properties:
+                  algorithm: {type: string, enum: [RSA, ECDSA, Ed25519], description: The kind of key.}
+                  encoding: {type: string, enum: [PKCS1, PKCS8], description: The format of tls.key.}
+                  size: {type: integer, description: The bits of an RSA or ECDSA key.}
+                  rotationPolicy: {type: string, enum: [Never, Always], description: Whether a renewal makes a new key. The default is Always.}
+              secretTemplate:
+                type: object
+                description: What cert-manager adds to the metadata of the Secret.
+                properties:
+                  labels: {type: object, additionalProperties: {type: string}, description: Labels for the Secret.}
+                  annotations:
+                    type: object
+                    maxProperties: 256
+                    additionalProperties: {type: string}
+                    description: Annotations for the Secret.
+                    x-kubernetes-validations:
+                    - {rule: "self.all(key, !key.startsWith('cert-manager.io/'))", message: cert-manager.io/* annotations are not allowed}
+              emailAddresses: {type: array, items: {type: string}, description: Not simulated.}
+              uris: {type: array, items: {type: string}, description: Not simulated.}
+              literalSubject: {type: string, description: Not simulated.}
+              signatureAlgorithm: {type: string, description: Not simulated.}
+              encodeUsagesInRequest: {type: boolean, description: Not simulated.}
+              keystores: {type: object, x-kubernetes-preserve-unknown-fields: true, description: Not simulated.}
+              nameConstraints: {type: object, x-kubernetes-preserve-unknown-fields: true, description: Not simulated.}
+              otherNames: {type: array, items: {type: object, x-kubernetes-preserve-unknown-fields: true}, description: Not simulated.}
+              additionalOutputFormats: {type: array, items: {type: object, x-kubernetes-preserve-unknown-fields: true}, description: Not simulated.}
+          status:
+            type: object
+            description: The state of the certificate in the Secret.
+            properties:
+              conditions: %CONDITIONS%
+              notBefore: {type: string, format: date-time, description: When the certificate became valid.}
+              notAfter: {type: string, format: date-time, description: When it expires.}
+              renewalTime: {type: string, format: date-time, description: When cert-manager will replace it.}
+              revision: {type: integer, description: How many certificates have been issued.}
+              nextPrivateKeySecretName: {type: string, description: The temporary Secret with the key that is being signed.}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: certificaterequests.cert-manager.io
+  labels: {app: cert-manager, app.kubernetes.io/name: cert-manager}
+spec:
+  group: cert-manager.io
+  scope: Namespaced
+  names: {kind: CertificateRequest, plural: certificaterequests, shortNames: [cr, crs], categories: [cert-manager]}
+  versions:
+  - name: v1
+    served: true
+    storage: true
+    subresources: {status: {}}
+    additionalPrinterColumns:
+    - {name: Approved, type: string, jsonPath: '.status.conditions[?(@.type=="Approved")].status'}
+    - {name: Denied, type: string, jsonPath: '.status.conditions[?(@.type=="Denied")].status'}
+    - {name: Ready, type: string, jsonPath: '.status.conditions[?(@.type=="Ready")].status'}
+    - {name: Issuer, type: string, jsonPath: .spec.issuerRef.name}
+    - {name: Status, type: string, priority: 1, jsonPath: '.status.conditions[?(@.type=="Ready")].message'}
+    - {name: Age, type: date, jsonPath: .metadata.creationTimestamp}
+    schema:
+      openAPIV3Schema:
+        type: object
+        description: Asks an issuer to sign one key once. cert-manager makes one for each revision of a Certificate.
+        properties:
+          spec:
+            type: object
+            description: What is to be signed, and by whom.
+            required: [issuerRef, request]
+            properties:
+              request: {type: string, format: byte, description: 'A certificate signing request, as PEM in base64.'}
+              issuerRef:
+                type: object
+                description: The issuer that is to sign.
+                required: [name]
+                x-kubernetes-validations:
+                - rule: "!has(self.kind) || has(self.group) && !(self.group in ['', 'cert-manager.io']) || self.kind in ['', 'Issuer', 'ClusterIssuer']"
+                  message: kind must be one of Issuer or ClusterIssuer
+                properties:
+                  name: {type: string, minLength: 1, description: The issuer's name.}
+                  kind: {type: string, maxLength: 63, description: 'Issuer, which is the default, or ClusterIssuer.'}
+                  group: {type: string, maxLength: 253, description: The default is cert-manager.io.}
+              duration:
+                type: string
+                maxLength: 64
+                description: How long the certificate is valid, such as 720h. The default is 90 days, and the least is 1h.
+                x-kubernetes-validations:
+                - {rule: "duration(self) >= duration('1h')", message: certificate duration must be greater than 1h0m0s}
+              isCA: {type: boolean, description: Whether the certificate may sign others.}
+              usages:
+                type: array
+                description: What the key may be used for. The default is digital signature and key encipherment.
+                items:
+                  type: string
+                  enum: [signing, digital signature, content commitment, key encipherment, key agreement, data encipherment, cert sign,
+                    crl sign, encipher only, decipher only, any, server auth, client auth, code signing, email protection, s/mime,
+                    ipsec end system, ipsec tunnel, ipsec user, timestamping, ocsp signing, microsoft sgc, netscape sgc]
+          status:
+            type: object
+            description: The answer of the issuer.
+            properties:
+              conditions: %CONDITIONS%
+              certificate: {type: string, format: byte, description: 'The signed certificate, as PEM in base64.'}
+              ca: {type: string, format: byte, description: 'The certificate of the root CA, as PEM in base64.'}
