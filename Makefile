@@ -90,6 +90,7 @@ soak: build
 	@.build/release/kubarium soak --requests --seeds $(or $(REQUEST_SEEDS),180)
 	@.build/release/kubarium soak --manifests --seeds $(or $(MANIFEST_SEEDS),200)
 	@.build/release/kubarium lint --faults --drills $(or $(DRILLS),1000)
+	@.build/release/kubarium lint --tasks --drills $(or $(TASKS),1000)
 	@FAILOVER_SEEDS=$(or $(FAILOVER_SEEDS),60) Scripts/test.sh --filter SessionTests.FailoverTests/faults
 
 interop: build

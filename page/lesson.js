@@ -66,18 +66,21 @@ function task(lesson, run) {
       word(kind === "lab" ? "Next lab" : "Another drill", "next"),
       lesson.offersOptional && word("Optional steps", "optional"),
     ];
-    const done = say(kind === "lab" ? "The lab is done." : "The shop works again.");
+    const done = say(kind === "lab" ? "The lab is done." : "All works as it should.");
     return [el("p.good", `✓ ${done}`), el("div.row", onward)];
   }
   if (goals && judge !== "goals") {
-    const label = judge === "reading" ? "Go on" : kind === "lab" ? "Check the step" : "Check the repair";
+    const work = judge === "parts" ? "Check my work" : "Check the repair";
+    const label = judge === "reading" ? "Go on" : kind === "lab" ? "Check the step" : work;
+    const isMarkdown = judge === "reading" || judge === "checker";
     const onclick = () =>
       confirm(say("With the solution, this step brings no points. Show it?")) && run("solution", true);
     return [
       el("p", line(task)),
+      judge === "parts" && el("ul.checklist", { key: "parts" }, goals.checklist.map(goalItem)),
       ...goals.missing.map((text) => el("p.goals", el("small", line(text)))),
       el("div.row", word(label, "check"), examWords, solution === "" && el("button", { onclick }, say("Solution"))),
-      ...hints.map((hint) => (judge === "trial" ? el("p.hint", line(hint)) : el("div.hint", blocks(hint)))),
+      ...hints.map((hint) => (isMarkdown ? el("div.hint", blocks(hint)) : el("p.hint", line(hint)))),
     ];
   }
   if (!goals) return [el("p", line(task))];

@@ -112,7 +112,7 @@ export type Section = {
   question: Question | null;
   hints?: string[];
   /** What finishes the open step: its goals by themselves, or `check`. */
-  judge?: "goals" | "trial" | "checker" | "reading";
+  judge?: "goals" | "trial" | "parts" | "checker" | "reading";
   /** A scenario's solution as Markdown; empty until the learner has asked for it. */
   solution?: string;
   goals?: { count: number; reached: number; missing: string[]; checklist: Goal[] };
@@ -126,7 +126,7 @@ export type Goal = {
 };
 export type Lesson = {
   lab: LabKey;
-  kind: "lab" | "drill" | "exam";
+  kind: "lab" | "drill" | "task" | "exam";
   /** What names it at the prompt. */
   label: string;
   title: string;
@@ -271,6 +271,8 @@ export type Incoming = {
   welcome: {
     labs: Lab[];
     topics: string[];
+    competencies: { name: string; title: string }[];
+    curricula: string[];
     now: number;
     code?: string;
     token?: string;
@@ -351,7 +353,7 @@ export type Outgoing = {
   "free-absent": undefined;
   announce: string;
   tell: { name: string; text: string };
-  exam: { tasks: number; minutes: number; level: number };
+  exam: { tasks: number; minutes: number; level: number; curriculum?: string };
   "end-exam": undefined;
   grade: undefined;
   lab: LabKey;

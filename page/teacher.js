@@ -75,7 +75,9 @@ function showGrades(text) {
 }
 
 connection.on({
-  welcome({ labs, code }) {
+  welcome({ labs, code, curricula }) {
+    const papers = curricula.map((name) => el("option", { value: name }, name.toUpperCase()));
+    update($("#curriculum"), [el("option", { value: "" }, say("repairs only")), ...papers]);
     $("main").hidden = false;
     $("#who").textContent = code ? say("Join at {0} with code {1}", location.origin, code) : say("Join at {0}", location.origin);
     showLabs(labs);
@@ -109,8 +111,13 @@ connection.on({
 onSubmit("#labs", () => connection.send("lab", chosenLab()));
 onSubmit("#exam", () => {
   const [tasks, minutes, level] = ["#tasks", "#minutes", "#level"].map((input) => Number($(input).value));
-  if (confirm(say("Start the exam now, for everybody?"))) connection.send("exam", { tasks, minutes, level });
+  const exam = { tasks, minutes, level, curriculum: $("#curriculum").value || undefined };
+  if (confirm(say("Start the exam now, for everybody?"))) connection.send("exam", exam);
 });
+$("#curriculum").onchange = () => {
+  const usual = $("#curriculum").value ? ["20", "120", "1"] : ["8", "60", "2"];
+  [$("#tasks").value, $("#minutes").value, $("#level").value] = usual;
+};
 $("#end-exam").onclick = () => confirm(say("End the exam now, for everybody?")) && connection.send("end-exam");
 onSubmit("#announce", () => {
   connection.send("announce", $("#message").value);

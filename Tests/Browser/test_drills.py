@@ -65,3 +65,28 @@ class DrillTests(unittest.TestCase):
             teacher.click("#grade")
             teacher.sees("#grades", r"SOLVED.*Ann +1/2")
             self.assertEqual(ann.errors() + teacher.errors(), [])
+
+    def test_a_building_task_by_the_pages_buttons_and_a_paper_that_follows_a_curriculum(self):
+        with Class() as room, Browser(room.url) as ann, Browser(room.teacher) as teacher:
+            ann.keys("Ann", "\n")
+            ann.sees(".xterm-rows", re.escape(PROMPT))
+            ann.choose("#drills select[aria-label=Competency]", "Network policies")
+            ann.click("#drills button", "Start a task")
+            ann.sees("#heading", "Task: ")
+            ann.click("#task button", "Check my work")
+            ann.sees(".xterm-rows", "earned 0 of 10 points")
+            ann.click("#task .checklist summary")
+            ann.sees("#task .checklist", "expected: .* found: ")
+            ann.look("building")
+            ann.type("skip")
+            ann.sees("#text", "One solution")
+
+            teacher.execute_script("confirm = () => true")
+            teacher.choose("#curriculum", "CKAD")
+            teacher.click("#exam button", "Start an exam")
+            ann.sees("#heading", "task 1 of 20")
+            ann.sees("#countdown", r"^1:5\d:\d\d left$")
+            ann.look("paper")
+            teacher.click("#end-exam")
+            ann.sees(".xterm-rows", "progress --for ckad")
+            self.assertEqual(ann.errors() + teacher.errors(), [])

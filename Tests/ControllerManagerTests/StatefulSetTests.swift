@@ -59,7 +59,7 @@ struct StatefulSetTests {
             var claim = PersistentVolumeClaim(namespace: "default", name: "data")
             // What an earlier policy said is taken back.
             claim.metadata.ownerReferences = [
-                owner == "set" ? OwnerReference(controller: pod) : controllerReference(to: set)
+                owner == "set" ? OwnerReference(controller: pod) : OwnerReference(controller: set)
             ]
             let owned = set.claim(claim, ownedAsPolicySays: pod) ?? claim
             #expect(owned.metadata.ownerReferences.map(\.uid) == [owner].compactMap(\.self))

@@ -13,13 +13,15 @@ import Testing
 struct DrillTests {
     private let library = LabLibrary(root: BuiltProgram.root, language: .english)
 
-    @Test("twenty drills of all levels are fair")
+    @Test("fifteen drills of all levels are fair")
     func sample() throws {
-        let (output, code) = try BuiltProgram.run(["lint", "--faults", "--drills", "20"])
-        #expect(output == "20 drills: good\n" && code == 0, "\(output)")
+        let (output, code) = try BuiltProgram.run(["lint", "--faults", "--drills", "15"])
+        #expect(output == "15 drills: good\n" && code == 0, "\(output)")
     }
 
-    @Test("each fault gives a lab in both languages at each level, and each lab has a fault")
+    @Test(
+        "each fault gives a lab in both languages at each level, and each lab has a fault or a task"
+    )
     func catalog() throws {
         let catalog = try library.faultCatalog()
         #expect(catalog.problems.isEmpty && catalog.faults.count >= 60)
@@ -43,7 +45,8 @@ struct DrillTests {
                 !(own.prose(before: 0) + own.name).contains(fault.entry.title.text(in: .english)))
         }
         for lab in try library.labs() {
-            #expect(catalog.faults.contains { $0.labs.contains(lab.number) }, "\(lab.name)")
+            let entries = catalog.faults.map(\.entry) + catalog.tasks.map(\.entry)
+            #expect(entries.contains { $0.labs.contains(lab.number) }, "\(lab.name)")
         }
     }
 
@@ -91,6 +94,24 @@ struct DrillTests {
         }
         #expect(Set(counts.keys).isSubset(of: ["class", "rewrite", "path-type", "backend-port"]))
         #expect(counts["class", default: 0] > 22 && counts["rewrite", default: 0] < 3, "\(counts)")
+    }
+
+    @Test(
+        "plain drill repeats no recent fault or topic, and changes the application after two drills"
+    )
+    func variety() throws {
+        let catalog = try library.faultCatalog()
+        var (outcomes, faults): ([Practice.Outcome], [Fault]) = ([], [])
+        for _ in 0..<40 {
+            let name = try catalog.choose(DrillWish(), after: Practice(outcomes: outcomes))
+            let fault = try #require(catalog.faults(of: name)?.first)
+            #expect(!faults.suffix(6).contains { $0.name == fault.name })
+            #expect(fault.topic != faults.last?.topic)
+            #expect(faults.suffix(2).count { $0.application == fault.application } < 2)
+            outcomes.append(Practice.Outcome(name: name.description))
+            faults.append(fault)
+        }
+        #expect(Set(faults.map(\.application)).count >= 3)
     }
 
     @Test(

@@ -35,6 +35,55 @@ struct ExamTests {
     }
 
     @Test(
+        "a paper has the proportions of its curriculum, and nothing comes twice",
+        arguments: [("cka", [6, 5, 4, 3, 2]), ("ckad", [5, 4, 4, 4, 3])])
+    func proportions(name: String, shares: [Int]) throws {
+        let catalog = try LabLibrary(root: BuiltProgram.root, language: .english).faultCatalog()
+        let domains = try catalog.curriculum(name).domains
+        for (word, tasks, level) in [("a", nil, 1), ("b", nil, 3), ("c", 30, 2), ("d", 7, 1)] {
+            let paper = try ExamPaper(
+                word: word, tasks: tasks, minutes: nil, level: level, curriculum: name)
+            let items = try paper.items(in: catalog, seed: 1)
+            let entries = items.flatMap { catalog.entries(of: $0.name) }
+            #expect(Set(entries).count == entries.count && items.count == tasks ?? 20)
+            #expect(paper.minutes == 120)
+            for (domain, share) in zip(domains, shares) {
+                let own = items.filter { $0.domain == domain.name }
+                #expect(abs(own.count * 20 - share * items.count) < 20, "\(domain.name)")
+                let fitting = domain.competencies.flatMap(catalog.entries(for:))
+                #expect(
+                    own.allSatisfy {
+                        catalog.entries(of: $0.name).contains(where: fitting.contains)
+                    })
+            }
+        }
+    }
+
+    @Test("an exam with a curriculum reports by domain, and progress then shows its competencies")
+    func curriculum() throws {
+        let desk = try Desk(root: BuiltProgram.root)
+        let window = try desk.window()
+        window.labSession.wallClock = { 1000 }
+        #expect(window.type("exam --for ckb").contains("--for is one of: cka, ckad"))
+        #expect(window.type("exam --for CKAD --tasks 1").contains("not affiliated"))
+        let name = try #require(window.labSession.progress.lab?.drill?.name)
+        for command in try desk.library.lab(name.asPractice.description).steps[0].solution {
+            for line in command.input { window.type(line) }
+        }
+        window.type("check")
+        let report = window.type("exam end")
+        #expect(
+            report.contains(/10 of 10 points \(100 %\).\n## Environment.* \(25 %\) +10\/10/),
+            "\(report)")
+        #expect(window.type("progress").contains(/(?s)40-configuration.*CKAD: .* 1\/\d/))
+        window.type("exam new --for cka --tasks 2")
+        let missed = window.type("exam end")
+        #expect(
+            missed.contains(/(?s)Troubleshooting \(30 %\) +0\/10.*learn it: `lab \d+`.*`drill/),
+            "\(missed)")
+    }
+
+    @Test(
         "an exam gives no help, survives a closed window, takes nothing after its time, and reports by topic"
     )
     func sitting() throws {

@@ -24,6 +24,10 @@ struct LabMenu {
     let value: Value
     /// The topics of the drills.
     let topics: Value
+    /// The competencies that have building tasks, each with its `name` and `title`.
+    let competencies: Value
+    /// The names of the curricula that an exam can follow.
+    let curricula: Value
 
     init(_ library: LabLibrary) {
         let file = FileManager.default.contents(atPath: library.root + "/labs/chapters.txt").map {
@@ -41,7 +45,15 @@ struct LabMenu {
                 key: $0.course == nil ? .number($0.number) : .name($0.name), name: $0.name,
                 title: $0.title, steps: $0.steps.map(\.name), questions: $0.questions)
         }
-        topics = Value(texts: (try? library.faultCatalog())?.topics ?? [])
+        let catalog = try? library.faultCatalog()
+        let built = Set(catalog?.tasks.flatMap(\.competencies) ?? [])
+        (topics, curricula) = (
+            Value(texts: catalog?.topics ?? []), Value(texts: catalog?.curricula.map(\.name) ?? [])
+        )
+        competencies = .array(
+            (catalog?.competencies ?? []).filter { built.contains($0.name) }.map {
+                ["name": .string($0.name), "title": .string($0.title.text(in: library.language))]
+            })
         value = .array(
             zip(labs, entries).map { lab, entry in
                 [

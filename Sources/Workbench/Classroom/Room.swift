@@ -95,7 +95,8 @@ final class Room {
     private func admit(_ visitor: Visitor, _ message: Value) throws(Refusal) {
         let code = settings.address == nil ? nil : record.code
         var welcome: Value = [
-            "labs": menu.value, "topics": menu.topics, "now": Value(count: time(nil)),
+            "labs": menu.value, "topics": menu.topics, "competencies": menu.competencies,
+            "curricula": menu.curricula, "now": Value(count: time(nil)),
         ]
         guard ownSeat == nil, message["key"] == nil else {
             try door.check(message.text("key"), is: .key(record.key), from: visitor.address)

@@ -59,7 +59,7 @@ struct SubmitCommand: ParsableCommand {
         }
     }
 
-    /// Writes a proof for each solved task into one folder.
+    /// Writes a proof for each task that has earned points into one folder.
     private func submitExam() throws {
         let (library, store, folder) = (
             try language.library(), try state.requiredStore(), file ?? "exam"

@@ -113,7 +113,8 @@ package struct DrillLint {
             let (trial, unknown) = (Trial(step, texts), drill.entries.flatMap(unknownLabs))
             switch drill.work {
             case .build(let drill):
-                let play = TaskPlay(drill: drill, step: step, trial: trial, stage: stage)
+                let play = TaskPlay(
+                    drill: drill, step: step, trial: trial, stage: stage, texts: texts)
                 return unknown + play.findings(turn: turn)
             case .repair(let drill):
                 var sound = step

@@ -13,6 +13,7 @@ struct TaskPlay {
     let step: Lab.Step
     let trial: Trial
     let stage: DrillStage
+    let texts: Texts
 
     /// With a `turn`, only one of the attempts is tried, or the wait.
     func findings(turn: Int?) -> [String] {
@@ -45,14 +46,15 @@ struct TaskPlay {
         if let failure = attempt.commands.lazy.compactMap(stage.failure).first {
             return ["\(label): \(failure)"]
         }
-        return trial.marks(in: stage.console).lines.isEmpty ? ["\(label) gets all points"] : []
+        return trial.marks(in: stage.console).isComplete ? ["\(label) gets all points"] : []
     }
 
     private func findings(typing commands: [String], _ label: String) -> [String] {
         if let failure = commands.lazy.compactMap(stage.failure).first {
             return ["\(label): \(failure)"]
         }
-        let lines = trial.marks(in: stage.console).lines
+        let marks = trial.marks(in: stage.console)
+        let lines = marks.isComplete ? [] : marks.lines(texts)
         return lines.isEmpty
             ? [] : [(["\(label) does not pass:"] + lines).joined(separator: "\n    ")]
     }

@@ -38,8 +38,8 @@ package struct Scorecard {
     private var savings: [Turn] = []
     /// Why the open step's last trial has failed.
     private var failedTrial: [String]?
-    /// What that trial has earned of a step that gives partial credit.
-    package private(set) var partialPoints = 0
+    /// The result of that trial, if the step gives partial credit.
+    package private(set) var marks: Trial.Marks?
     /// Why the open step's set-up has failed. Such a step cannot be finished.
     package private(set) var failedSetUp: String?
     /// The set-ups since somebody has taken them.
@@ -208,8 +208,7 @@ package struct Scorecard {
             let trial = Trial(step, texts)
             if step.givesPartialCredit {
                 let marks = trial.marks(in: view)
-                failedTrial = marks.lines.isEmpty ? nil : marks.lines
-                partialPoints = marks.share(of: lab.pointsOfSteps[stepIndex])
+                (self.marks, failedTrial) = (marks, marks.isComplete ? nil : marks.lines(texts))
             } else {
                 failedTrial = trial.reasons(in: view)
             }
@@ -263,6 +262,6 @@ package struct Scorecard {
 
     private mutating func openStep() {
         sheet = FactSheet(commands == nil ? step.map(lab.facts(of:)) ?? [] : [], of: step)
-        (watch, failedTrial, partialPoints) = (GuardWatch(step?.guards ?? []), nil, 0)
+        (watch, failedTrial, marks) = (GuardWatch(step?.guards ?? []), nil, nil)
     }
 }

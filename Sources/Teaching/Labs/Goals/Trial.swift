@@ -108,8 +108,16 @@ package struct Trial {
         /// How many goals hold before the trial and after it; none if a guard is broken.
         package let reached: Int
         package let count: Int
-        /// What is left to do; empty if the step is done.
-        package let lines: [String]
+        package let checklist: Checklist
+        /// What else there is to say.
+        package var notes: [String] = []
+
+        package var isComplete: Bool { reached == count }
+
+        /// What `check` shows.
+        package func lines(_ texts: Texts) -> [String] {
+            checklist.lines(texts, withDetails: true) + notes
+        }
 
         /// Their share of `points`, rounded down.
         package func share(of points: Int) -> Int { points * reached / count }
@@ -126,12 +134,13 @@ package struct Trial {
             let later = unmetStates(in: view).filter { unmet[$0.key] == nil }
             // A trial that fails proves nothing of a step that seemed done.
             if let problem, unmet.isEmpty, later.isEmpty {
-                return Marks(reached: 0, count: goals.count, lines: [texts.failedTrial(problem)])
+                return Marks(
+                    reached: 0, count: goals.count, checklist: Checklist(step),
+                    notes: [texts.failedTrial(problem)])
             }
             if !later.isEmpty { notes = [texts.lostInTrial] }
             unmet.merge(later) { $1 }
         }
-        if unmet.isEmpty { return Marks(reached: goals.count, count: goals.count, lines: []) }
         let gaps = unmet.map { state, reason in
             (state.description, Checklist.Gap(state, reason: reason, texts).filled(in: view))
         }
@@ -141,7 +150,8 @@ package struct Trial {
             .compactMap { state in unmet[state].map { sentence(for: state, $0) } }
         return Marks(
             reached: isSpoilt ? 0 : goals.count - unmet.count, count: goals.count,
-            lines: checklist.lines(texts, withDetails: true) + unnamed + notes
+            checklist: checklist,
+            notes: unnamed + notes
                 + (isSpoilt ? [texts.brokenGuardCosts] : []))
     }
 

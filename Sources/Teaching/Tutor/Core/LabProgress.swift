@@ -303,11 +303,11 @@ package final class LabProgress: Sendable {
             events += leave(place, of: lab, texts, in: view)
         }
         if isAsked, let step = scorecard.step, !knowsSolution(of: step, in: lab),
-            scorecard.partialPoints > points
+            let share = scorecard.marks?.share(of: lab.points), share > points
         {
             enter(
                 Receipt(
-                    step: Receipt.part, points: scorecard.partialPoints, isShown: false,
+                    step: Receipt.part, points: share, isShown: false,
                     instant: entryInstant), of: lab)
         }
         events += .of(TutorEvent.notes, setUp)
@@ -417,7 +417,8 @@ package final class LabProgress: Sendable {
     /// What a page shows beside the lab's text.
     var standing: Lesson.Standing {
         Lesson.Standing(
-            goals: state.value.goals, cards: state.value.quiz.cards,
+            goals: state.value.goals, marks: state.value.scorecard?.marks,
+            cards: state.value.quiz.cards,
             hints: state.value.givenHints.sorted().compactMap { step?.hints[$0].text },
             hasSeenSolution: lab.flatMap { lab in
                 step.map { knowsSolution(of: $0, in: lab) }

@@ -7,6 +7,8 @@ package struct Lesson {
     struct Standing {
         /// Nil before the step's first command.
         let goals: OpenGoals?
+        /// What the last `check` has found in a building task.
+        let marks: Trial.Marks?
         let cards: [Quiz.Card]
         let hints: [String]
         let hasSeenSolution: Bool
@@ -30,9 +32,11 @@ package struct Lesson {
         }
     }
 
-    private enum Kind: String { case lab, drill, exam }
+    private enum Kind: String { case lab, drill, task, exam }
 
-    private var kind: Kind { lab.isExam ? .exam : lab.drill == nil ? .lab : .drill }
+    private var kind: Kind {
+        lab.isExam ? .exam : lab.drill.map { $0.isBuilding ? .task : .drill } ?? .lab
+    }
 
     package var value: Value {
         let sections =
@@ -68,7 +72,9 @@ package struct Lesson {
             section["judge"] =
                 step.checker == .reading
                 ? "reading"
-                : step.checker != nil ? "checker" : step.trial.isEmpty ? "goals" : "trial"
+                : step.checker != nil
+                    ? "checker"
+                    : step.trial.isEmpty ? "goals" : step.givesPartialCredit ? "parts" : "trial"
             if !step.solutionText.isEmpty {
                 section["solution"] = standing.hasSeenSolution ? .string(step.solutionText) : ""
             }
@@ -76,9 +82,10 @@ package struct Lesson {
                 "count": Value(
                     count: standing.goals?.count ?? lab.facts(of: step).count + step.states.count),
                 "reached": Value(count: standing.goals?.reached ?? 0),
-                "missing": Value(texts: standing.goals?.sentences ?? []),
+                "missing": Value(texts: standing.marks?.notes ?? standing.goals?.sentences ?? []),
                 "checklist": .array(
-                    ((step.isJudgedOnRequest ? nil : standing.goals?.checklist) ?? Checklist(step))
+                    ((step.isJudgedOnRequest
+                        ? standing.marks?.checklist : standing.goals?.checklist) ?? Checklist(step))
                         .items.map(value(of:))),
             ]
             return section

@@ -94,7 +94,9 @@ extension Texts {
             "to hand in, leave Kubarium and type: kubarium submit exam",
             "如需提交，请退出 Kubarium 后输入：kubarium submit exam")
     }
-    package var noTaskSolved: String { pick("no task of the last exam is solved", "上一场考试没有解出任何题目") }
+    package var noTaskSolved: String {
+        pick("no task of the last exam has earned points", "上一场考试没有任何题目得分")
+    }
 
     package func nameTheFolder(_ folder: String) -> String {
         pick("give the folder \(folder) your name, and hand it in", "请把文件夹 \(folder) 改成你的名字后提交")

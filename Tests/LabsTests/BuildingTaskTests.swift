@@ -1,0 +1,130 @@
+import Drills
+import Foundation
+import Phrases
+import Session
+import TestSupport
+import Testing
+
+@testable import Labs
+@testable import Tutor
+
+@Suite("Building tasks", .contained)
+struct BuildingTaskTests {
+    private let library = LabLibrary(root: BuiltProgram.root, language: .english)
+
+    /// Reaches two of the three goals of `only-the-front` at seed 1: the console stays open to the frontend.
+    private static let halfPolicy = """
+        echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: mine}, spec: \
+        {podSelector: {matchLabels: {app: ledger}}, ingress: [{from: [{podSelector: {matchLabels: {app: portal}}}]}]}}' \
+        | kubectl -n theatre apply -f -
+        """
+
+    @Test("twenty tasks of all competencies are fair")
+    func sample() throws {
+        let (output, code) = try BuiltProgram.run(["lint", "--tasks", "--drills", "20"])
+        #expect(output == "20 drills: good\n" && code == 0, "\(output)")
+    }
+
+    @Test(
+        "every competency can be practised, and each task has both languages and both kinds of other solutions"
+    )
+    func catalog() throws {
+        let catalog = try library.faultCatalog()
+        #expect(catalog.problems.isEmpty && catalog.tasks.count >= 60)
+        for competency in catalog.competencies {
+            #expect(!catalog.entries(for: competency).isEmpty, "\(competency.name)")
+        }
+        let chinese = LabLibrary(root: BuiltProgram.root, language: .chinese)
+        for task in catalog.tasks {
+            let names = (1...6).map { DrillName(faults: [task.entry.key], seed: $0, level: 1) }
+            let labs = try names.map { try library.lab(of: $0, in: catalog) }
+            let other = try chinese.lab(of: names[0], in: catalog)
+            #expect(labs[0].steps[0].checks == other.steps[0].checks, "\(task.entry.name)")
+            let step = other.steps[0]
+            let texts =
+                step.hints.map(\.text) + step.names.values + step.missing.values + [other.title]
+            #expect(texts.allSatisfy { !$0.allSatisfy(\.isASCII) }, "\(task.entry.name)")
+            #expect(
+                Set(labs.map { $0.prose(before: 0) + $0.steps[0].task }).count > 1,
+                "\(task.entry.name)")
+            #expect(Set(task.attempts.map(\.isCorrect)).count == 2, "\(task.entry.name)")
+        }
+    }
+
+    @Test(
+        "partial credit is saved and graded, a broken guard earns nothing, and the whole task replaces the part"
+    )
+    func partialCredit() throws {
+        let desk = try Desk(root: BuiltProgram.root)
+        let window = try desk.window()
+        #expect(
+            window.type("drill --task only-the-front --seed 1").contains(
+                "[ ] portal cannot reach the console"))
+        window.type("kubectl -n theatre scale deployment ledger --replicas=0")
+        #expect(window.type("check").contains(/(?s)\[!\] portal can query.*earned 0 of 10/))
+        window.type("reset", Self.halfPolicy)
+        #expect(
+            window.type("check").contains(
+                /(?s)\[x\] Other pods.*\[ \] portal cannot.*earned 6 of 10/))
+        let lab = try #require(window.labSession.progress.lab)
+        #expect(desk.store.attempts(at: lab).proofs.map(\.points) == [6])
+        try desk.write(window.labSession.proof.rendered, "in/ann.proof")
+        #expect(
+            window.type("progress --for cka").contains(
+                /Network policies +0\/3 +lab 30; drill --build network-policy/))
+
+        let later = try desk.window()
+        later.type("drill --continue")
+        #expect(later.labSession.progress.points == 6)
+        later.type(Self.halfPolicy.replacing("}}}]}]", with: "}}}], ports: [{port: 6100}]}]"))
+        #expect(later.type("check").contains("10/10"))
+        #expect(later.labSession.progress.receipts(of: lab).map(\.points) == [10])
+        #expect(later.type("progress --for cka").contains(/Network policies +1\/3/))
+        try desk.write(later.labSession.proof.rendered, "in/bob.proof")
+        let (table, _) = try BuiltProgram.run(["grade", desk.folder + "/in"])
+        #expect(
+            table.contains(/ann .* failed +6\/10/) && table.contains(/bob .* passed +10\/10/),
+            "\(table)")
+    }
+
+    @Test("work after a look at the solution earns no partial credit")
+    func afterSolution() throws {
+        let window = try Desk(root: BuiltProgram.root).window()
+        window.type("drill --task only-the-front --seed 1", "solution", Self.halfPolicy, "check")
+        #expect(window.labSession.progress.points == 0)
+    }
+
+    @Test("a teacher's task works as the manual shows it, and lint finds each unfair one")
+    func ownTasks() throws {
+        let desk = try Desk()
+        let page = try String(
+            contentsOfFile: BuiltProgram.root + "/docs/teach/writing-tasks.md", encoding: .utf8)
+        let good = String(try #require(page.firstMatch(of: /(?s)```text\n(.+?)```/)).1)
+        let cases = [
+            ("own", good, ""),
+            (
+                "free", good + "goal: deployment/app in {{ns}} is there\nname: It is there\n",
+                "a goal holds already"
+            ),
+            ("lenient", good + "wrong: solve\n  true\n", "gets all points"),
+            ("strict", good + "also: true\n", "does not pass"),
+            ("stale", good + "wrong: nowhere => here\n", "does not have the text"),
+        ]
+        for (name, text, _) in cases {
+            try desk.write(text, "home/labs/drills/tasks/configmaps/\(name).txt")
+        }
+        try desk.write("", "home/transcripts/.keep")
+        let (output, code) = try BuiltProgram.run(
+            ["lint", "--tasks", "own", "free", "lenient", "strict", "--thorough"],
+            environment: ["KUBARIUM_HOME": desk.folder + "/home"])
+        for (name, _, finding) in cases {
+            let lines = output.split(separator: "\n").filter {
+                $0.hasPrefix(name + " (") || $0.contains("/\(name).txt")
+            }
+            #expect(
+                finding.isEmpty ? lines.isEmpty : lines.contains { $0.contains(finding) },
+                "\(name): \(output)")
+        }
+        #expect(code == 1)
+    }
+}
