@@ -1,0 +1,6 @@
+apiVersion: v1
+kind: Secret
+metadata:
+  name: database
+data:
+  DB_PASSWORD: amFzbWluZS00NzEx
