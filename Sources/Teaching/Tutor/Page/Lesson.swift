@@ -1,3 +1,4 @@
+import Drills
 package import API
 package import Labs
 
