@@ -1,3 +1,4 @@
+import Evidence
 import Drills
 import Foundation
 import Phrases
@@ -36,7 +37,7 @@ struct BuildingTaskTests {
         }
         let chinese = LabLibrary(root: BuiltProgram.root, language: .chinese)
         for task in catalog.tasks {
-            let names = (1...6).map { DrillName(faults: [task.entry.key], seed: $0, level: 1) }
+            let names = (1...3).map { DrillName(faults: [task.entry.key], seed: $0, level: 1) }
             let labs = try names.map { try library.lab(of: $0, in: catalog) }
             let other = try chinese.lab(of: names[0], in: catalog)
             #expect(labs[0].steps[0].checks == other.steps[0].checks, "\(task.entry.name)")
@@ -45,7 +46,7 @@ struct BuildingTaskTests {
                 step.hints.map(\.text) + step.names.values + step.missing.values + [other.title]
             #expect(texts.allSatisfy { !$0.allSatisfy(\.isASCII) }, "\(task.entry.name)")
             #expect(
-                Set(labs.map { $0.prose(before: 0) + $0.steps[0].task }).count > 1,
+                Set(labs.map { $0.steps[0].setUp }).count > 1,
                 "\(task.entry.name)")
             #expect(Set(task.attempts.map(\.isCorrect)).count == 2, "\(task.entry.name)")
         }

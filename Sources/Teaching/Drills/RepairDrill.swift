@@ -79,6 +79,9 @@ package struct RepairDrill: Sendable {
         faults.flatMap(\.part.protections).map { LabText.oneLine($0.state) }
     }
 
+    /// The shell functions that its states can call.
+    package var functions: String { parts.flatMap(\.functions).map { $0 + "\n" }.joined() }
+
     /// The command that replaces the application's pods.
     package var restart: String { application.restart }
 

@@ -85,7 +85,7 @@ struct RepairPlay {
 
     private func holds(_ text: String) -> Bool {
         guard var state = StateCondition(parsing: text) else { return false }
-        state.isIndependent = true
+        (state.isIndependent, state.functions) = (true, drill.functions)
         return console.holds(state) == .holds
     }
 

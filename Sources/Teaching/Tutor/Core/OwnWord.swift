@@ -19,7 +19,7 @@ private struct OwnWord: Program {
 
     func run(_ process: Process) async -> Int32 {
         let (name, arguments) = (word.rawValue, Array(process.arguments.dropFirst()))
-        guard arguments.count <= 1 || word == .images else {
+        guard arguments.count <= 1 || [.images, .progress].contains(word) else {
             try? await process.error.write("\(name): one word at most; see: help\n")
             return 2
         }

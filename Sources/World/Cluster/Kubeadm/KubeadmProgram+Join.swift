@@ -156,6 +156,16 @@ extension KubeadmProgram {
         return (configuration, found.authority)
     }
 
+    private func isUnsigned(_ id: String) -> Bool {
+        func object(_ kind: String, _ namespace: String, _ name: String) -> Value? {
+            ResourceCatalog.shared.resource(called: kind).flatMap {
+                cluster.cachedObject($0, namespace: namespace, name: name)
+            }
+        }
+        return object("secrets", "kube-system", "bootstrap-token-" + id) != nil
+            && object("configmaps", "kube-public", "cluster-info")["data"]["jws-kubeconfig-" + id] == nil
+    }
+
     /// Reads `cluster-info` anonymously, and returns the address and the CA in it once token and pin confirm them.
     private func discover(_ server: String, token: String, pins: [String], _ call: Call)
         async throws -> (server: String, authority: [UInt8])
@@ -166,8 +176,10 @@ extension KubeadmProgram {
         let (id, secret) = try Self.parts(of: token)
         let client = try KubectlProgram.client(
             KubectlConfig(server: server, insecureSkipTLSVerify: true), cluster, call.process)
-        // The signature of a new token takes a moment.
+        // The signature of a new token takes a moment, or up to a minute while the controller manager starts.
+        // kubeadm tries for five minutes, but here a token that does not exist is refused at once.
         try await call.sleep(.seconds(1))
+        for _ in 0..<12 where isUnsigned(id) { try await call.sleep(.seconds(5)) }
         let info: ConfigMap
         do { info = try await client.get(namespace: "kube-public", name: "cluster-info") } catch {
             throw failure("failed to request the cluster-info ConfigMap: \(error.message)")

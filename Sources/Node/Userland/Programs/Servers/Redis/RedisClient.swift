@@ -6,6 +6,15 @@ import Simulation
 struct RedisClient: Applet {
     static let usage = "[-h HOST] [-p PORT] [-a PASSWORD] [COMMAND [ARG]...]"
 
+    /// Why a connection has failed, in the words of the C library.
+    static func reason(_ error: any Error) -> String {
+        switch (error as? WebClient.Failure)?.kind {
+        case .noSuchName: "Name or service not known"
+        case .timedOut: "Connection timed out"
+        default: "Connection refused"
+        }
+    }
+
     func main(_ call: Call) async throws -> Int32 {
         let options = try Options(call.arguments, "h:p:a:n:", stopsAtOperand: true)
         _ = try options.choice("n", ["0": 0])
@@ -13,7 +22,7 @@ struct RedisClient: Applet {
         let connection: Connection
         do { connection = try await WebClient(process: call.process).connect(host, port) } catch {
             throw AppletFailure(
-                "Could not connect to Redis at \(host):\(port): Connection refused")
+                "Could not connect to Redis at \(host):\(port): \(Self.reason(error))")
         }
         defer { connection.close() }
         let server = Server(

@@ -68,10 +68,10 @@ struct RedisServer: Program {
     }
 
     /// Lines such as `1:M 15 Mar 2023 08:00:12.345 * Ready to accept connections tcp`.
-    private struct Log {
+    fileprivate struct Log {
         let process: Process
 
-        /// `role` is C for a start, M for a server that serves; `level` * or, for warnings, #.
+        /// `role` is C for a start, M for a server that serves, S for a replica; `level` * or, for warnings, #.
         func write(_ role: String, _ message: String, _ level: String = "*") async {
             let time = TimeFormat.render(CivilTime(process.simulation.now), "%d %b %Y %H:%M:%S")
             try? await process.output.write(
@@ -86,11 +86,14 @@ private final class RedisSession: Sendable {
     private let store: Confined<RedisStore>
     /// The connections on which replicas wait for writes.
     private let replicas: Confined<[Connection]>
+    /// Whether a replica is connected to its master.
+    private let isLinked: Confined<Bool>
 
     init(_ process: Process, _ store: RedisStore) {
         self.process = process
         self.store = Confined(process.simulation, store)
         replicas = Confined(process.simulation, [])
+        isLinked = Confined(process.simulation, false)
     }
 
     private var path: String {
@@ -111,12 +114,26 @@ private final class RedisSession: Sendable {
     }
 
     /// As a replica, takes the master's keys and then each of its writes; reconnects every second.
+    ///
+    /// Differs: a Redis replica logs only the first of several attempts to connect that fail alike.
     func follow() async {
         let settings = store.value.settings
         guard let (host, port) = settings["replicaof"].halves(at: " ") else { return }
+        let log = RedisServer.Log(process: process)
+        var lastReason: String?
         repeat {
-            guard let master = try? await WebClient(process: process).connect(host, Int(port) ?? 0)
-            else { continue }
+            let master: Connection
+            do { master = try await WebClient(process: process).connect(host, Int(port) ?? 0) } catch {
+                let reason = RedisClient.reason(error)
+                if !Task.isCancelled, exchange(&lastReason, with: reason) != reason {
+                    await log.write("S", "Connecting to MASTER \(host):\(port)")
+                    await log.write("S", "Unable to connect to MASTER: \(reason)", "#")
+                }
+                continue
+            }
+            await log.write("S", "MASTER <-> REPLICA sync started")
+            (isLinked.value, lastReason) = (true, nil)
+            defer { isLinked.value = false }
             try? await master.write(
                 [["AUTH", settings["masterauth"]], ["SYNC"]].flatMap {
                     RedisValue.list($0.map(RedisValue.word)).encoded
@@ -178,7 +195,11 @@ private final class RedisSession: Sendable {
                     RedisValue.list([.word("FLUSHALL")]).encoded + store.value.dump)
                 continue
             case "INFO":
-                let role = store.value.settings["replicaof"].isEmpty ? "master" : "slave"
+                let role =
+                    store.value.settings["replicaof"].halves(at: " ").map { host, port in
+                        "slave\r\nmaster_host:\(host)\r\nmaster_port:\(port)\r\nmaster_link_status:"
+                            + (isLinked.value ? "up" : "down")
+                    } ?? "master"
                 answer = .word(
                     "# Server\r\nredis_mode:standalone\r\n# Replication\r\nrole:\(role)\r\nconnected_slaves:\(replicas.value.count)\r\n"
                 )
