@@ -44,7 +44,11 @@ export function showDrills(link, run) {
     const begin = () => confirm(say(question)) && run(`exam new --for ${name}`);
     return [
       el("button", { onclick: begin }, say("Exam for {0}", name.toUpperCase())),
-      el("button", { onclick: () => run(`progress --for ${name}`) }, say("My competencies for {0}", name.toUpperCase())),
+      el(
+        "button",
+        { onclick: () => run(`progress --for ${name}`) },
+        say("My competencies for {0}", name.toUpperCase()),
+      ),
     ];
   }
 

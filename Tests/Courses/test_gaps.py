@@ -250,9 +250,7 @@ class PlatformTests(InFolder):
         opened, checked = in_one_line(self.kubarium("run", "s", typed=["check"])).split("$ check")
         self.assertNotIn("stand-in", opened)
         for shown in [checked, self.kubarium("lint", "s", code=1)]:
-            self.assertRegex(
-                shown, "(?s)stand-in for the chart redis.*Ed25519.*vpa.*/proc/net/tcp.*x509 -text"
-            )
+            self.assertRegex(shown, "(?s)stand-in for the chart redis.*Ed25519.*vpa.*/proc/net/tcp.*x509 -text")
 
     def test_a_checker_that_passes_names_a_gap_that_the_set_up_has_met_before(self):
         files = {"setup.sh": "perl -v 2>&-; true", "step.md": "Go.", "verify.sh": "! perl -v 2>&-"}
