@@ -114,6 +114,7 @@ private struct KeyChanger {
         else { return }
         let taken = changes.additions.filter {
             current[$0.key] != nil && current[$0.key] != $0.value
+                && (isLabel || $0.key != "kubernetes.io/change-cause")
         }
         guard !taken.isEmpty else { return }
         let lines = taken.map { "'\($0.key)' already has a value (\(current[$0.key] ?? ""))" }
