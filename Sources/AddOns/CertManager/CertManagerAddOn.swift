@@ -46,6 +46,8 @@ extension AddOn {
                 }
             }
         }
+        announceAnnotations(of: Certificate.self)
+        announceAnnotations(of: AnnotatedDefinition.self)
         announceAnnotations(of: AnnotatedIngress.self)
         announceAnnotations(of: ValidatingWebhooks.self)
         announceAnnotations(of: MutatingWebhooks.self)

@@ -43,7 +43,11 @@ spec:
               secretName: {type: string, minLength: 1, description: 'The Secret that gets tls.crt, tls.key and ca.crt, in the namespace of the Certificate.'}
               commonName: {type: string, maxLength: 64, description: The common name (CN) of the subject. TLS clients look at dnsNames instead.}
               dnsNames: {type: array, items: {type: string}, description: The host names for which the certificate is valid.}
-              ipAddresses: {type: array, items: {type: string}, description: The IP addresses for which the certificate is valid.}
+              ipAddresses:
+                type: array
+                maxItems: 1000
+                description: The IP addresses for which the certificate is valid.
+                items: {type: string, maxLength: 45, x-kubernetes-validations: [{rule: isIP(self), message: invalid IP address}]}
               issuerRef:
                 type: object
                 description: The issuer that is to sign.
@@ -60,7 +64,8 @@ spec:
                 maxLength: 64
                 description: How long the certificate is valid, such as 720h. The default is 90 days, and the least is 1h.
                 x-kubernetes-validations:
-                - {rule: "duration(self) >= duration('1h')", message: certificate duration must be greater than 1h0m0s}
+                - {rule: "self.matches('^([0-9.]+(ns|us|ms|s|m|h))+$')", message: 'a duration has the units h, m and s, so seven days are 168h'}
+                - {rule: "!self.matches('^([0-9.]+(ns|us|ms|s|m|h))+$') || duration(self) >= duration('1h')", message: certificate duration must be greater than 1h0m0s}
               isCA: {type: boolean, description: Whether the certificate may sign others.}
               usages:
                 type: array
@@ -75,7 +80,8 @@ spec:
                 maxLength: 64
                 description: How long before its end the certificate is renewed. The default is a third of its duration.
                 x-kubernetes-validations:
-                - {rule: "duration(self) >= duration('5m')", message: certificate renewBefore must be greater than 5m0s}
+                - {rule: "self.matches('^([0-9.]+(ns|us|ms|s|m|h))+$')", message: 'a duration has the units h, m and s, so seven days are 168h'}
+                - {rule: "!self.matches('^([0-9.]+(ns|us|ms|s|m|h))+$') || duration(self) >= duration('5m')", message: certificate renewBefore must be greater than 5m0s}
               renewBeforePercentage: {type: integer, format: int32, minimum: 1, maximum: 99, description: 'The same as renewBefore, as a share of the duration.'}
               revisionHistoryLimit: {type: integer, format: int32, minimum: 1, description: How many CertificateRequests are kept. The default is 1.}
               subject:
@@ -93,6 +99,9 @@ spec:
               privateKey:
                 type: object
                 description: How the private key is made. In Kubarium, every key is Ed25519 in PKCS8.
+                x-kubernetes-validations:
+                - rule: "!has(self.size) || (has(self.algorithm) && self.algorithm != 'RSA' ? self.algorithm != 'ECDSA' || self.size in [256, 384, 521] : self.size >= 2048 && self.size <= 8192)"
+                  message: size must be between 2048 and 8192 for RSA, and 256, 384 or 521 for ECDSA
                 properties:
                   algorithm: {type: string, enum: [RSA, ECDSA, Ed25519], description: The kind of key.}
                   encoding: {type: string, enum: [PKCS1, PKCS8], description: The format of tls.key.}
@@ -178,7 +187,8 @@ spec:
                 maxLength: 64
                 description: How long the certificate is valid, such as 720h. The default is 90 days, and the least is 1h.
                 x-kubernetes-validations:
-                - {rule: "duration(self) >= duration('1h')", message: certificate duration must be greater than 1h0m0s}
+                - {rule: "self.matches('^([0-9.]+(ns|us|ms|s|m|h))+$')", message: 'a duration has the units h, m and s, so seven days are 168h'}
+                - {rule: "!self.matches('^([0-9.]+(ns|us|ms|s|m|h))+$') || duration(self) >= duration('1h')", message: certificate duration must be greater than 1h0m0s}
               isCA: {type: boolean, description: Whether the certificate may sign others.}
               usages:
                 type: array
@@ -229,6 +239,9 @@ rules:
 - apiGroups: [""]
   resources: [secrets]
   verbs: [get, list, watch, create, update, delete]
+- apiGroups: [apiextensions.k8s.io]
+  resources: [customresourcedefinitions]
+  verbs: [list, watch]
 - apiGroups: [networking.k8s.io]
   resources: [ingresses]
   verbs: [list, watch]

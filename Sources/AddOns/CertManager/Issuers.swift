@@ -89,6 +89,14 @@ struct Issuers: Sendable {
         guard let secret = secrets.get(namespace: namespace, name: name) else {
             throw Cause("ErrGetKeyPair", failure + "secrets \(GoText.quoted(name)) not found")
         }
+        if secret.text("tls.key").contains("PRIVATE KEY-----"),
+            PEM.ed25519PrivateKey(secret.text("tls.key")) == nil
+        {
+            container.announce("a CA with an RSA or ECDSA key from outside")
+            throw Cause(
+                "NotSimulated",
+                "Kubarium signs only with Ed25519 keys, such as those that its own openssl makes")
+        }
         let authority: CertificateAuthority
         do {
             authority = try CertificateAuthority(

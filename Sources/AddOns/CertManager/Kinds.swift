@@ -47,7 +47,7 @@ struct ClusterIssuer: APIObject {
     init(_ value: Value) { self.value = value }
 }
 
-/// The real cert-manager acts on annotations of this kind and of the next two.
+/// The real cert-manager acts on annotations of this kind and of the next three.
 struct AnnotatedIngress: APIObject {
     static let resource = GroupVersionResource(
         group: "networking.k8s.io", version: "v1", resource: "ingresses")
@@ -76,6 +76,17 @@ struct MutatingWebhooks: APIObject {
         group: "admissionregistration.k8s.io", version: "v1",
         resource: "mutatingwebhookconfigurations")
     static let kind = "MutatingWebhookConfiguration"
+    static let isNamespaced = false
+    var value: Value
+
+    init(_ value: Value) { self.value = value }
+}
+
+/// See `AnnotatedIngress`.
+struct AnnotatedDefinition: APIObject {
+    static let resource = GroupVersionResource(
+        group: "apiextensions.k8s.io", version: "v1", resource: "customresourcedefinitions")
+    static let kind = "CustomResourceDefinition"
     static let isNamespaced = false
     var value: Value
 

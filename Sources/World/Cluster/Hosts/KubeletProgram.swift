@@ -72,7 +72,7 @@ struct KubeletProgram: Program {
         throws(KubeletStartError)
     {
         let authority = configuration.clientCAFile
-        guard node.files.exists(authority) else {
+        guard authority.isEmpty || node.files.exists(authority) else {
             throw KubeletStartError(
                 "failed to construct kubelet dependencies: unable to load client CA file \(authority): open \(authority): no such file or directory"
             )

@@ -24,6 +24,11 @@ package struct ObjectName: Hashable, Sendable, CustomStringConvertible {
     /// before one that is gone, and one in `default` before any other.
     package func subject(in reader: ClusterReader) -> History.Subject? {
         let present = ResourceCatalog.shared.resource(called: kind).map { reader.items($0) } ?? []
+        let kinds = [kind] + customKinds(in: reader)
+        func fits(_ subject: History.Subject) -> Bool {
+            subject.name == name && kinds.contains(subject.kind.lowercased())
+                && (namespace == nil || subject.namespace == namespace || subject.namespace.isEmpty)
+        }
         let existing = present.map(\.subject).filter(fits)
         return existing.first { $0.namespace == "default" } ?? existing.first
             ?? reader.history.entries.lazy.compactMap(\.write?.subject).last(where: fits)
@@ -34,8 +39,11 @@ package struct ObjectName: Hashable, Sendable, CustomStringConvertible {
         subject(in: reader).flatMap(reader.item) != nil
     }
 
-    private func fits(_ subject: History.Subject) -> Bool {
-        subject.name == name && subject.kind.lowercased() == kind
-            && (namespace == nil || subject.namespace == namespace || subject.namespace.isEmpty)
+    /// The kinds whose plural or short name the user has written, such as `certificate` for `cert`.
+    private func customKinds(in reader: ClusterReader) -> [String] {
+        let definitions = ResourceCatalog.shared.resource(called: "customresourcedefinitions")
+        return (definitions.map { reader.items($0) } ?? []).compactMap { $0.spec["names"] }
+            .filter { ([$0.text("plural")] + $0.texts("shortNames")).contains(kind) }
+            .map { $0.text("kind").lowercased() }
     }
 }
