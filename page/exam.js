@@ -4,6 +4,8 @@ import { say } from "./words.js";
 
 /** From here on the countdown is red. Unit: seconds. */
 const LITTLE_TIME = 300;
+/** Of more tasks than this, the list shows only the numbers. */
+const MOST_TITLES = 8;
 
 /** @param {number} seconds */
 function clockText(seconds) {
@@ -45,6 +47,7 @@ export function showExam(link, run) {
           `button.lab.${isSolved ? "complete" : ""}`,
           {
             title: title.replaceAll("`", ""),
+            ariaLabel: `${index + 1}${isSolved ? " ✓" : ""} ${title.replaceAll("`", "")}`,
             ariaPressed: String(isOpen),
             onclick: () => run(`exam ${index + 1}`, true),
           },
@@ -53,6 +56,7 @@ export function showExam(link, run) {
         ),
       );
       $("#sitting").hidden = !sitting;
+      $("#sitting").classList.toggle("many", tasks.length > MOST_TITLES);
       $("#end-exam").hidden = !sitting?.canEnd;
       $("#solved").textContent = sitting
         ? say("{0} of {1} tasks solved", sitting.tasks.filter(({ isSolved }) => isSolved).length, tasks.length)

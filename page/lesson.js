@@ -77,7 +77,7 @@ function task(lesson, run) {
       confirm(say("With the solution, this step brings no points. Show it?")) && run("solution", true);
     return [
       el("p", line(task)),
-      judge === "parts" && el("ul.checklist", { key: "parts" }, goals.checklist.map(goalItem)),
+      judge === "parts" && el("ul.checklist.parts", { key: "parts" }, goals.checklist.map(goalItem)),
       ...goals.missing.map((text) => el("p.goals", el("small", line(text)))),
       el("div.row", word(label, "check"), examWords, solution === "" && el("button", { onclick }, say("Solution"))),
       ...hints.map((hint) => (isMarkdown ? el("div.hint", blocks(hint)) : el("p.hint", line(hint)))),
@@ -146,6 +146,7 @@ export function showLesson(link, run) {
       update($("#task"), task(lesson, run));
       if (shown === `${lab} ${sections.length}`) return;
       shown = `${lab} ${sections.length}`;
+      $("#task").scrollTop = 0;
       // The verdict on a prediction stands in the step that has just ended.
       const [before, open] = [null, ...$("#text").children].slice(-2);
       const isRevealed = sections.at(-2)?.question?.isPrediction && sections.at(-2)?.question?.reply.length;

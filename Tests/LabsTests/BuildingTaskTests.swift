@@ -82,10 +82,24 @@ struct BuildingTaskTests {
         #expect(later.labSession.progress.receipts(of: lab).map(\.points) == [10])
         #expect(later.type("progress --for cka").contains(/Network policies +1\/3/))
         try desk.write(later.labSession.proof.rendered, "in/bob.proof")
+        #expect(later.type("undo", "progress --for cka").contains(/Network policies +1\/3/))
         let (table, _) = try BuiltProgram.run(["grade", desk.folder + "/in"])
         #expect(
-            table.contains(/ann .* failed +6\/10/) && table.contains(/bob .* passed +10\/10/),
+            table.contains(/ann .* failed +6\/10 .*not reached: portal cannot/)
+                && table.contains(/bob .* passed +10\/10/),
             "\(table)")
+    }
+
+    @Test("in Chinese, the words of a state are translated, and the names in it are not")
+    func phrases() throws {
+        let lab = try library.lab(
+            of: DrillName(faults: ["task only-the-front"], seed: 1, level: 1),
+            in: library.faultCatalog())
+        let book = try #require(lab.steps[0].phrasebook)
+        #expect(book.chinese("unchanged, no answer").allSatisfy { !$0.isASCII || !$0.isLetter })
+        for name in ["pod/unchanged", "unchanged-2", "unchanged.txt", "a.unchanged"] {
+            #expect(book.chinese(name) == name)
+        }
     }
 
     @Test("work after a look at the solution earns no partial credit")

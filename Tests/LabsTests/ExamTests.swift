@@ -67,13 +67,14 @@ struct ExamTests {
         #expect(window.type("exam --for ckb").contains("--for is one of: cka, ckad"))
         #expect(window.type("exam --for CKAD --tasks 1").contains("not affiliated"))
         let name = try #require(window.labSession.progress.lab?.drill?.name)
+        #expect(name.seed > 10_000)
         for command in try desk.library.lab(name.asPractice.description).steps[0].solution {
             for line in command.input { window.type(line) }
         }
         window.type("check")
         let report = window.type("exam end")
         #expect(
-            report.contains(/10 of 10 points \(100 %\).\n## Environment.* \(25 %\) +10\/10/),
+            report.contains(/Environment.* \(25 %\) +10\/10\n## In all: 10 of 10 points \(100 %\)/),
             "\(report)")
         #expect(window.type("progress").contains(/(?s)40-configuration.*CKAD: .* 1\/\d/))
         window.type("exam new --for cka --tasks 2")

@@ -6,6 +6,7 @@ package struct BuildingDrill: Sendable {
     /// With the values of its variables.
     package let task: BuildingTask
     let namespace: String
+    package let phrasebook: Phrasebook
     /// What all tasks share, the task's own, and the cluster's protections.
     private let parts: [Part]
 
@@ -24,6 +25,7 @@ package struct BuildingDrill: Sendable {
         try common.allow(["pick", "namespace", "function"])
         task = try BuildingTask(template.file.filled(with: variables))
         (self.name, namespace) = (name, try common.one("namespace").value)
+        phrasebook = try Phrasebook(catalog.phrases)
         parts =
             [try Part(common), task.part]
             + (task.keepsProtections ? try catalog.protections(with: variables) : [])

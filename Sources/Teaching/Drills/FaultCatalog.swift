@@ -10,6 +10,7 @@ package struct FaultCatalog: Sendable {
         package var protections: DrillFile?
         package var toolbox: DrillFile?
         package var curricula: DrillFile?
+        package var phrases: DrillFile?
 
         package init(shop: DrillFile) { self.shop = shop }
     }
@@ -19,6 +20,7 @@ package struct FaultCatalog: Sendable {
     /// By name.
     let parts: [String: DrillFile]
     let toolbox: DrillFile?
+    let phrases: DrillFile?
     private let protections: DrillFile?
     /// **Order**: by topic, then by name.
     package private(set) var faults: [Fault] = []
@@ -36,7 +38,7 @@ package struct FaultCatalog: Sendable {
         }
         applications = byName(files.applications).merging([Application.usual: files.shop]) { $1 }
         (parts, toolbox, protections) = (byName(files.parts), files.toolbox, files.protections)
-        self.problems = problems
+        (self.problems, phrases) = (problems, files.phrases)
         do {
             if let file = files.curricula { (competencies, curricula) = try Curriculum.read(file) }
         } catch { self.problems.append(error) }

@@ -112,7 +112,7 @@ extension KubeletConfiguration {
         pressureTransitionPeriod =
             period("evictionPressureTransitionPeriod") ?? pressureTransitionPeriod
         runtimeEndpoint = settings.text("containerRuntimeEndpoint") ?? runtimeEndpoint
-        clientCAFile = settings.text("authentication.x509.clientCAFile") ?? clientCAFile
+        clientCAFile = settings.text("authentication.x509.clientCAFile") ?? ""
         acceptsAnonymous = settings.bool("authentication.anonymous.enabled") ?? false
         acceptsTokens = settings.bool("authentication.webhook.enabled") ?? true
         authorization =

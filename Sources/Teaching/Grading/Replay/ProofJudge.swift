@@ -218,8 +218,7 @@ package struct ProofJudge {
         if goals.isEmpty, isOpen, lab.format > 1, let step = progress.step,
             !receipts.contains(where: { $0.step == step.name })
         {
-            goals[step.name] =
-                progress.openGoals(texts, in: SessionConsole(core.session))?.sentences.first
+            goals[step.name] = progress.firstGap(texts, in: SessionConsole(core.session))
         }
         let open = zip(lab.steps.map(\.name), lab.pointsOfSteps).filter { name, _ in
             !receipts.contains { $0.step == name }

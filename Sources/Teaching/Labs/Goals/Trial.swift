@@ -1,3 +1,5 @@
+import Drills
+import Phrases
 package import Session
 package import Simulation
 
@@ -114,6 +116,12 @@ package struct Trial {
 
         package var isComplete: Bool { reached == count }
 
+        /// One sentence about the first goal or guard that is not met.
+        package func firstGap(_ texts: Texts) -> String? {
+            checklist.items.lazy.compactMap { item in item.gap.map { texts.unmet(item.name, $0) } }
+                .first ?? notes.first
+        }
+
         /// What `check` shows.
         package func lines(_ texts: Texts) -> [String] {
             checklist.lines(texts, withDetails: true) + notes
@@ -142,7 +150,10 @@ package struct Trial {
             unmet.merge(later) { $1 }
         }
         let gaps = unmet.map { state, reason in
-            (state.description, Checklist.Gap(state, reason: reason, texts).filled(in: view))
+            (
+                state.description,
+                translated(Checklist.Gap(state, reason: reason, texts).filled(in: view))
+            )
         }
         let checklist = Checklist(
             step, unmet: Set(gaps.map(\.0)), gaps: Dictionary(uniqueKeysWithValues: gaps))
@@ -153,6 +164,11 @@ package struct Trial {
             checklist: checklist,
             notes: unnamed + notes
                 + (isSpoilt ? [texts.brokenGuardCosts] : []))
+    }
+
+    private func translated(_ gap: Checklist.Gap) -> Checklist.Gap {
+        guard texts.language == .chinese, let book = step.phrasebook else { return gap }
+        return Checklist.Gap(expected: book.chinese(gap.expected), found: book.chinese(gap.found))
     }
 
     /// The states that do not hold now, each with the reason.

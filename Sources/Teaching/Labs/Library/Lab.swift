@@ -93,6 +93,8 @@ package struct Lab: Sendable {
         package var trial: [String] = []
         /// Whether a trial that some goals pass earns their share of the points.
         package var givesPartialCredit = false
+        /// Translates what the states of such a step print.
+        package var phrasebook: Phrasebook?
         /// Whether clients outside can react to the trial.
         package var isLive = false
         /// What it needs that a real cluster does not give; it is left out there.

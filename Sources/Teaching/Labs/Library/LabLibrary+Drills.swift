@@ -46,7 +46,7 @@ extension LabLibrary {
                 all("faults") + (ownFaults.map(files) ?? []), all("tasks")
             )
             (found.protections, found.toolbox) = (try beside("protections"), try beside("toolbox"))
-            found.curricula = try beside("curricula")
+            (found.curricula, found.phrases) = (try beside("curricula"), try beside("phrases"))
             return FaultCatalog(found, problems: problems)
         }
     }
@@ -70,7 +70,9 @@ extension LabLibrary {
             guard case .step(var step) = block else { return block }
             // A goal without a name is in no checklist. `check` speaks of it only while it is not met.
             step.goalOrder.removeAll { step.names[$0] == nil }
-            step.givesPartialCredit = drill.isBuilding
+            if case .build(let task) = drill.work {
+                (step.givesPartialCredit, step.phrasebook) = (true, task.phrasebook)
+            }
             return .step(step)
         }
         lab.setVersion(texts: [drill.labText(in: .english)])

@@ -23,8 +23,8 @@ extension Texts {
 
     package func earnedSoFar(_ points: Int, of most: Int) -> String {
         pick(
-            "Your best check so far has earned \(points) of \(most) points.",
-            "到目前为止，最好的一次 check 得了 \(points) 分（满分 \(most) 分）。")
+            "This attempt has earned \(points) of \(most) points. Of all your checks, the best one counts.",
+            "本次尝试得了 \(points) 分（满分 \(most) 分）。你的所有 check 中，以最好的一次为准。")
     }
 
     package func failedSetUp(_ reason: String) -> String {

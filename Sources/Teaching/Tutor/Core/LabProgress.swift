@@ -391,6 +391,11 @@ package final class LabProgress: Sendable {
         state.value.scorecard?.openGoals(texts, in: view)
     }
 
+    /// One sentence about what the open step lacks first.
+    package func firstGap(_ texts: Texts, in view: any ClusterView) -> String? {
+        state.value.scorecard?.marks?.firstGap(texts) ?? openGoals(texts, in: view)?.sentences.first
+    }
+
     /// Whether `check` can name what keeps the open step from being done.
     package func knowsCause(in view: any ClusterView) -> Bool {
         state.value.scorecard?.knowsCause(in: view) ?? true
@@ -494,7 +499,8 @@ package final class LabProgress: Sendable {
         guard let step else { return .note(texts.noHint) }
         let hints = step.hints
         let goalCount = max(1, lab.facts(of: step).count + step.states.count { !$0.isGuard })
-        let share = (hints.count * (state.value.reached ?? 0) + goalCount - 1) / goalCount
+        let reached = state.value.scorecard?.marks?.reached ?? state.value.reached ?? 0
+        let share = (hints.count * reached + goalCount - 1) / goalCount
         let firstOpen = min(share, hints.count - 1)
         let fitting = hints.indices.filter { hints[$0].condition?.fits(view.holds) ?? true }
         let fresh = fitting.filter { !state.value.givenHints.contains($0) }

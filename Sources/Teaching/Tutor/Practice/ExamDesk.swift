@@ -185,7 +185,9 @@ package struct ExamDesk {
             let paper = try ExamPaper(
                 word: order.word ?? String(seed), tasks: order.tasks, minutes: order.minutes,
                 level: order.level, curriculum: order.curriculum)
-            let items = try paper.items(in: catalog, seed: seed)
+            // Practice counts its seeds up from 1, too, and a paper must not bring the very same instances.
+            let isFresh = order.seed == nil && order.curriculum != nil
+            let items = try paper.items(in: catalog, seed: isFresh ? seed + 10_000 : seed)
             return Sitting(
                 paper: paper, tasks: items.map(\.name.description),
                 domains: paper.curriculum.map { _ in items.compactMap(\.domain) },

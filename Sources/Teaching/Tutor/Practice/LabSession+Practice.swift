@@ -59,11 +59,15 @@ extension LabSession {
     /// Notes how the open drill has gone so far.
     func savePractice() throws(ProgressStore.Failure) {
         guard let lab = progress.lab, lab.drill != nil, !lab.isExam else { return }
-        let outcome = Practice.Outcome(
-            name: lab.name, isSolved: progress.book.points(of: lab) == lab.points,
-            hints: progress.understanding?.hints ?? 0)
+        let (isSolved, hints) = (
+            progress.book.points(of: lab) == lab.points, progress.understanding?.hints ?? 0
+        )
         func note(in drills: inout [Practice.Outcome]) {
-            drills = drills.filter { $0.name != outcome.name } + [outcome]
+            // Neither `undo` nor another attempt takes a success back.
+            let wasSolved = drills.contains { $0.name == lab.name && $0.isSolved }
+            drills =
+                drills.filter { $0.name != lab.name }
+                + [Practice.Outcome(name: lab.name, isSolved: isSolved || wasSolved, hints: hints)]
         }
         note(in: &kept.drills)
         try store?.changePractice { note(in: &$0.drills) }

@@ -32,11 +32,12 @@ extension Texts {
         }
         let (earned, most) = score(results)
         let percent = 100 * earned / max(1, most)
-        return [
-            pick(
-                "The exam is over: \(earned) of \(most) points (\(percent) %).",
-                "考试结束：满分 \(most) 分，得 \(earned) 分（\(percent) %）。")
-        ] + rows + [offerMap(of: [curriculum.name]), notAffiliated]
+        // The total comes last, where it stays on the screen.
+        let total = pick(
+            "In all: \(earned) of \(most) points (\(percent) %).",
+            "总计：满分 \(most) 分，得 \(earned) 分（\(percent) %）。")
+        return [pick("The exam is over.", "考试结束。")] + rows
+            + [total, offerMap(of: [curriculum.name]), notAffiliated]
     }
 
     private func advice(after result: ExamResult) -> [String] {

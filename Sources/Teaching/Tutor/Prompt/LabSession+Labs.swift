@@ -146,15 +146,15 @@ extension LabSession {
                     texts.offerDrill(after: drill), aside.map { _ in texts.exitBringsBack },
                 ]
         } else {
-            let hasDrill =
+            let catalog =
                 workbench.library?.names.contains(lab.name) == true
-                && (try? workbench.library?.faultCatalog())?.faults.contains {
-                    $0.labs.contains(lab.number)
-                } == true
+                ? try? workbench.library?.faultCatalog() : nil
+            let hasDrill = catalog?.faults.contains { $0.labs.contains(lab.number) } == true
+            let hasTask = catalog?.tasks.contains { $0.entry.labs.contains(lab.number) } == true
             lines =
                 handInLines(lab) + [
                     lab.optionalPart.map { texts.offerOptional($0.steps.count) },
-                    hasDrill ? texts.offerDrill(lab) : nil,
+                    hasDrill ? texts.offerDrill(lab) : hasTask ? texts.offerTask(lab) : nil,
                     workbench.library?.lab(after: lab).map(texts.nextLab),
                     aside.map { _ in texts.exitBringsBack },
                 ]

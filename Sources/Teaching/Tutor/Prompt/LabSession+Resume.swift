@@ -78,7 +78,10 @@ extension LabSession {
         catchUp(to: place)
         // The teacher grades with the lab's seed of today.
         let seed = seal.labSeed == core.plan.seed ? lab.seed : core.plan.seed
-        let hasDrifted = progress.stepIndex < place || core.hasPassedStep || seed != core.plan.seed
+        // A set-up fails, for example, if the lab has another cluster than the attempt.
+        let hasDrifted =
+            progress.hasFailedSetUp || progress.stepIndex < place || core.hasPassedStep
+            || seed != core.plan.seed
         if hasDrifted, rebuild(attempt, sealed: seal, in: lab, seed: seed) { return }
         let replayed = progress.receipts(of: lab)
         if replayed.map(\.instant) != seal.receipts.map(\.instant)

@@ -123,7 +123,9 @@ private final class RedisSession: Sendable {
         var lastReason: String?
         repeat {
             let master: Connection
-            do { master = try await WebClient(process: process).connect(host, Int(port) ?? 0) } catch {
+            do {
+                master = try await WebClient(process: process).connect(host, Int(port) ?? 0)
+            } catch {
                 let reason = RedisClient.reason(error)
                 if !Task.isCancelled, exchange(&lastReason, with: reason) != reason {
                     await log.write("S", "Connecting to MASTER \(host):\(port)")
@@ -146,9 +148,9 @@ private final class RedisSession: Sendable {
     /// Runs a command, and passes it on if it has written.
     private func run(_ command: RedisValue) async -> RedisValue {
         store.value.now = process.simulation.now
-        let (before, writes) = (
-            store.value.settings["replicaof"].isEmpty ? nil : store.value, store.value.writes
-        )
+        let settings = store.value.settings
+        let mayWrite = settings["replicaof"].isEmpty || settings["replica-read-only"] == "no"
+        let (before, writes) = (mayWrite ? nil : store.value, store.value.writes)
         let answer = store.value.answer(command.words)
         guard store.value.writes != writes else { return answer }
         if let before {

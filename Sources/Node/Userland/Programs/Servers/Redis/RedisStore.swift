@@ -70,14 +70,14 @@ struct RedisSettings: Sendable {
         "dir": "/data", "maxmemory": "0", "maxmemory-policy": "noeviction", "port": "6379",
         "requirepass": "", "save": "3600 1 300 100 60 10000", "timeout": "0", "replicaof": "",
         "masterauth": "", "protected-mode": "no", "loglevel": "notice", "appendfsync": "everysec",
-        "daemonize": "no", "tcp-keepalive": "300",
+        "daemonize": "no", "tcp-keepalive": "300", "replica-read-only": "yes",
     ]
 
     subscript(name: String) -> String { values[name] ?? "" }
 
     /// Sets one that is known; false for others.
     mutating func set(_ name: String, _ value: String) -> Bool {
-        let name = name == "slaveof" ? "replicaof" : name
+        let name = name.replacing("slave", with: "replica")
         guard values[name] != nil else { return false }
         values[name] = name == "maxmemory" ? Self.bytes(value) : value
         return true

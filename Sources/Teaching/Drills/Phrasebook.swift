@@ -1,0 +1,37 @@
+/// Translations of the words that the states of building tasks print: `labs/drills/phrases.txt`.
+package struct Phrasebook: Hashable, Sendable {
+    /// **Order**: the longest English phrase first.
+    private let phrases: [Wording]
+
+    /// **Throws** a sentence with the file and the line.
+    init(_ file: DrillFile?) throws(DrillError) {
+        try file?.allow(["says"])
+        phrases = (file?.all("says") ?? []).map(\.wording).sorted {
+            ($0.english.count, $0.english) > ($1.english.count, $1.english)
+        }
+    }
+
+    /// `text` with Chinese in the place of each phrase that is not a part of a longer name. A program's error stays as it is.
+    package func chinese(_ text: String) -> String {
+        guard !text.lowercased().hasPrefix("error") else { return text }
+        func joins(_ character: Character?) -> Bool {
+            character.map { $0.isLetter || $0.isNumber || "-_/=@".contains($0) } ?? false
+        }
+        var (result, rest, previous): (String, Substring, Character?) = ("", text[...], nil)
+        while let first = rest.first {
+            let found = phrases.first { phrase in
+                guard !joins(previous), previous != ".", rest.hasPrefix(phrase.english) else {
+                    return false
+                }
+                let behind = rest.dropFirst(phrase.english.count)
+                return !joins(behind.first)
+                    && !(behind.first == "." && joins(behind.dropFirst().first))
+            }
+            result += found?.chinese ?? String(first)
+            (previous, rest) = (
+                found?.english.last ?? first, rest.dropFirst(found?.english.count ?? 1)
+            )
+        }
+        return result
+    }
+}
