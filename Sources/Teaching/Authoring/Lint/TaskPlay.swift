@@ -46,7 +46,8 @@ struct TaskPlay {
         if let failure = attempt.commands.lazy.compactMap(stage.failure).first {
             return ["\(label): \(failure)"]
         }
-        return trial.marks(in: stage.console).isComplete ? ["\(label) gets all points"] : []
+        // This stops at the first goal that is not met.
+        return trial.failure(in: stage.console) == nil ? ["\(label) gets all points"] : []
     }
 
     private func findings(typing commands: [String], _ label: String) -> [String] {
