@@ -70,7 +70,7 @@ class DrillTests(unittest.TestCase):
         with Class() as room, Browser(room.url) as ann, Browser(room.teacher) as teacher:
             ann.keys("Ann", "\n")
             ann.sees(".xterm-rows", re.escape(PROMPT))
-            ann.choose("#drills select[aria-label=Competency]", "Network policies")
+            ann.choose("#drills select[aria-label=Competency]", "network-policy")
             ann.click("#drills button", "Start a task")
             ann.sees("#heading", "Task: ")
             ann.click("#task button", "Check my work")
@@ -82,7 +82,7 @@ class DrillTests(unittest.TestCase):
             ann.sees("#text", "One solution")
 
             teacher.execute_script("confirm = () => true")
-            teacher.choose("#curriculum", "CKAD")
+            teacher.choose("#curriculum", "ckad")
             teacher.click("#exam button", "Start an exam")
             ann.sees("#heading", "task 1 of 20")
             ann.sees("#countdown", r"^1:5\d:\d\d left$")

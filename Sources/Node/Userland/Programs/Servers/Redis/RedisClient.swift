@@ -27,7 +27,9 @@ struct RedisClient: Applet {
         defer { connection.close() }
         let server = Server(
             connection: connection, reader: HTTP1.Reader(call.simulation, connection))
-        if let password = options["a"] { _ = try await server.ask(["AUTH", password]) }
+        if let password = options["a"] ?? call.process.environment["REDISCLI_AUTH"] {
+            _ = try await server.ask(["AUTH", password])
+        }
         let isForPeople = call.process.streams.isOutputTerminal
         guard options.operands.isEmpty else {
             let answer = try await server.ask(options.operands)
