@@ -163,7 +163,8 @@ extension KubeadmProgram {
             }
         }
         return object("secrets", "kube-system", "bootstrap-token-" + id) != nil
-            && object("configmaps", "kube-public", "cluster-info")["data"]["jws-kubeconfig-" + id] == nil
+            && object("configmaps", "kube-public", "cluster-info")["data"]["jws-kubeconfig-" + id]
+                == nil
     }
 
     /// Reads `cluster-info` anonymously, and returns the address and the CA in it once token and pin confirm them.
