@@ -44,7 +44,7 @@ package struct DrillLint {
         }
         guard !faults.isEmpty else { return [] }
         return try (0..<(count ?? faults.count)).map { index throws(LabError) in
-            let place = index * max(1, faults.count / (count ?? faults.count)) % faults.count
+            let place = Self.place(ofDrill: index, of: count, among: faults.count)
             let (fault, turn) = (
                 faults[place], count == nil ? 0 : (index % faults.count + index / faults.count) % 3
             )
@@ -72,10 +72,15 @@ package struct DrillLint {
         }
         guard !tasks.isEmpty else { return [] }
         return (0..<(count ?? tasks.count)).map { index in
-            let place = index * max(1, tasks.count / (count ?? tasks.count)) % tasks.count
+            let place = Self.place(ofDrill: index, of: count, among: tasks.count)
             return DrillName(
                 faults: [tasks[place].entry.key], seed: first &+ UInt64(index), level: 1)
         }
+    }
+
+    /// Which of `total` faults or tasks the drill `index` plays. Fewer drills than that are spread evenly.
+    private static func place(ofDrill index: Int, of count: Int?, among total: Int) -> Int {
+        index * max(1, total / (count ?? total)) % total
     }
 
     /// Plays `names` on all processors. `finished` gets, in any order, a drill's faults or task, and what is wrong.
@@ -117,11 +122,10 @@ package struct DrillLint {
                     drill: drill, step: step, trial: trial, stage: stage, texts: texts)
                 return unknown + play.findings(turn: turn)
             case .repair(let drill):
+                let planted = drill.plantedProtections.compactMap(StateCondition.init(parsing:))
+                    .map(\.description)
                 var sound = step
-                sound.checks.removeAll {
-                    drill.plantedProtections.compactMap(StateCondition.init(parsing:))
-                        .map(\.description).contains($0.description)
-                }
+                sound.checks.removeAll { planted.contains($0.description) }
                 let play = RepairPlay(
                     drill: drill, trial: trial, soundness: Trial(sound, texts), stage: stage)
                 let isAlone = drill.faults.contains {
