@@ -31,6 +31,27 @@ struct PKITests {
         }
     }
 
+    @Test(
+        "a certificate that has passed does not vouch for a changed copy, or for another authority of the same name"
+    )
+    func remembered() throws {
+        let authority = try CertificateAuthority(commonName: "kubernetes", simulation: simulation)
+        let namesake = try CertificateAuthority(
+            commonName: "kubernetes", simulation: Simulation(seed: 99))
+        let chain = try authority.issue(commonName: "alice", for: .client).chain
+        let verifier = CertificateVerifier(roots: [authority.certificate])
+        #expect(try verifier.verifyClient(chain: chain, now: simulation.now).commonName == "alice")
+        #expect(throws: CertificateVerifier.Failure.unknownIssuer) {
+            try CertificateVerifier(roots: [namesake.certificate]).verifyClient(
+                chain: chain, now: simulation.now)
+        }
+        var changed = chain[0]
+        changed[try #require(changed.firstRange(of: "alice".utf8)).lowerBound] = UInt8(ascii: "A")
+        #expect(throws: CertificateVerifier.Failure.unknownIssuer) {
+            try verifier.verifyClient(chain: [changed], now: simulation.now)
+        }
+    }
+
     /// Python 3.13 and later refuse a certificate that does not.
     @Test("a certificate names its authority's key")
     func keyIdentifiers() throws {

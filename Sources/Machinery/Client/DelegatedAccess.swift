@@ -51,9 +51,9 @@ package struct DelegatedAccess: Sendable {
     }
 
     private static func token(of request: APIRequest) -> String? {
-        let words = request.headers["Authorization"]?.split(separator: " ") ?? []
+        let words = request.headers["Authorization"]?.parts(between: " ", omittingEmpty: true) ?? []
         guard words.count == 2, words[0].lowercased() == "bearer" else { return nil }
-        return String(words[1])
+        return words[1]
     }
 
     /// `attributes` is what the user wants, as a SubjectAccessReview's spec has it:

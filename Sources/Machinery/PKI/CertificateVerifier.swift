@@ -12,11 +12,11 @@ import X509
 /// The library's own `Verifier` does not fit: it is asynchronous, which a TLS handshake here is not,
 /// and it allows for no clock skew.
 package struct CertificateVerifier: Sendable {
-    private let roots: [Certificate]
+    private let roots: [ParsedCertificate]
 
     /// Roots that cannot be parsed are left out, as OpenSSL does with a bundle.
     package init(roots: [[UInt8]]) {
-        self.roots = roots.compactMap { try? Certificate(derEncoded: $0) }
+        self.roots = roots.compactMap(ParsedCertificate.read)
     }
 
     /// Why a chain was not accepted; `opensslText` is OpenSSL's wording.
@@ -80,42 +80,40 @@ package struct CertificateVerifier: Sendable {
         chain: [[UInt8]], hostname: String, now: SimulatedInstant
     ) throws(Failure) -> SimulatedInstant {
         let leaf = try verify(chain, now: now, usage: .serverAuth)
-        let subject = Self.subject(of: leaf)
+        let subject = leaf.subject
         let matches =
             subject.addresses.contains(hostname)
             || subject.dnsNames.contains { Self.matches($0.lowercased(), hostname.lowercased()) }
         if !matches { throw .nameMismatch(hostname: hostname) }
-        let issuers = roots + chain.dropFirst().compactMap { try? Certificate(derEncoded: $0) }
-        return issuers.reduce(subject.notAfter) { min($0, Self.subject(of: $1).notAfter) }
+        let issuers = roots + chain.dropFirst().compactMap(ParsedCertificate.read)
+        return issuers.reduce(subject.notAfter) { min($0, $1.subject.notAfter) }
     }
 
     /// Verifies a client's chain and returns its subject.
     package func verifyClient(chain: [[UInt8]], now: SimulatedInstant) throws(Failure) -> Subject {
-        Self.subject(of: try verify(chain, now: now, usage: .clientAuth))
+        try verify(chain, now: now, usage: .clientAuth).subject
     }
 
     /// What a certificate says of itself, unverified; nil if it cannot be parsed.
     package static func subject(ofDER der: [UInt8]) -> Subject? {
-        (try? Certificate(derEncoded: der)).map { subject(of: $0) }
+        ParsedCertificate.read(der)?.subject
     }
 
     // MARK: - The walk
 
     private func verify(
         _ chain: [[UInt8]], now: SimulatedInstant, usage: ExtendedKeyUsage.Usage
-    ) throws(Failure) -> Certificate {
-        var certificates: [Certificate] = []
+    ) throws(Failure) -> ParsedCertificate {
+        var certificates: [ParsedCertificate] = []
         for der in chain.prefix(Defaults.chainDepthMax) {
-            guard let certificate = try? Certificate(derEncoded: der) else { throw .malformed }
+            guard let certificate = ParsedCertificate.read(der) else { throw .malformed }
             certificates.append(certificate)
         }
         guard let leaf = certificates.first else { throw .malformed }
         let date = Date(now)
         try checkPath(from: leaf, through: certificates.dropFirst(), at: date)
         try checkValidity(of: leaf, at: date)
-        if let usages = try? leaf.extensions.extendedKeyUsage,
-            !usages.contains(usage), !usages.contains(.any)
-        {
+        if let usages = leaf.usages, !usages.contains(usage), !usages.contains(.any) {
             throw .wrongPurpose
         }
         return leaf
@@ -124,18 +122,19 @@ package struct CertificateVerifier: Sendable {
     /// Differs: path length and name constraints of intermediate CAs are not checked inside the
     /// simulated cluster.
     private func checkPath(
-        from leaf: Certificate, through intermediates: ArraySlice<Certificate>, at date: Date
+        from leaf: ParsedCertificate, through intermediates: ArraySlice<ParsedCertificate>,
+        at date: Date
     ) throws(Failure) {
         // A self-signed certificate can be trusted as it is, even if it is no authority.
-        if leaf.subject == leaf.issuer, roots.contains(leaf) { return }
+        if leaf.isSelfIssued, roots.contains(leaf) { return }
         var current = leaf
         for _ in 0..<Defaults.chainDepthMax {
-            if let root = roots.first(where: { signs($0, current) }) {
+            if let root = roots.first(where: { $0.signs(current) }) {
                 return try checkValidity(of: root, at: date)
             }
-            guard let next = intermediates.first(where: { $0 != current && signs($0, current) })
+            guard let next = intermediates.first(where: { $0 != current && $0.signs(current) })
             else {
-                throw current == leaf && signs(leaf, leaf) ? .selfSigned : .unknownIssuer
+                throw current == leaf && leaf.signs(leaf) ? .selfSigned : .unknownIssuer
             }
             try checkValidity(of: next, at: date)
             current = next
@@ -143,54 +142,10 @@ package struct CertificateVerifier: Sendable {
         throw .unknownIssuer
     }
 
-    /// Whether `issuer` is an authority that signed `certificate`.
-    private func signs(_ issuer: Certificate, _ certificate: Certificate) -> Bool {
-        guard issuer.subject == certificate.issuer,
-            case .isCertificateAuthority? = try? issuer.extensions.basicConstraints
-        else { return false }
-        return issuer.publicKey.isValidSignature(certificate.signature, for: certificate)
-    }
-
-    private func checkValidity(of certificate: Certificate, at date: Date) throws(Failure) {
+    private func checkValidity(of parsed: ParsedCertificate, at date: Date) throws(Failure) {
         let latest = date.addingTimeInterval(Defaults.clockSkew / .seconds(1))
-        if latest < certificate.notValidBefore { throw .notYetValid }
-        if date > certificate.notValidAfter { throw .expired }
-    }
-
-    private static func subject(of certificate: Certificate) -> Subject {
-        var subject = Subject(
-            commonName: commonName(certificate.subject), organizations: [], dnsNames: [],
-            addresses: [], issuerCommonName: commonName(certificate.issuer),
-            notBefore: SimulatedInstant(
-                secondsSinceEpoch: Int64(certificate.notValidBefore.timeIntervalSince1970)),
-            notAfter: SimulatedInstant(
-                secondsSinceEpoch: Int64(certificate.notValidAfter.timeIntervalSince1970)))
-        for part in certificate.subject {
-            for attribute in part where attribute.type == .RDNAttributeType.organizationName {
-                subject.organizations.append(attribute.value.description)
-            }
-        }
-        guard let names = try? certificate.extensions.subjectAlternativeNames else {
-            return subject
-        }
-        for name in names {
-            switch name {
-            case .dnsName(let text): subject.dnsNames.append(text)
-            case .ipAddress(let octets):
-                subject.addresses.append(octets.bytes.map(String.init).joined(separator: "."))
-            default: break
-            }
-        }
-        return subject
-    }
-
-    private static func commonName(_ name: DistinguishedName) -> String {
-        for part in name {
-            for attribute in part where attribute.type == .RDNAttributeType.commonName {
-                return attribute.value.description
-            }
-        }
-        return ""
+        if latest < parsed.certificate.notValidBefore { throw .notYetValid }
+        if date > parsed.certificate.notValidAfter { throw .expired }
     }
 
     /// A pattern may have `*` as its whole first label (RFC 6125).

@@ -2,6 +2,10 @@ import Simulation
 
 /// How long certificates and tokens live.
 package enum Defaults {
+    /// **Unit**: certificates that stay parsed.
+    static let certificatesKept = 256
+    /// **Unit**: bytes; a larger certificate is parsed at each use.
+    static let keptCertificateBytes = 8192
     /// Source: kubeadm, ten years.
     package static let authorityLifetime: Duration = .hours(24 * 365 * 10)
     /// Source: kubeadm, one year.
