@@ -36,13 +36,13 @@ struct IdleTimeTests {
 
     private func play(
         _ lines: [String], seed: UInt64 = 1, nodes: Int = 2, skips: Bool = true
-    ) throws -> (output: [String], skipped: Int) {
+    ) throws -> (output: [String], skipped: Int, hasSkippedHeartbeat: Bool) {
         let simulation = Simulation(seed: seed)
         simulation.skipsIdleTurns = skips
         let console = SessionConsole(
             try LearnerSession(.init(simulation: simulation, topology: Topology(nodeCount: nodes))))
         let output = lines.flatMap { console.type($0) }
-        return (output, simulation.skippedTurns)
+        return (output, simulation.skippedTurns, simulation.lastSkippedHeartbeat != nil)
     }
 
     @Test("skipping turns gives the same bytes as running them", arguments: 1...UInt64(5))
@@ -98,6 +98,44 @@ struct IdleTimeTests {
         #expect(short.skipped > 1000)
         #expect(short.output.count == long.output.count)
         #expect(zip(short.output, long.output).first { $0 != $1 } == nil)
+    }
+
+    private static func cronJob(_ image: String, _ script: String, every minutes: Int = 12)
+        -> String
+    {
+        "kubectl create cronjob c --image=\(image) --schedule='*/\(minutes) * * * *' -- sh -c '\(script)'"
+    }
+
+    @Test("turns are skipped up to the next run of a CronJob whose last run read no heartbeat")
+    func beforeCronJob() throws {
+        let lines = [
+            Self.cronJob("busybox", "date"), "clock advance 62m",
+            "kubectl get jobs,pods,events -o yaml",
+        ]
+        let short = try play(lines + Self.looks)
+        // Between ordinary timers, twelve minutes are too short to skip a heartbeat.
+        #expect(short.hasSkippedHeartbeat)
+        #expect(short.output == (try play(lines + Self.looks, skips: false).output))
+    }
+
+    @Test(
+        "a CronJob's pod, and a command that waits for a later run, find the heartbeats fresh",
+        arguments: [
+            [
+                "kubectl create clusterrolebinding all --clusterrole=cluster-admin --serviceaccount=default:default",
+                cronJob("bitnami/kubectl", "kubectl get leases -A -o yaml"), "clock advance 40m",
+                "kubectl logs -l job-name --tail=-1",
+            ],
+            [
+                cronJob("busybox", "date"),
+                "(kubectl get jobs -o name -w | head -9; kubectl get leases -A -o yaml) > seen &",
+                "clock advance 55m", "cat seen",
+            ],
+        ])
+    func afterCronJob(lines: [String]) throws {
+        let output = try play(lines).output
+        #expect(output.contains { $0.contains("renewTime") })
+        #expect(output == (try play(lines, skips: false).output))
     }
 
     @Test(

@@ -275,7 +275,10 @@ package final class APIServerProcess: APITransport {
         context.record(
             "authorization",
             decision.reason.isEmpty ? "allowed" : decision.reason)
-        if context.info.concernsRoutines, SideWork.current != .declared { simulation.stir() }
+        if context.info.concernsRoutines, SideWork.current != .declared {
+            simulation.stir()
+            if context.info.concernsHeartbeats, Routine.turn == nil { simulation.noteLook() }
+        }
         if let rival = disturbances.takeRival(of: context.info) { await rival() }
         if let response = try await aggregator.respond(context) { return response }
         guard context.info.isResourceRequest else { return try await paths.handle(context) }

@@ -8,6 +8,8 @@ package enum ReconcileResult: Sendable {
     case requeue(after: Duration)
     /// The same for a controller that always looks again, which is `SideWork`.
     case poll(every: Duration)
+    /// Look again after this time, to repeat what was done at `last`; see `SideWork.repetition`.
+    case `repeat`(after: Duration, last: SimulatedInstant)
 }
 
 /// Brings the actual state in line with one object's desired state; called until they match.
@@ -82,6 +84,11 @@ package struct Controller: Sendable {
             case .poll(let period):
                 delay = period
                 SideWork.$current.withValue(.watched) { queue.add(name, after: delay) }
+            case .repeat(let after, let last):
+                delay = after
+                SideWork.$current.withValue(.repetition(last: last)) {
+                    queue.add(name, after: delay)
+                }
             }
             simulation.history.waits(for: "its timer of \(Int(delay.inSeconds.rounded(.up))) s")
         } catch {

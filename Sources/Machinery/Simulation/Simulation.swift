@@ -48,6 +48,8 @@ package final class Simulation: Sendable {
         var idleSince = SimulatedInstant.distantFuture
         /// From when on `watched` work counts as side work.
         var calmFrom = SimulatedInstant(nanosecondsSinceEpoch: .min)
+        /// When somebody last read a heartbeat, or was in a position to.
+        var lastLook = SimulatedInstant.distantFuture
         /// Set while only side timers have caused the present jobs: the end of their echo.
         var echoUntil: SimulatedInstant?
         var lastSkippedHeartbeat: SimulatedInstant?
@@ -125,6 +127,7 @@ package final class Simulation: Sendable {
 
     /// What the current task's timer means for an idle cluster.
     func purposeOfSleep(until end: SimulatedInstant) -> Timer.Purpose {
+        if case .repetition(let last)? = SideWork.current { return .repetition(last: last) }
         if let side = SideWork.current, side == .declared || now >= state.value.calmFrom,
             end <= now.advanced(by: Defaults.sidePause), TypedWork.current == nil
         {
@@ -138,11 +141,19 @@ package final class Simulation: Sendable {
     }
 
     /// Says that the current task reads a heartbeat, or changes what a `Routine` does; see `SideWork`.
-    /// The driver may do anything between two runs, so each run begins with it.
     package func stir() {
         guard Routine.turn == nil else { return }
         beginIdleSpan()
         state.value.calmFrom = now.advanced(by: Defaults.calmTime)
+    }
+
+    /// Says that somebody reads a heartbeat, or could do so unnoticed; see `SideWork.repetition`.
+    package func noteLook() { state.value.lastLook = now }
+
+    /// The driver may have done anything since the last run.
+    private func beginRun() {
+        stir()
+        noteLook()
     }
 
     /// When the latest skipped heartbeat would have ended.
@@ -241,7 +252,7 @@ package final class Simulation: Sendable {
             }
         }
         let end = now.advanced(by: limit)
-        stir()
+        beginRun()
         try executor.drive {
             defer { checkpoint() }
             while outcome.value == nil {
@@ -289,7 +300,7 @@ package final class Simulation: Sendable {
         executor.drive {
             defer { checkpoint() }
             if !admittingOnce { executor.admitArrivals() }
-            stir()
+            beginRun()
             while true {
                 // An answer for which time stands still comes from outside, too.
                 runInstant(admitting: !admittingOnce || isTimeHeld, until: isDone)
@@ -444,8 +455,8 @@ package final class Simulation: Sendable {
             !executor.hasReadyJobs,
             case .routine? = state.value.timers.first()?.timer.purpose
         else { return }
-        let ordinary = state.value.timers.nextOrdinaryInstant()
-        let until = max(now, min(end, ordinary ?? end))
+        let lastLook = state.value.lastLook
+        let until = max(now, min(end, state.value.timers.nextLook(after: lastLook) ?? end))
         // Taken out of the state, because a routine's `pause` may read the simulation.
         var timers = exchange(&state.value.timers, with: TimerQueue())
         let routines = timers.skipTurns(in: since...until)
@@ -468,7 +479,7 @@ package final class Simulation: Sendable {
         var (echo, isOrdinary) = (SimulatedInstant?.none, false)
         while let timer = state.value.timers.popDue(at: instant) {
             if case .side(let end) = timer.purpose { echo = max(echo ?? end, end) }
-            isOrdinary = isOrdinary || timer.isOrdinary
+            isOrdinary = isOrdinary || timer.isOrdinary || timer.isRepetition
             timer.end(fired: true)
         }
         if isOrdinary { beginIdleSpan() } else { state.value.echoUntil = echo }

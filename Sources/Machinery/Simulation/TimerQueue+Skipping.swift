@@ -1,7 +1,7 @@
 extension TimerQueue {
     /// Moves the timers of routines forward, turn by turn, until the first timer has to fire.
     ///
-    /// `idle` is the span in which no ordinary timer fires. Returns the routines that skipped turns.
+    /// `idle` is the span in which nobody looks at a heartbeat. Returns the routines that skipped turns.
     mutating func skipTurns(in idle: ClosedRange<SimulatedInstant>) -> [Routine] {
         var routines: [Routine] = []
         var turns: [DueTurn] = []

@@ -18,6 +18,8 @@ struct TimerQueue {
     /// The timers that end an idle span have a heap of their own, so that their first is at hand.
     private var ordinary = Heap<Entry>()
     private var others = Heap<Entry>()
+    /// Those of `others` that wait for a repetition.
+    private var repetitions = Heap<Entry>()
     private var nextSequence: UInt64 = 0
 
     /// The instant of the first timer that has not been cancelled.
@@ -30,8 +32,17 @@ struct TimerQueue {
         return min(entry, other ?? entry)
     }
 
-    /// The instant of the first timer that ends an idle span.
-    mutating func nextOrdinaryInstant() -> SimulatedInstant? { Self.first(of: &ordinary)?.instant }
+    /// The instant of the first timer whose task may look at a heartbeat, if the last look was at `lastLook`.
+    mutating func nextLook(after lastLook: SimulatedInstant) -> SimulatedInstant? {
+        var next = Self.first(of: &ordinary)?.instant
+        for entry in repetitions.unordered where !entry.timer.isCancelled {
+            guard case .repetition(let last) = entry.timer.purpose, last <= lastLook else {
+                continue
+            }
+            next = min(next ?? entry.instant, entry.instant)
+        }
+        return next
+    }
 
     private static func first(of heap: inout Heap<Entry>) -> Entry? {
         while let entry = heap.min {
@@ -48,6 +59,7 @@ struct TimerQueue {
 
     mutating func insert(_ entry: Entry) {
         if entry.timer.isOrdinary { ordinary.insert(entry) } else { others.insert(entry) }
+        if entry.timer.isRepetition { repetitions.insert(entry) }
     }
 
     /// Takes the first timer that is due at `instant`.
@@ -60,6 +72,7 @@ struct TimerQueue {
     /// Removes the entry that `first()` has just returned.
     mutating func remove(first entry: Entry) {
         if entry.timer.isOrdinary { ordinary.removeMin() } else { others.removeMin() }
+        while let oldest = repetitions.min, oldest <= entry { repetitions.removeMin() }
     }
 }
 
@@ -82,6 +95,8 @@ final class Timer: @unchecked Sendable {
         case housekeeping
         /// The same for `SideWork`, and for what it causes until then.
         case side(echoUntil: SimulatedInstant)
+        /// The task does again what it did at `last`; see `SideWork.repetition`.
+        case repetition(last: SimulatedInstant)
         /// The task takes a turn of the routine.
         case routine(Routine)
     }
@@ -95,6 +110,8 @@ final class Timer: @unchecked Sendable {
     }
 
     var isOrdinary: Bool { if case .ordinary = purpose { true } else { false } }
+
+    var isRepetition: Bool { if case .repetition = purpose { true } else { false } }
 
     var isCancelled: Bool {
         if case .over(fired: false) = state { true } else { false }

@@ -35,6 +35,14 @@ struct CommandBenchmarks {
                 of: "a day in CrashLoopBackOff", 5, idleDay, after: pod("--image=busybox -- false"),
                 "24h"),
             cost(
+                of: "a day with an hourly CronJob", 2, idleDay,
+                after: "kubectl create cronjob c --image=busybox --schedule=@hourly -- date\n",
+                "24h"),
+            cost(
+                of: "a day in CrashLoopBackOff with metrics-server", 10, idleDay,
+                in: ["prompt", "--addons", "metrics-server"],
+                after: pod("--image=busybox -- false"), "24h"),
+            cost(
                 of: "an hour of lab 29's monitoring", 2, idleDay, in: ["run", "29"],
                 after: String(repeating: "skip\n", count: 9), "1h"),
         ]

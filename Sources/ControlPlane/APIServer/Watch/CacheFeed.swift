@@ -240,6 +240,10 @@ final class CacheFeed: Sendable {
         await Routine(simulation, every: APIServerDefaults.bookmarkPeriod).run {
             for cache in state.value.order {
                 cache.sendBookmarks(bookmark(for: cache.resource))
+                guard !cache.hasOnlyLevelBasedWatchers else { continue }
+                // A user's watch may wait for a later run of a CronJob, and anything may follow.
+                simulation.noteLook()
+                Routine.turn?.expire()
             }
         }
     }

@@ -187,7 +187,6 @@ final class WatchCache: Sendable {
     /// Sends a bookmark to the watchers that asked for bookmarks.
     func sendBookmarks(_ bookmark: WatchEvent) {
         for watcher in state.value.watchers where watcher.wantsBookmarks {
-            if !watcher.stream.isLevelBased { Routine.turn?.expire() }
             watcher.send(bookmark)
         }
     }

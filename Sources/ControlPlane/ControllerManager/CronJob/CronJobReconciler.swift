@@ -125,7 +125,9 @@ struct CronJobReconciler: Reconciler {
                     + ".spec.startingDeadlineSeconds or check clock skew")
         }
         if let due { try await start(&job, due, jobs) }
-        return .requeue(after: now.duration(to: next) + Defaults.cronDelay)
+        let delay = now.duration(to: next) + Defaults.cronDelay
+        return job.lastScheduleTime.map { .repeat(after: delay, last: $0) }
+            ?? .requeue(after: delay)
     }
 
     private func start(

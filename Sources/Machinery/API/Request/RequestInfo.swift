@@ -125,11 +125,16 @@ package struct RequestInfo: Hashable, Sendable {
 }
 
 extension RequestInfo {
+    /// Whether it reads or writes an object that holds a heartbeat.
+    package var concernsHeartbeats: Bool {
+        isResourceRequest && (resource == "leases" || resource == "nodes") && subresource != "proxy"
+    }
+
     /// Whether it may read a heartbeat, or change what a periodic loop of the cluster does (`SideWork`). What
     /// a pod's restart or probe causes does neither: events, statuses, endpoints and reviews.
     package var concernsRoutines: Bool {
         guard isResourceRequest else { return false }
-        if resource == "leases" || resource == "nodes" { return subresource != "proxy" }
+        if resource == "leases" || resource == "nodes" { return concernsHeartbeats }
         if verb == "get" || verb == "list" || verb == "watch" { return false }
         if resource == "endpoints" || resource == "endpointslices" { return name == "kubernetes" }
         return subresource != "status" && subresource != "token" && resource != "events"
