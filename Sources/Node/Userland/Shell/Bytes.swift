@@ -21,7 +21,8 @@ extension UInt8 {
     var isPrintable: Bool { self >= 32 && self < 127 }
     var isNameStart: Bool { isLetter || self == UInt8(ascii: "_") }
     var isNamePart: Bool { isNameStart || isDigit }
-    var isShellOperator: Bool { "&|;<>()".utf8.contains(self) }
+    var isShellOperator: Bool { Self.shellOperators[Int(self)] }
+    private static let shellOperators = (0...UInt8.max).map("&|;<>()".utf8.contains)
     var lowered: UInt8 { isUpper ? self + 32 : self }
     var uppered: UInt8 { isLower ? self - 32 : self }
 

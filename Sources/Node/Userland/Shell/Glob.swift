@@ -198,11 +198,13 @@ struct Glob: Sendable {
     static func escape(_ bytes: some Sequence<UInt8>) -> [UInt8] {
         var result: [UInt8] = []
         for byte in bytes {
-            if "*?[]\\!-^()|&+.{}$".utf8.contains(byte) { result.append(.backslash) }
+            if isSpecial[Int(byte)] { result.append(.backslash) }
             result.append(byte)
         }
         return result
     }
+
+    private static let isSpecial = (0...UInt8.max).map("*?[]\\!-^()|&+.{}$".utf8.contains)
 }
 
 /// `[:alpha:]` and its like, in ASCII.

@@ -67,11 +67,11 @@ struct Lexer: Sendable {
             return .newline
         }
         if let number = ioNumber() { return .ioNumber(number) }
-        for candidate in Self.operators where starts(with: candidate) && !startsProcessOutput {
-            position += candidate.count
-            return .operator(text(candidate))
-        }
-        return .word(try word())
+        guard byte.isShellOperator, !startsProcessOutput,
+            let found = Self.operators.first(where: { $0[0] == byte && starts(with: $0) })
+        else { return .word(try word()) }
+        position += found.count
+        return .operator(text(found))
     }
 
     /// Skips blanks, comments and continued lines.
@@ -98,7 +98,9 @@ struct Lexer: Sendable {
 
     func starts(with text: [UInt8]) -> Bool {
         guard position + text.count <= input.count else { return false }
-        return input[position..<position + text.count].elementsEqual(text)
+        var same = 0
+        while same < text.count, input[position + same] == text[same] { same += 1 }
+        return same == text.count
     }
 
     private mutating func ioNumber() -> Int? {
@@ -122,7 +124,9 @@ struct Lexer: Sendable {
         let start = position
         var open = 0
         while let byte = peek(), byte != .newline {
-            if open == 0, !isRegularExpression, let output = try processOutput() {
+            if open == 0, !isRegularExpression, byte.isShellOperator,
+                let output = try processOutput()
+            {
                 parts.append(output)
                 continue
             }

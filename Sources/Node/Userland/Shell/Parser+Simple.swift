@@ -126,7 +126,9 @@ extension Parser {
 extension Assignment {
     /// The assignment that a word is, if its unquoted start says so.
     init?(_ word: Word) {
-        guard case .literal(let start)? = word.parts.first else { return nil }
+        guard case .literal(let start)? = word.parts.first,
+            word.parts.count > 1 || start.utf8.contains(UInt8(ascii: "="))
+        else { return nil }
         name = text(start.utf8.prefix(while: \.isNamePart))
         guard name.isShellName, var rest = word.after(name) else { return nil }
         if let (key, tail) = rest.after("[")?.cut(at: "]") { (index, rest) = (key, tail) }

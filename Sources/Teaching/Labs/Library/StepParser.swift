@@ -119,16 +119,17 @@ package struct StepParser {
         }
     }
 
+    private static let namedGoalLines = [
+        "then:", "from:", "until:", "keep:", "never:", "name:", "harmless:", "guessed:",
+        "blocked when ", "blocked unless ",
+    ]
+
     /// Takes a line that format 4 has added; returns false for any other.
     private mutating func takeNamedGoalLine(_ text: String, _ number: Int) throws(LabError) -> Bool
     {
-        guard
-            let parts = text.wholeMatch(
-                of:
-                    /(then:|from:|until:|keep:|never:|name:|harmless:|guessed:|blocked(?= when | unless ))(.*)/
-            )
-        else { return false }
-        let (word, rest) = (String(parts.1), String(parts.2).trimmed)
+        guard let start = Self.namedGoalLines.first(where: text.hasPrefix) else { return false }
+        let word = String(start.prefix { $0 != " " })
+        let rest = String(text.dropFirst(word.count)).trimmed
         try require(format: 4, for: word, number)
         guard !rest.isEmpty else { throw error(number, "\(word) has no text") }
         switch word {

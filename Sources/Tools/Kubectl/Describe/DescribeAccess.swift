@@ -89,7 +89,7 @@ enum PolicyRules {
                 }
             }
         }
-        return rows.sorted { $0.key < $1.key }.map { row in
+        return rows.map { ($0.key, $0) }.sorted { $0.0 < $1.0 }.map { _, row in
             [row.resource, "[\(row.url)]", "[\(row.name)]", row.groupedVerbs]
         }
     }

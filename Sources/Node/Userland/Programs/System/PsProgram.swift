@@ -18,7 +18,9 @@ struct PsProgram: Applet {
 
     func main(_ call: Call) async throws -> Int32 {
         // BSD's options have no dash.
-        let words = call.arguments.map { $0.wholeMatch(of: /[auxwf]+/) == nil ? $0 : "-" + $0 }
+        let words = call.arguments.map {
+            !$0.isEmpty && $0.allSatisfy("auxwf".contains) ? "-" + $0 : $0
+        }
         let options = try Options(words, table: "e,A a x u w f o,format= p,pid= C= no-headers")
         try options.expectOperands(...0)
         let entries = call.process.machine.processes.visible.filter { entry in
@@ -58,8 +60,9 @@ struct PsProgram: Applet {
             let cells = zip(row, chosen).map {
                 $1.width < 0 ? $0.leftAligned(-$1.width) : $0.rightAligned($1.width)
             }
-            try await call.print(
-                String(cells.joined(separator: " ").reversed().drop { $0 == " " }.reversed()))
+            var line = cells.joined(separator: " ")
+            while line.last == " " { line.removeLast() }
+            try await call.print(line)
         }
         return entries.isEmpty ? 1 : 0
     }

@@ -62,6 +62,11 @@ struct AwkLexer {
 
     private func isDigit(_ place: Int) -> Bool { place < bytes.count && bytes[place].isDigit }
 
+    /// In either case. A `Regex` is compiled at each use, so it is asked only where it can match.
+    private func isLetter(_ letter: Unicode.Scalar, at place: Int) -> Bool {
+        place < bytes.count && bytes[place] | 32 == UInt8(ascii: letter)
+    }
+
     /// After a value a slash divides.
     private var beginsPattern: Bool {
         switch tokens.last {
@@ -73,13 +78,18 @@ struct AwkLexer {
 
     private mutating func number() {
         let start = index
-        if let hex = text(bytes[index...].prefix(18)).prefixMatch(of: /0[xX][0-9a-fA-F]+/) {
+        if isLetter("x", at: index + 1),
+            let hex = text(bytes[index...].prefix(18)).prefixMatch(of: /0[xX][0-9a-fA-F]+/)
+        {
             index += hex.0.count
         }
         while index < bytes.count, bytes[index].isDigit || bytes[index] == UInt8(ascii: ".") {
             index += 1
         }
-        index += text(bytes[index...].prefix(6)).prefixMatch(of: /[eE][-+]?[0-9]+/)?.0.count ?? 0
+        if isLetter("e", at: index) {
+            index +=
+                text(bytes[index...].prefix(6)).prefixMatch(of: /[eE][-+]?[0-9]+/)?.0.count ?? 0
+        }
         let digits = text(bytes[start..<index])
         // In a program, gawk reads a leading zero as octal.
         tokens.append(
@@ -102,7 +112,8 @@ struct AwkLexer {
     }
 
     private mutating func symbol() throws(AppletFailure) {
-        for symbol in Self.symbols where bytes[index...].starts(with: symbol.utf8) {
+        for symbol in Self.symbols
+        where symbol.utf8.first == bytes[index] && bytes[index...].starts(with: symbol.utf8) {
             index += symbol.utf8.count
             tokens.append(.symbol(symbol))
             return

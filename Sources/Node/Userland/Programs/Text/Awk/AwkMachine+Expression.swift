@@ -108,6 +108,7 @@ extension AwkMachine {
 
     /// awk has escapes, also in brackets, where POSIX has none; `\y` is the edge of a word.
     private static func posix(_ pattern: String) -> String {
+        guard pattern.utf8.contains(.backslash) else { return pattern }
         let plain = pattern.replacing(/\\(?:[0-7]{1,3}|.)/) {
             $0.0 == "\\y"
                 ? "\\b"
