@@ -120,8 +120,11 @@ struct SessionRunner {
             var texts = language.texts
             texts.isBesideLesson = picture.seat
             var workbench = LabWorkbench(library: library, texts: texts)
-            let bar = ProgressBar("start")
-            if !appearance.isPlain { workbench.onBoot = { bar.show($0, of: $1) } }
+            if !appearance.isPlain {
+                let (start, replay) = (ProgressBar("start"), ProgressBar("replay"))
+                workbench.onBoot = { start.show($0, of: $1) }
+                workbench.onReplay = { replay.show($0, of: $1) }
+            }
             return try LabSession(
                 workbench, recording: recording, storage: storage,
                 workspace: workspace,

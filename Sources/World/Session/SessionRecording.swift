@@ -140,6 +140,8 @@ package enum SessionInput: Sendable, Hashable, Codable {
         }
     }
 
+    package var isLine: Bool { if case .line = self { true } else { false } }
+
     /// The path that something from the workspace folder came to; nil for other input.
     package var outsidePath: String? {
         switch self {

@@ -16,6 +16,8 @@ package struct LabWorkbench: Sendable {
     package var release = Session.Defaults.release
     /// Hears how far each cluster is that this workbench starts.
     package var onBoot: Cluster.BootProgress = { _, _ in }
+    /// Hears how many lines a learner's session has replayed, as for `--continue` or `undo`.
+    package var onReplay: @Sendable (_ done: Int, _ total: Int) -> Void = { _, _ in }
 
     package init(library: LabLibrary?, texts: Texts, topology: Topology = .document) {
         (self.library, self.texts, self.topology) = (library, texts, topology)

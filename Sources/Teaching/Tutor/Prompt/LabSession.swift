@@ -145,7 +145,14 @@ package final class LabSession {
     /// Gives `entries` to the session without showing anything.
     func replay(_ entries: [InputLogEntry], until end: SimulatedInstant?) {
         detach()
-        core.replay(entries, until: end)
+        let (report, total) = (workbench.onReplay, entries.count(where: \.input.isLine))
+        var begun = 0
+        core.replay(entries, until: end) { entry, _ in
+            guard entry.input.isLine else { return }
+            report(begun, total)
+            begun += 1
+        }
+        report(total, total)
         attach()
     }
 

@@ -1,0 +1,23 @@
+import Labs
+import Phrases
+import REPL
+import Session
+import Synchronization
+import TestSupport
+import Testing
+
+import Tutor
+
+@Suite("The progress of a replay", .contained)
+struct ReplayProgressTests {
+    @Test("a session that goes on counts its lines, and is done only after the last has ended")
+    func lines() throws {
+        var workbench = LabWorkbench(library: nil, texts: Texts(.english))
+        let first = try LabSession(workbench, recording: SessionRecording(seed: 1))
+        _ = PipedSession(first) { _ in }.run(lines: ["true", "sleep 60"], lab: nil)
+        let reports = Mutex<[[Int]]>([])
+        workbench.onReplay = { done, total in reports.withLock { $0.append([done, total]) } }
+        _ = try LabSession(workbench, recording: first.recording)
+        #expect(reports.withLock { $0 } == [[0, 2], [1, 2], [2, 2]])
+    }
+}
