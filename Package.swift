@@ -20,7 +20,7 @@ func optimization(of name: String, in tier: String) -> [SwiftSetting] {
     let hot = ["Simulation", "Encoding", "API", "Machine"]
     if isQuick {
         // The flag overrides that build's `-Onone`. It compiles faster than `-O`, and runs as fast.
-        let isHot = (hot + ["Client", "Etcd", "PodNetwork"]).contains(name)
+        let isHot = (hot + ["APIServer", "Client", "Etcd", "PodNetwork"]).contains(name)
         return isHot ? [.unsafeFlags(["-Xfrontend", "-Osize"])] : []
     }
     if (hot + ["Raft", "RaftSimulation"]).contains(name) {
@@ -206,7 +206,8 @@ let addOns: [Target] =
     component(
         "DNS", in: "AddOns", imports: ["API", "Client", "Encoding", "PodNetwork", "Simulation"])
     + component("AddOnSupport", in: "AddOns", imports: inContainer, tests: nil)
-    + component("PromQL", in: "AddOns", imports: ["API", "Encoding"], testdata: ["testdata"])
+    + component(
+        "PromQL", in: "AddOns", imports: ["API", "Encoding", "Simulation"], testdata: ["testdata"])
     + addOn("Ingress", ["Digests", "PKI"]) + addOn("LoadBalancer") + addOn("Storage")
     + addOn("CertManager", ["PKI"])
     + addOn("Metrics", ["PKI", "PromQL"]) + addOn("LogCollection") + addOn("PublicFiles")

@@ -75,6 +75,19 @@ struct QueryTests {
         #expect(error?.description.hasSuffix("is not supported by Kubarium") == true)
     }
 
+    @Test("a scraped line has the same sample with a timestamp, an exemplar, or blanks in a label")
+    func scrapedLines() throws {
+        let ends = [" 2", "  2", "\t2", " 2 ", " 2 1678918200000", #" 2 # {trace="7"} 3"#, " 2\r"]
+        for end in ends + ends {
+            let samples = try PromText.samples(Array((#"a{b="c 4} 5"}"# + end).utf8))
+            #expect(samples.map(\.labels) == [Labels([Labels.name: "a", "b": "c 4} 5"])], "\(end)")
+            #expect(samples.map(\.value) == [2], "\(end)")
+        }
+        for line in [#"a{b="c 4"#, "a # 4", "a b 4", "a{b} 4", "4 4"] {
+            #expect(throws: QueryError.self, "\(line)") { try PromText.samples(Array(line.utf8)) }
+        }
+    }
+
     @Test("a series that its target no longer reports ends at once")
     func staleness() throws {
         var store = SeriesStore()

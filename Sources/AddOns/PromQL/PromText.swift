@@ -1,5 +1,6 @@
 import API
 import Encoding
+import Simulation
 
 /// Prometheus' notations for numbers, durations and scraped pages.
 package enum PromText {
@@ -34,22 +35,55 @@ package enum PromText {
     /// Reads a page in the text exposition format; timestamps are ignored.
     package static func samples(_ page: [UInt8]) throws(QueryError) -> [Sample] {
         var samples: [Sample] = []
-        for line in page.split(separator: UInt8(ascii: "\n")) where line.first != UInt8(ascii: "#")
-        {
-            var scanner = Scanner(line)
-            if scanner.isAtEnd { continue }
-            guard let name = scanner.name(), let matchers = try? scanner.matchers(),
-                let value = Double(scanner.take { $0 > 32 })
-            else {
-                throw QueryError(
-                    "expected a metric and its value, got \(GoText.quoted(String(decoding: line.prefix(60), as: UTF8.self)))"
-                )
+        for line in String(decoding: page, as: UTF8.self).parts(between: "\n", omittingEmpty: true)
+        where line.utf8.first != UInt8(ascii: "#") {
+            if let sample = known(line) {
+                samples.append(sample)
+            } else if let sample = try read(line) {
+                samples.append(sample)
             }
-            var labels = Labels([Labels.name: name])
-            for matcher in matchers { labels[matcher.name] = matcher.value }
-            samples.append(Sample(labels, value))
         }
         return samples
+    }
+
+    /// The sample of the usual line, which has only its value after the last blank. The part before that is
+    /// the same at each scrape, so it is read once.
+    private static func known(_ line: String) -> Sample? {
+        guard line.utf8.count <= rememberedBytes,
+            let blank = line.utf8.lastIndex(of: UInt8(ascii: " ")),
+            let value = Double(line[line.utf8.index(after: blank)...]),
+            let labels = series[String(line[..<blank])]
+        else { return nil }
+        return Sample(labels, value)
+    }
+
+    private static let rememberedBytes = 500
+    private static let series = Memo<String, Labels?>(capacity: 4096) { text in
+        var scanner = Scanner(ArraySlice(text.utf8))
+        let labels = scanner.series()
+        // After `#` the last number of the line is no value.
+        return scanner.isAtEnd && !text.utf8.contains(UInt8(ascii: "#")) ? labels : nil
+    }
+
+    /// Nil for a blank line.
+    private static func read(_ line: String) throws(QueryError) -> Sample? {
+        var scanner = Scanner(ArraySlice(line.utf8))
+        if scanner.isAtEnd { return nil }
+        guard let labels = scanner.series(), let value = Double(scanner.take { $0 > 32 }) else {
+            let start = String(decoding: line.utf8.prefix(60), as: UTF8.self)
+            throw QueryError("expected a metric and its value, got \(GoText.quoted(start))")
+        }
+        return Sample(labels, value)
+    }
+}
+
+extension Scanner {
+    /// A metric's name and its labels.
+    fileprivate mutating func series() -> Labels? {
+        guard let name = name(), let matchers = try? matchers() else { return nil }
+        var labels = Labels([Labels.name: name])
+        for matcher in matchers { labels[matcher.name] = matcher.value }
+        return labels
     }
 }
 
