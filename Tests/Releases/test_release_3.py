@@ -7,6 +7,7 @@ scenario.tar.gz has a proof, a screen and an unfinished session of a scenario wh
 import csv
 import io
 import os
+import re
 import shutil
 import subprocess
 import tarfile
@@ -122,6 +123,18 @@ class Release3Tests(unittest.TestCase):
             self.assertRegex(shown, rf"step {step} of")
             self.assertIn(f"will see: {points}/", self.kubarium("submit", lab, state="state-unfinished"))
         self.assertIn("will see: 10/10", self.kubarium("submit", "exam", state="exam-state"))
+
+    def test_an_unfinished_drill_whose_fault_has_moved_to_another_cluster_keeps_the_learner_s_files(self):
+        unpack("recorded.tar.gz", self.folder)
+        summary = '{"commands":1,"hasLearnersSeed":false,"isFinished":false,"isLook":false,"kubarium":1,"steps":0}\nnull\n'
+        for fault in ["partition", "members-down"]:
+            start, instant = re.match(r"(?s)(.*?)(@\d+) \. line", (self.folder / f"faults/{fault}.proof").read_text()).groups()
+            name, later = start.split()[-1], f"@{int(instant[1:]) + 10**7}"
+            attempt = self.folder / "state/attempts" / name / "1.session"
+            attempt.parent.mkdir()
+            attempt.write_text(f"{summary}{start}{instant} . line echo mine > notes.txt\n{later} . told\nend\n")
+            shown = self.kubarium("run", name, "--continue", typed=["cat notes.txt earlier-attempt/commands.txt"])
+            self.assertIn("\nmine\necho mine > notes.txt\n", shown)
 
     def test_the_course_the_recorded_lab_and_the_class_s_hand_ins_work(self):
         self.kubarium("course", "add", "course-autumn")
