@@ -86,7 +86,10 @@ extension Interpreter {
         var environment = state.environment
         for (name, value) in values { environment[name] = value }
         do {
-            return try await runProgram(fields, environment: environment, io, isTail: isTail)
+            // The program is looked up in the PATH that it gets.
+            return try await withAssignments(values.filter { $0.0 == "PATH" }) {
+                try await runProgram(fields, environment: environment, io, isTail: isTail)
+            }
         } catch let failure as ShellFailure {
             // The message about a program that cannot be started repeats what was typed.
             let origin = await TypedWork.running(

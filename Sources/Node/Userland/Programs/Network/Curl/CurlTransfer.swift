@@ -104,24 +104,13 @@ struct CurlTransfer {
     private func connect(_ host: String, _ remote: Endpoint) async throws -> Connection {
         let network = call.process.network
         let limit = options.connectTimeout ?? options.maxTime ?? 300
-        // Races the connection attempt against the timeout.
-        let outcome = try await withThrowingTaskGroup(
-            of: Result<Connection, SocketError>?.self
-        ) { group in
-            group.addTask {
-                do throws(SocketError) {
-                    return .success(try await network.connect(to: remote))
-                } catch {
-                    return .failure(error)
-                }
+        let outcome = try await race(until: call.simulation.now.advanced(by: .seconds(limit))) {
+            () -> Result<Connection, SocketError> in
+            do throws(SocketError) {
+                return .success(try await network.connect(to: remote))
+            } catch {
+                return .failure(error)
             }
-            group.addTask { [simulation = call.simulation] in
-                try await simulation.sleep(for: .seconds(limit))
-                return nil
-            }
-            let first = try await group.next() ?? nil
-            group.cancelAll()
-            return first
         }
         switch outcome {
         case .success(let connection): return connection
@@ -149,11 +138,11 @@ struct CurlTransfer {
     private func secure(_ connection: Connection) async throws {
         let roots = try await certificateAuthorities()
         let identity = try clientCertificate()
+        let hello = TLSClientOptions(serverName: url.host, certificateChain: identity)
         let session: TLSSession
-        do throws(TLSError) {
-            session = try await connection.startTLS(
-                TLSClientOptions(serverName: url.host, certificateChain: identity))
-        } catch {
+        do {
+            session = try await limitedHandshake { try await connection.startTLS(hello) }
+        } catch let error as TLSError {
             switch error {
             case .cancelled: throw CancellationError()
             case .notTLS:
@@ -173,6 +162,22 @@ struct CurlTransfer {
             TypedWork.noteVerified()
         }
         try await noteSession(session)
+    }
+
+    /// `--connect-timeout` and `--max-time` both end a handshake.
+    private func limitedHandshake(_ body: @escaping @Sendable () async throws -> TLSSession)
+        async throws -> TLSSession
+    {
+        let ends = [deadline, options.connectTimeout.map { began.advanced(by: .seconds($0)) }]
+        guard let end = ends.compactMap(\.self).min() else { return try await body() }
+        guard let session = try await race(until: end, body) else {
+            throw CurlFailure(
+                28,
+                end == deadline
+                    ? "Connection timed out after \(elapsed) milliseconds"
+                    : "SSL connection timeout")
+        }
+        return session
     }
 
     private func verify(_ session: TLSSession, _ roots: [[UInt8]]) throws {
@@ -295,23 +300,28 @@ struct CurlTransfer {
         received: Int = 0, _ body: @escaping @Sendable () async throws(HTTPError) -> Value
     ) async throws -> Value {
         guard let deadline else { return try await Self.worded(body) }
-        let simulation = call.simulation
-        let value = try await withThrowingTaskGroup(of: Value?.self) { group in
-            group.addTask { try await Self.worded(body) }
-            group.addTask {
-                try await simulation.sleep(until: deadline)
+        guard let value = try await race(until: deadline, { try await Self.worded(body) }) else {
+            throw CurlFailure(
+                28,
+                "Operation timed out after \(elapsed) milliseconds with \(received) bytes received")
+        }
+        return value
+    }
+
+    /// The result of `body`; nil if `end` comes first.
+    private func race<Value: Sendable>(
+        until end: SimulatedInstant, _ body: @escaping @Sendable () async throws -> Value
+    ) async throws -> Value? {
+        try await withThrowingTaskGroup(of: Value?.self) { group in
+            group.addTask { try await body() }
+            group.addTask { [simulation = call.simulation] in
+                try await simulation.sleep(until: end)
                 return nil
             }
             let first = try await group.next() ?? nil
             group.cancelAll()
             return first
         }
-        guard let value else {
-            throw CurlFailure(
-                28,
-                "Operation timed out after \(elapsed) milliseconds with \(received) bytes received")
-        }
-        return value
     }
 
     private static func worded<Value: Sendable>(
