@@ -39,7 +39,7 @@ install: server
 	@Scripts/package/install.sh "$(DESTDIR)$(PREFIX)"
 
 package:
-	@Scripts/setup.sh $(PAGE_PACKAGES) dpkg-dev libicu-dev xz-utils
+	@Scripts/setup.sh $(PAGE_PACKAGES) dpkg-dev libicu-dev python3 xz-utils
 	@Scripts/package/package.sh
 
 package-test:
