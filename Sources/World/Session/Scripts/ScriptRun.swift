@@ -55,10 +55,7 @@ final class ScriptRun: Program, Sendable {
                     .init(file: file, line: line, kind: .passedOver, message: message))
             }
         }
-        let place: @Sendable () -> GapLog.Place = { [file = script.file] in
-            GapLog.Place(file: file, line: shell.line)
-        }
-        let status = await GapLog.$script.withValue(place) { await shell.run(text: script.text) }
+        let status = await runText(in: shell)
         let ending = failure(.ended(status: status))
         await shell.close()
         if status != 0, !state.value.isStopped {
@@ -66,6 +63,15 @@ final class ScriptRun: Program, Sendable {
             state.value.failures.append(ending)
         }
         return status
+    }
+
+    /// Swift 6.3.1 crashes if it optimizes the binding of a task-local value that is a function.
+    @_optimize(none)
+    private func runText(in shell: ShellSession) async -> Int32 {
+        let place: @Sendable () -> GapLog.Place = { [file = script.file] in
+            GapLog.Place(file: file, line: shell.line)
+        }
+        return await GapLog.$script.withValue(place) { await shell.run(text: script.text) }
     }
 
     /// Nil while it runs, and if it was stopped.
