@@ -134,12 +134,41 @@ enum CreatePolicies {
         var spec: Value = [:]
         if let least { spec["minAvailable"] = amount(least) }
         if let most { spec["maxUnavailable"] = amount(most) }
-        spec["selector"] = ["matchLabels": Value(stringMap: try Pairs.labels(selector))]
+        spec["selector"] = try labelSelector(selector).value
         var object = CreateGenerators.object("policy/v1", "PodDisruptionBudget", name)
         object["spec"] = spec
         object["status"] = [
             "currentHealthy": 0, "desiredHealthy": 0, "disruptionsAllowed": 0, "expectedPods": 0,
         ]
         return object
+    }
+
+    private static func labelSelector(_ text: String) throws(KubectlError) -> LabelSelector {
+        let parsed: Selector
+        do { parsed = try Selector(parsing: text) } catch {
+            throw .message("couldn't parse the selector string \"\(text)\": \(error)")
+        }
+        var selector = LabelSelector([:])
+        for requirement in parsed.requirements {
+            let word: String
+            switch requirement.operation {
+            case .equals, .doubleEquals:
+                selector.matchLabels[requirement.key] = requirement.values.first ?? ""
+                continue
+            case .in: word = "In"
+            case .notIn: word = "NotIn"
+            case .exists: word = "Exists"
+            case .doesNotExist: word = "DoesNotExist"
+            case .notEquals: throw .message("\"!=\" is not a valid label selector operator")
+            case .greaterThan: throw .message("\"gt\" isn't supported in label selectors")
+            case .lessThan: throw .message("\"lt\" isn't supported in label selectors")
+            }
+            var expression = LabelSelectorRequirement([
+                "key": .string(requirement.key), "operator": .string(word),
+            ])
+            if !requirement.values.isEmpty { expression.values = requirement.values }
+            selector.matchExpressions.append(expression)
+        }
+        return selector
     }
 }

@@ -4,7 +4,7 @@ import Simulation
 
 /// `redis-cli [-h HOST] [-p PORT] [-a PASSWORD] [COMMAND]`: runs one command, or opens a prompt.
 struct RedisClient: Applet {
-    static let usage = "[-h HOST] [-p PORT] [-a PASSWORD] [COMMAND [ARG]...]"
+    static let usage = "[-h HOST] [-p PORT] [-a PASSWORD] [-e] [COMMAND [ARG]...]"
 
     /// Why a connection has failed, in the words of the C library.
     static func reason(_ error: any Error) -> String {
@@ -16,7 +16,7 @@ struct RedisClient: Applet {
     }
 
     func main(_ call: Call) async throws -> Int32 {
-        let options = try Options(call.arguments, "h:p:a:n:", stopsAtOperand: true)
+        let options = try Options(call.arguments, "h:p:a:n:e", stopsAtOperand: true)
         _ = try options.choice("n", ["0": 0])
         let (host, port) = (options["h"] ?? "127.0.0.1", try options.number("p") ?? 6379)
         let connection: Connection
@@ -33,6 +33,10 @@ struct RedisClient: Applet {
         let isForPeople = call.process.streams.isOutputTerminal
         guard options.operands.isEmpty else {
             let answer = try await server.ask(options.operands)
+            if options.has("e"), case .error(let text) = answer {
+                try await call.process.error.write(text + "\n")
+                return 1
+            }
             try await call.print(isForPeople ? answer.described : answer.plain)
             return 0
         }

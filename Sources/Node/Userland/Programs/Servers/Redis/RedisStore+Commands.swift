@@ -33,6 +33,9 @@ extension RedisStore {
         guard let name = command.first else { return .error("ERR empty command") }
         let words = Array(command.dropFirst())
         guard let count = Self.arity[name.uppercased()] else {
+            if RedisCommandData.missing.contains(name.uppercased()[...]) {
+                return .error("ERR the command '\(name)' is not supported by Kubarium")
+            }
             let shown = words.map { "'\($0)' " }.joined()
             return .error("ERR unknown command '\(name)', with args beginning with: \(shown)")
         }
