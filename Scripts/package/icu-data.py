@@ -1,6 +1,8 @@
 """icu-data.py LIBRARY OBJECT: writes an OBJECT with the tables of ICU that Kubarium can reach.
 
-Swift's Foundation brings all tables of ICU in the static LIBRARY. If the linker gets OBJECT first, it leaves those out.
+Swift's Foundation brings all tables of ICU in the static LIBRARY. The script prints the option with which the linker
+takes those of OBJECT instead.
+
 Kubarium needs ICU to read older encodings and to normalize names, so the converters, the properties of characters
 and the locales' own files stay. The folders go: they hold collations, word breaks, and the names of units,
 currencies, languages, regions and time zones in each language.
@@ -59,9 +61,10 @@ def main(library: Path, result: Path) -> None:
         run("objcopy", "--output-target=binary", "--only-section=.rodata", MEMBER, "all.dat")
         Path(folder, "kept.dat").write_bytes(without_folders(Path(folder, "all.dat").read_bytes()))
         Path(folder, "kept.s").write_text(
-            f'.section .rodata\n.balign {ALIGNMENT}\n.globl {symbol}\n{symbol}:\n.incbin "kept.dat"\n'
+            f'.section .rodata\n.balign {ALIGNMENT}\n.globl __wrap_{symbol}\n__wrap_{symbol}:\n.incbin "kept.dat"\n'
         )
         run("as", "--noexecstack", "kept.s", "-o", result)
+    print(f"--wrap={symbol}")
 
 
 if __name__ == "__main__":

@@ -13,8 +13,8 @@ echo "GROUP($system/libreadline.a $system/libtinfo.a)" >"$static/libreadline.so"
 echo "GROUP($system/libsqlite3.a -lm)" >"$static/libsqlite3.so"
 echo "GROUP($system/libz.a)" >"$static/libz.so"
 resources=$("${SWIFT:-swift}" -print-target-info -static-stdlib | sed -n 's/.*"runtimeResourcePath": "\(.*\)".*/\1/p')
-/usr/bin/python3 -B Scripts/package/icu-data.py "$resources/linux/lib_FoundationICU.a" "$static/icu-data.o"
-Scripts/build.sh release --product kubarium-server -Xlinker "-L$static" -Xlinker "$static/icu-data.o"
+wrap=$(/usr/bin/python3 -B Scripts/package/icu-data.py "$resources/linux/lib_FoundationICU.a" "$static/icu-data.o")
+Scripts/build.sh release --product kubarium-server -Xlinker "-L$static" -Xlinker "$static/icu-data.o" -Xlinker "$wrap"
 
 version=$(.build/release/kubarium-server --version)
 architecture=$(dpkg --print-architecture)
