@@ -13,9 +13,11 @@ package final class Memo<Key: Hashable & Sendable, Value: Sendable>: Sendable {
     }
 
     package subscript(key: Key) -> Value {
-        if let known = results.withLock({ $0[key] }) { return known }
+        // Not `withLock`: the linker would share its generic code with `Inventory`, which would then lock and unlock
+        // with two cached ids of the thread. After a fork they differ, and the process crashes.
+        if case let known?? = results.withLockIfAvailable({ $0[key] }) { return known }
         let result = function(key)
-        results.withLock { $0[key] = .some(result) }
+        results.withLockIfAvailable { $0[key] = .some(result) }
         return result
     }
 }
