@@ -126,9 +126,13 @@ class Release3Tests(unittest.TestCase):
 
     def test_an_unfinished_drill_whose_fault_has_moved_to_another_cluster_keeps_the_learner_s_files(self):
         unpack("recorded.tar.gz", self.folder)
-        summary = '{"commands":1,"hasLearnersSeed":false,"isFinished":false,"isLook":false,"kubarium":1,"steps":0}\nnull\n'
+        summary = (
+            '{"commands":1,"hasLearnersSeed":false,"isFinished":false,"isLook":false,"kubarium":1,"steps":0}\nnull\n'
+        )
         for fault in ["partition", "members-down"]:
-            start, instant = re.match(r"(?s)(.*?)(@\d+) \. line", (self.folder / f"faults/{fault}.proof").read_text()).groups()
+            start, instant = re.match(
+                r"(?s)(.*?)(@\d+) \. line", (self.folder / f"faults/{fault}.proof").read_text()
+            ).groups()
             name, later = start.split()[-1], f"@{int(instant[1:]) + 10**7}"
             attempt = self.folder / "state/attempts" / name / "1.session"
             attempt.parent.mkdir()
