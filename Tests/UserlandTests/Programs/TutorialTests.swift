@@ -20,7 +20,7 @@ struct TutorialTests {
             ("SET s v EX 100; TTL s; PERSIST s; TTL s; TTL t", "OK\n100\n1\n-1\n-2\n"),
             ("SET s v NX; SET s w NX; GET s; DEL s t; EXISTS s", "OK\n\nv\n1\n0\n"),
             ("GET", "ERR wrong number of arguments for 'get' command\n"),
-            ("XADD a b c", "ERR unknown command 'XADD', with args beginning with: 'a' 'b' 'c' \n"),
+            ("XADD a b c", "ERR the command 'XADD' is not supported by Kubarium\n"),
             ("CONFIG GET maxmemory*", "maxmemory\n2097152\nmaxmemory-policy\nallkeys-lru\n"),
             (
                 "EXPIRE a -9223372036854775808; SET n 9223372036854775807; INCR n",
