@@ -40,6 +40,7 @@ struct RedisClient: Applet {
             try await call.print(isForPeople ? answer.described : answer.plain)
             return 0
         }
+        if options.has("e") { throw AppletFailure.unsupported("-e without a command") }
         try await converse(call, server, prompt: "\(host):\(port)> ")
         return 0
     }
