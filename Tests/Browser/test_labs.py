@@ -16,7 +16,7 @@ class LabTests(PageCase):
         page = self.web()
         page.open_lab(21, step=7)
         page.type("kubectl get configmap shop -o yaml | grep price")
-        page.sees(".checklist li:has(.reached)", "Read the whole object again")
+        page.sees(".checklist li:has(.reached)", "Read the object again")
         page.type("grep -v resourceVersion a.yaml | kubectl replace -f -")
         page.sees(".checklist", "No copy is sent without its version.*did that")
         page.look("checklist", pane="lesson")
