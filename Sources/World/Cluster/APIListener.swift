@@ -19,7 +19,7 @@ struct APIListener: Sendable {
 
     /// Serves until the task is cancelled.
     func serve(_ listener: Listener, _ handle: @escaping ComponentTransport.APIHandler) async {
-        await withTaskGroup(of: Void.self) { group in
+        await withDiscardingTaskGroup { group in
             while let connection = try? await listener.accept() {
                 group.addTask { await serve(connection, handle) }
             }

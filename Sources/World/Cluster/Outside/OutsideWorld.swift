@@ -127,7 +127,7 @@ final class OutsideWorld: Sendable {
     ) {
         let server = HTTPServer(simulation) { request, _ in answer(request) }
         simulation.spawn("web server") {
-            await withTaskGroup(of: Void.self) { group in
+            await withDiscardingTaskGroup { group in
                 while let connection = try? await listener.accept() {
                     group.addTask {
                         if let identity {
