@@ -35,8 +35,16 @@ package final class GapLog: Sendable {
         package let place: Place?
     }
 
-    /// Tells where the script stands for which the current task works.
-    @TaskLocal package static var script: (@Sendable () -> Place)?
+    /// Tells where a script stands. Swift 6.3.1 crashes if it optimizes the binding of a task-local value that is
+    /// a bare function.
+    package struct Script: Sendable {
+        let place: @Sendable () -> Place
+
+        package init(place: @escaping @Sendable () -> Place) { self.place = place }
+    }
+
+    /// The script for which the current task works.
+    @TaskLocal package static var script: Script?
 
     /// Each refusal has these words, by which it is known on a program's standard error.
     private static let refusalWords = Array("supported by Kubarium".utf8)
@@ -57,7 +65,7 @@ package final class GapLog: Sendable {
 
     /// Notes that a program on `host` has met `gap`.
     package func note(_ gap: Gap, on host: String = "") {
-        let place = Self.script?()
+        let place = Self.script?.place()
         let known = state.value.entries.firstIndex {
             $0.entry.gap == gap && $0.entry.place?.file == place?.file
         }

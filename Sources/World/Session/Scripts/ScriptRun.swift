@@ -65,10 +65,8 @@ final class ScriptRun: Program, Sendable {
         return status
     }
 
-    /// Swift 6.3.1 crashes if it optimizes the binding of a task-local value that is a function.
-    @_optimize(none)
     private func runText(in shell: ShellSession) async -> Int32 {
-        let place: @Sendable () -> GapLog.Place = { [file = script.file] in
+        let place = GapLog.Script { [file = script.file] in
             GapLog.Place(file: file, line: shell.line)
         }
         return await GapLog.$script.withValue(place) { await shell.run(text: script.text) }
