@@ -18,7 +18,9 @@ enum KubectlPatch {
         let dryRun = try invocation.dryRun()
         try await invocation.forEach(selection) { (info) async throws(KubectlError) in
             var object = info.object
-            if dryRun != .client {
+            if dryRun == .client {
+                object = try applied(patch, contentType, to: info)
+            } else {
                 let path = invocation.flags.string("subresource").map { info.path($0) } ?? info.path
                 let answer = try await invocation.client().send(
                     "PATCH", path, query: try invocation.changeQuery(manager: "kubectl-patch"),
@@ -30,6 +32,18 @@ enum KubectlPatch {
             try await report.done(
                 info.mapping, object, isUnchanged ? "patched (no change)" : "patched")
         }
+    }
+
+    /// What the patch would make of the object, without the server's defaults and checks.
+    private static func applied(
+        _ patch: APIRequest.Body, _ contentType: String, to info: ResourceInfo
+    ) throws(KubectlError) -> Value {
+        guard case .value(let body) = patch else { throw .message("invalid JSON document") }
+        do {
+            return try Patch(mediaType: contentType, body: body).apply(
+                to: info.object, type: Schema.shared.type(of: info.mapping.groupVersionKind),
+                in: Schema.shared)
+        } catch { throw .message(error.message) }
     }
 
     /// The patch, and the media type that says how to apply it.

@@ -72,8 +72,7 @@ struct RemoteCommand {
         query.append(("stdout", "true"))
         if tty { query.append(("tty", "true")) } else { query.append(("stderr", "true")) }
         let session = try await open(query, terminal)
-        let outcome = await join(session, input: terminal == nil ? streams.input : nil)
-        guard let outcome else { throw .interrupted }
+        let outcome = try await join(session, input: terminal == nil ? streams.input : nil).get()
         if let redirected = terminal as? RedirectedTerminal {
             try? await redirected.waitForRoom()
             // kubectl dies of a broken pipe, and says nothing of the command's end.
@@ -104,13 +103,13 @@ struct RemoteCommand {
         do { return try await command.start() } catch { throw .message(error.message) }
     }
 
-    /// Copies until the command has ended and all its output is written; nil if interrupted.
+    /// Copies until the command has ended and all its output is written, or nobody reads that output any more.
     private func join(
         _ session: RemoteSession, input: (any ByteSource)?
-    ) async -> RemoteSession.Outcome? {
+    ) async -> Result<RemoteSession.Outcome, KubectlError> {
         if input == nil { session.standardInput.closeWriting() }
         return await withTaskCancellationHandler {
-            await withTaskGroup(of: Void.self) { group in
+            await withTaskGroup(of: Bool.self) { group in
                 group.addTask { [streams] in
                     await session.standardOutput.copy(to: streams.output)
                 }
@@ -126,10 +125,15 @@ struct RemoteCommand {
                         session.standardInput.closeWriting()
                     }
                 }
-                await group.waitForAll()
+                let isBroken = await group.contains(false)
                 typing?.cancel()
-                if Task.isCancelled { session.abandon() }
-                return try? await session.wait()
+                if Task.isCancelled || isBroken { session.abandon() }
+                if isBroken, !Task.isCancelled {
+                    // kubectl dies of a broken pipe, and says nothing of the command's end.
+                    group.cancelAll()
+                    return .failure(.exit(1))
+                }
+                return (try? await session.wait()).map { .success($0) } ?? .failure(.interrupted)
             }
         } onCancel: {
             session.abandon()
@@ -138,10 +142,12 @@ struct RemoteCommand {
 }
 
 extension ByteSource {
-    /// Writes all that comes to `sink`, until one of the two ends.
-    func copy(to sink: any ByteSink) async {
+    /// Writes all that comes to `sink`, until one of the two ends. Returns false if that is the sink.
+    @discardableResult
+    func copy(to sink: any ByteSink) async -> Bool {
         while let bytes = try? await read(upTo: 65_536) {
-            do { try await sink.write(bytes) } catch { return }
+            do { try await sink.write(bytes) } catch { return false }
         }
+        return true
     }
 }
