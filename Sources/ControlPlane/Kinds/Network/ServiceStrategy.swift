@@ -37,6 +37,9 @@ struct ServiceStrategy: Strategy {
             ServiceDefaults.carryAllocated(&service, old: old)
             service.edit("spec", ServiceDefaults.fillFamilies)
         }
+        if old["spec"]["type"] == "LoadBalancer", object["spec"]["type"] != "LoadBalancer" {
+            object["status"]["loadBalancer"] = [:]
+        }
     }
 
     func validate(_ object: Value, _ context: StrategyContext) -> [FieldError] {
