@@ -15,6 +15,12 @@ struct EffectTests {
         console.run(ConsoleCommand(input: [line]))
     }
 
+    private func expect(_ line: String, toHave met: String, butNot unmet: String) throws {
+        let effects = type(line).record
+        #expect(try EffectPattern(parsing: met).isMet(by: effects, in: console), "\(line)")
+        #expect(try !EffectPattern(parsing: unmet).isMet(by: effects, in: console), "\(line)")
+    }
+
     private func holds(_ text: String) throws -> Bool {
         var state = try #require(StateCondition(parsing: text))
         state.isIndependent = true
@@ -69,10 +75,68 @@ struct EffectTests {
                 "lookup outcome=ok"
             ),
         ] {
-            let effects = type(line).record
-            #expect(try EffectPattern(parsing: met).isMet(by: effects, in: console), "\(line)")
-            #expect(try !EffectPattern(parsing: unmet).isMet(by: effects, in: console), "\(line)")
+            try expect(line, toHave: met, butNot: unmet)
         }
+    }
+
+    @Test("a request names the objects that it has returned")
+    func objects() throws {
+        type("k create cm a; k create cm b; k label cm a tier=web; k proxy & sleep 1")
+        let watch = "curl -sm 1 localhost:8001/api/v1/configmaps?watch=1"
+        for (line, met, unmet) in [
+            ("k get cm a", "default/a", "default/b"),
+            ("k get cm -A", "default/b", "a"),
+            ("k get cm -l tier=web", "default/a", "default/b"),
+            ("k get cm --field-selector metadata.name!=a", "default/b", "default/a"),
+            ("k get cm a c", "default/a", "default/c"),
+            ("k get ns default", "default", "default/default"),
+            (watch + "\\&labelSelector=tier", "default/a", "default/b"),
+        ] {
+            try expect(line, toHave: "request object=\(met)", butNot: "request object=\(unmet)")
+        }
+    }
+
+    @Test("a request to a web server names the pod that it has reached, whatever its way")
+    func webRequests() throws {
+        type(
+            "k run a --image=nginx; k run b --image=nginx; k expose pod a --port=81 --target-port=80"
+        )
+        type("sleep 30; k port-forward a 8080:80 & sleep 2")
+        let address = "$(k get svc a -o jsonpath={.spec.clusterIP})"
+        let (a, b) = ("server=${pod/a .status.podIP}:80", "server=${pod/b .status.podIP}:*")
+        for (line, met) in [
+            ("curl -s \(address):81/x?y=%41", "path=/x query=y=A status=404 scheme=http"),
+            ("curl -s localhost:8080 -H 'Host: Shop:80'", "host=shop program=curl status=200"),
+            ("k exec a -- curl -s localhost -H 'X-A: b'", "header=x-a:b from=a"),
+            ("printf 'HEAD / HTTP/1.0\\r\\n\\r\\n' | nc \(address) 81", "method=HEAD"),
+        ] { try expect(line, toHave: "http \(a) \(met)", butNot: "http \(b)") }
+    }
+
+    @Test("the command of a container has effects if kubectl waits for it")
+    func attachedContainers() throws {
+        type("k run a --image=nginx; k expose pod a --port=80; sleep 30")
+        try expect(
+            "k run b -i --rm --restart=Never --image=busybox -- wget -qO- a",
+            toHave: "http from=b program=wget status=200", butNot: "http from!=b")
+        try expect(
+            "k debug a -it --image=busybox -- wget -qO- localhost/x",
+            toHave: "http from=a path=/x", butNot: "http status=200")
+        try expect(
+            "k run c --restart=Never --image=busybox -- wget -qO- a; sleep 30",
+            toHave: "request verb=create", butNot: "http from=c")
+    }
+
+    @Test("a file that is no program for the machine is refused, whoever starts it")
+    func refusedPrograms() throws {
+        type("head -c 9 /dev/zero > junk; chmod +x junk")
+        for line in ["./junk", "env ./junk", "sudo ./junk", "echo a | xargs ./junk"] {
+            try expect(
+                line, toHave: "run program=junk outcome=refused",
+                butNot: "run program=junk outcome=ok")
+        }
+        try expect(
+            "etcdctl junk", toHave: "run program=etcdctl outcome=failed",
+            butNot: "run outcome=refused")
     }
 
     @Test("a look changes nothing in any spelling, and a change is one in any")
@@ -151,6 +215,14 @@ struct EffectTests {
         type(
             "k create rolebinding a -n kube-public --clusterrole=view --group=system:authenticated")
         #expect(try !holds(goal))
+    }
+
+    @Test("may only: a right to a path that is no resource is one too many")
+    func rightsToPaths() throws {
+        type("kubectl create clusterrole a --verb=get --non-resource-url=/metrics")
+        #expect(try holds("user/alice may only get pods"))
+        type("kubectl create clusterrolebinding a --clusterrole=a --user=alice")
+        #expect(try !holds("user/alice may only get pods"))
     }
 
     @Test("kept: a bound that was broken stays so until the named field changes again")

@@ -250,11 +250,6 @@ final class ReverseProxy: Sendable {
     }
 }
 
-extension HTTPRequest {
-    /// The `Host` header without a port.
-    var host: String { String((headers["Host"] ?? "").prefix { $0 != ":" }) }
-}
-
 extension ReverseProxy.Answer {
     /// The proxy's own page.
     init(_ status: Int) { self.init(response: ReverseProxy.page(status)) }

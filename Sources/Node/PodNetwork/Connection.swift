@@ -9,12 +9,14 @@ package import Simulation
 /// ```
 /// TLS is a handshake that really shows certificates (`TLSHandshake.swift`); what follows it is
 /// not enciphered, since nobody can tap a wire that does not exist.
-package final class Connection: ByteSource, ByteSink, Sendable {
+package final class Connection: ByteSource, ByteSink, PassageCarrier {
     package let local: Endpoint
     /// The peer's address as this end sees it: for a client of a Service, the Service's address.
     package let remote: Endpoint
     /// At the server's end, the typed command that has opened the connection.
     package let opener: TypedWork?
+    /// At the server's end, the way of a typed command that has led here.
+    package let passage: Passage?
     let inbound: Wire
     let outbound: Wire
     private let onClose: @Sendable () -> Void
@@ -22,9 +24,9 @@ package final class Connection: ByteSource, ByteSink, Sendable {
 
     init(
         _ simulation: Simulation, local: Endpoint, remote: Endpoint, inbound: Wire, outbound: Wire,
-        opener: TypedWork? = nil, onClose: @escaping @Sendable () -> Void
+        opener: TypedWork? = nil, passage: Passage? = nil, onClose: @escaping @Sendable () -> Void
     ) {
-        (self.opener, self.onClose) = (opener, onClose)
+        (self.opener, self.passage, self.onClose) = (opener, passage, onClose)
         (self.local, self.remote, self.inbound, self.outbound) = (local, remote, inbound, outbound)
         tls = Confined(simulation, nil)
     }

@@ -215,6 +215,14 @@ package final class SimulatedNetwork: Sendable {
         package var endpoint: Endpoint
         /// **Unit**: time for one way.
         package var latency: Duration
+
+        /// The endpoint as others know it, also if the client has dialled `localhost`.
+        var server: Endpoint {
+            guard endpoint.address.isLoopback, let address = namespace.addresses.first else {
+                return endpoint
+            }
+            return Endpoint(address, endpoint.port)
+        }
     }
 
     func connect(
@@ -249,6 +257,7 @@ package final class SimulatedNetwork: Sendable {
             Connection(
                 simulation, local: route.endpoint, remote: client, inbound: there, outbound: back,
                 opener: TypedWork.current,
+                passage: Passage.reaching(route.server.description, in: simulation),
                 onClose: route.namespace.list(
                     Socket(local: route.endpoint, remote: client, owner: listener.owner))))
         return Connection(

@@ -122,7 +122,10 @@ package final class DockerEngine: Sendable {
             await withDiscardingTaskGroup { group in
                 while let outer = try? await listener.accept() {
                     group.addTask {
-                        if let inner = try? await host.network.connect(to: target) {
+                        let inner = await Passage.continuing(outer) {
+                            try? await host.network.connect(to: target)
+                        }
+                        if let inner {
                             await outer.splice(with: inner)
                         } else {
                             outer.close()

@@ -14,7 +14,9 @@ struct HTTPConversation: Sendable {
     ) async {
         let reader = HTTP1.Reader(simulation, connection)
         while let request = try? await HTTP1.readRequest(from: reader) {
-            let response = await handle(Self.apiRequest(request, peer))
+            let response = await connection.answer(request, status: \.status) {
+                await handle(Self.apiRequest(request, peer))
+            }
             let isHead = request.method == "HEAD"
             guard await write(response, to: connection, isHead: isHead) else { return }
             if !request.keepsAlive { return }

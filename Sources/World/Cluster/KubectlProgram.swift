@@ -82,7 +82,12 @@ private struct KubectlDialer {
                 reason: "dial tcp: lookup \(address.host): no such host")
         }
         guard address.isSecure else {
-            guard (try? process.network.offer(at: endpoint)) is APIPort else {
+            let offer = try? process.network.offer(at: endpoint)
+            if offer is ProxyPort {
+                return ProxyTransport(
+                    network: process.network, endpoint: endpoint, host: address.host)
+            }
+            guard offer is APIPort else {
                 return Unreachable(reason: "dial tcp \(endpoint): connect: connection refused")
             }
             throw .message("the server at \(endpoint) speaks HTTPS: use https://")
@@ -229,9 +234,10 @@ private struct MachineHost: KubectlHost {
         do { listener = try process.listen(port, on: number) } catch {
             throw .message("listen tcp \(address):\(port): bind: \(error.text.lowercased())")
         }
+        listener.offer.value = ProxyPort(host: process.machine.hostname, handle: handle)
         await onListening(listener.local.port)
         let conversation = HTTPConversation(simulation: process.simulation)
-        await withTaskGroup(of: Void.self) { group in
+        await withDiscardingTaskGroup { group in
             while let connection = try? await listener.accept() {
                 group.addTask {
                     defer { connection.close() }

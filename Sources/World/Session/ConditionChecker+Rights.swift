@@ -8,6 +8,10 @@ extension ConditionChecker {
         "clustertrustbundles", "selfsubjectaccessreviews", "selfsubjectreviews",
         "selfsubjectrulesreviews",
     ]
+    /// The first parts of the paths that they may get.
+    private static let everybodysPaths: Set<String> = [
+        "api", "apis", "healthz", "livez", "readyz", "version", "openapi", ".well-known", "openid",
+    ]
 
     /// Whether the user of `condition` has no right but `verbs` on `resources` in its namespace.
     func checkRights(of condition: StateCondition, verbs: [String], resources: [String]) async
@@ -39,8 +43,16 @@ extension ConditionChecker {
                 "apiVersion": "authorization.k8s.io/v1", "kind": "SelfSubjectRulesReview",
                 "spec": ["namespace": .string(namespace)],
             ])
-        return (review["status"]["resourceRules"].array ?? []).flatMap { rule in
-            rule.texts("resources").filter { !Self.everybodys.contains($0) }.flatMap { resource in
+        let rules = ["resourceRules", "nonResourceRules"].flatMap {
+            review["status"][$0].array ?? []
+        }
+        return rules.flatMap { rule in
+            let resources = rule.texts("resources").filter { !Self.everybodys.contains($0) }
+            let paths = rule.texts("nonResourceURLs").filter {
+                !Self.everybodysPaths.contains(
+                    $0.parts(between: "/", omittingEmpty: true).first ?? "")
+            }
+            return (resources + paths).flatMap { resource in
                 rule.texts("verbs").map { (verb: $0, resource: resource) }
             }
         }

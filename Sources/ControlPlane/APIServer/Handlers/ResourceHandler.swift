@@ -169,6 +169,7 @@ final class ResourceHandler: Sendable {
             context.request, resource: target.resource, isWatch: false)
         let result = try await target.store.list(namespace: target.namespace, options: options)
         try target.representer.check(isList: true)
+        context.trace?.select(result.items)
         return respond(result, target)
     }
 
@@ -201,6 +202,7 @@ final class ResourceHandler: Sendable {
                     "metadata.name", equals: target.name
                 ).requirements
         }
+        context.trace?.select(target.store.cached(namespace: target.namespace, options: options))
         let stream: WatchStream
         let transform = target.representer.eventTransform()
         do throws(Status) {

@@ -172,6 +172,13 @@ extension ResourceStore {
         }[...]
     }
 
+    /// The objects in the cache that `options` select now.
+    func cached(namespace: String, options: ListOptions) -> [Value] {
+        let selection = selection(namespace: namespace, options: options)
+        return selection.candidates(in: cache.entries(for: selection)).map(\.object)
+            .filter(selection.matches)
+    }
+
     /// Opens a watch on the objects that `options` select.
     ///
     /// **Throws** 410 for a version that is forgotten.

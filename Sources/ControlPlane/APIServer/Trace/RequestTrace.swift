@@ -31,6 +31,7 @@ package final class RequestTrace: Sendable {
         var status: Int?
         var refusedBy: Effect.Station?
         var versions: (offered: UInt64, stored: Int64)?
+        var selected: [String]?
     }
 
     /// The start of the program that has sent the request (`TypedWork.run`).
@@ -62,6 +63,16 @@ package final class RequestTrace: Sendable {
 
     /// The resourceVersion that an update was based on, and the one that the store had then.
     package var versions: (offered: UInt64, stored: Int64)? { state.value.versions }
+
+    /// The objects that a list or a watch has selected, as an effect names them.
+    fileprivate var selected: [String]? { state.value.selected }
+
+    func select(_ objects: [Value]) {
+        state.value.selected = objects.map {
+            Effect.Request.object(
+                $0["metadata"]["name"].string ?? "", in: $0["metadata"]["namespace"].string ?? "")
+        }
+    }
 
     /// Notes that the versions of an update were compared. The store may do so again after a new read.
     func compared(offered: UInt64, stored: Int64) {
@@ -187,6 +198,12 @@ extension RequestContext {
     func effect(status: Int, of work: TypedWork) -> Effect.Request {
         var effect = Effect.Request(request, info, status: status, of: work)
         (effect.user, effect.refusedBy) = (user.username, trace?.refusedBy)
+        if let selected = trace?.selected {
+            effect.objects = selected
+        } else if status < 400, !info.name.isEmpty {
+            let namespace = info.resource == "namespaces" ? "" : info.namespace
+            effect.objects = [Effect.Request.object(info.name, in: namespace)]
+        }
         return effect
     }
 
@@ -219,12 +236,13 @@ extension Effect.Request {
         query = request.query.map { "\($0.name)=\($0.value)" }.joined(separator: "&")
         body = request.bodyText
     }
+
+    fileprivate static func object(_ name: String, in namespace: String) -> String {
+        namespace.isEmpty ? name : "\(namespace)/\(name)"
+    }
 }
 
 extension APIRequest {
-    /// How much of a body an effect keeps. **Unit**: bytes.
-    private static let keptBody = 4096
-
     fileprivate var bodyText: String {
         let bytes: [UInt8] =
             switch body {
@@ -232,7 +250,7 @@ extension APIRequest {
             case .bytes(let bytes): bytes
             case .value(let value): JSONWriter.compact(value)
             }
-        return String(decoding: bytes.prefix(Self.keptBody), as: UTF8.self)
+        return String(decoding: bytes.prefix(Effect.keptBody), as: UTF8.self)
     }
 
     /// A deletion has its options in the body.

@@ -21,6 +21,7 @@ package struct CommandRecord: Hashable, Sendable {
 
     /// For each of the `effects`, the runs that have had it.
     var causes: [Effect: Origin] = [:]
+    package var passed = PassedText()
     /// The output, cut where its origin changes.
     package var parts: [OutputPart] = []
 
@@ -69,7 +70,7 @@ package struct CommandRecord: Hashable, Sendable {
             case .change: true
             // A write that timed out may be committed later.
             case .etcd(let method, _, _, _, _): !Self.etcdReads.contains(method)
-            case .run, .request, .connection, .lookup, .read, .write: false
+            case .run, .request, .http, .connection, .lookup, .read, .write: false
             }
         }
     }
@@ -99,7 +100,7 @@ package struct CommandRecord: Hashable, Sendable {
     package var hasUsedNetwork: Bool {
         ownEffects.contains { effect in
             switch effect.action {
-            case .request, .etcd, .connection, .lookup: true
+            case .request, .http, .etcd, .connection, .lookup: true
             case .run, .change: effect.host != host
             case .read, .write: false
             }

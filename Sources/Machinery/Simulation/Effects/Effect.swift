@@ -22,6 +22,7 @@ package struct Effect: Hashable, Sendable {
     package enum Action: Hashable, Sendable {
         case run(Run)
         case request(Request)
+        case http(WebRequest)
         /// `method` is gRPC's, such as `KV/Put`; `key` and `value` are empty if the call has none.
         case etcd(method: String, key: String, value: String, endpoint: String, Outcome)
         /// `to` is the address and port as the program dialled them.
@@ -40,6 +41,8 @@ package struct Effect: Hashable, Sendable {
         package let arguments: [String]
         /// False if the arguments hold something that was read from a file or from the cluster.
         package let areTyped: Bool
+        /// Whether the kernel has refused the file, because it is no program for this machine.
+        package internal(set) var isRefused = false
     }
 
     /// A request that the API server has answered.
@@ -65,9 +68,35 @@ package struct Effect: Hashable, Sendable {
         package var isDryRun = false
         /// The start of what the client has sent, as text.
         package var body = ""
+        /// The objects that were read or written, as `NAMESPACE/NAME` or `NAME`; for a watch, those that it began with.
+        package var objects: [String] = []
 
         package init() {}
     }
+
+    /// A request of HTTP that a server has answered. kubectl sends none, because it passes whole messages.
+    package struct WebRequest: Hashable, Sendable {
+        package var method = ""
+        package var isSecure = false
+        /// The header `Host` in lower case, without its port.
+        package var host = ""
+        /// The path and the query, as they were sent.
+        package var target = ""
+        /// `NAME:VALUE`, with the name in lower case.
+        package var headers: [String] = []
+        /// The start of what the client has sent, as text.
+        package var body = ""
+        package var status = 0
+        /// `ADDRESS:PORT` of each server that the request has passed. A Service's address is none of them.
+        package internal(set) var servers: [String] = []
+        /// Whether the program checked the server's certificate.
+        package internal(set) var isVerified = false
+
+        package init() {}
+    }
+
+    /// How much of a request's body an effect keeps. **Unit**: bytes.
+    package static let keptBody = 4096
 
     /// The stations of the API server that can refuse a request.
     package enum Station: String, Sendable, CaseIterable {

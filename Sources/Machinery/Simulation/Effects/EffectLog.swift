@@ -4,6 +4,7 @@ package final class EffectLog: Sendable {
         var effects: [Effect] = []
         var causes: [Effect: Origin] = [:]
         var failedRuns: Set<Effect> = []
+        var passed = PassedText()
         var isComplete = true
         /// The first command that was typed since the last `take`.
         var first: (command: Int, host: String)?
@@ -23,7 +24,30 @@ package final class EffectLog: Sendable {
     }
     private let state: Confined<State>
 
-    init(executor: SimulationExecutor) { state = Confined(executor, State()) }
+    /// The commands that wait for a container to start, by the pod's uid and the container's name.
+    private let awaited: Confined<[[String]: TypedWork]>
+
+    init(executor: SimulationExecutor) {
+        (state, awaited) = (Confined(executor, State()), Confined(executor, [:]))
+    }
+
+    /// Runs `body`, in which the current command waits for a container that it has asked for, and shows its output.
+    /// What the container's own command does is then an effect of the typed command.
+    package func awaiting<Result, Failure>(
+        container: String, ofPod uid: String, _ body: () async throws(Failure) -> Result
+    ) async throws(Failure) -> Result {
+        awaited.value[[uid, container]] = TypedWork.own
+        defer { awaited.value[[uid, container]] = nil }
+        return try await body()
+    }
+
+    /// Runs `body`, which starts a container's process, as the work of the command that waits for it.
+    package func starting<Result>(container: String, ofPod uid: String, _ body: () -> Result)
+        -> Result
+    {
+        guard let work = awaited.value.removeValue(forKey: [uid, container]) else { return body() }
+        return TypedWork.$current.withValue(work, operation: body)
+    }
 
     /// What has happened since the last call.
     package func take() -> CommandRecord {
@@ -33,11 +57,16 @@ package final class EffectLog: Sendable {
             effects: taken.effects, sequence: taken.sequence,
             firstCommand: taken.first?.command ?? .max,
             host: taken.first?.host ?? "", isComplete: taken.isComplete,
-            failedRuns: taken.failedRuns, liveRuns: taken.liveRuns, causes: taken.causes)
+            failedRuns: taken.failedRuns, liveRuns: taken.liveRuns, causes: taken.causes,
+            passed: taken.passed)
     }
 
     func begin(command: Int, on host: String) {
         if state.value.first == nil { state.value.first = (command, host) }
+    }
+
+    func note(passed bytes: [UInt8], from origin: Origin) {
+        state.value.passed.add(bytes, from: origin)
     }
 
     func nextRun() -> Int {
@@ -78,7 +107,7 @@ package final class EffectLog: Sendable {
             // A job in the background would fill the log with these, and nobody asks about them.
             guard effect.isFromOutside || effect.command >= state.value.first?.command ?? .max
             else { return }
-        case .request, .etcd, .connection, .lookup, .write: break
+        case .request, .http, .etcd, .connection, .lookup, .write: break
         }
         if effect.action.isReadOrWrite, state.value.causes[effect] == nil {
             // A search of the whole disk must leave room for what the command does afterwards.
@@ -104,7 +133,7 @@ extension Effect.Action {
     package var isReadOrWrite: Bool {
         switch self {
         case .read, .write: true
-        case .run, .request, .etcd, .connection, .lookup, .change: false
+        case .run, .request, .http, .etcd, .connection, .lookup, .change: false
         }
     }
 }

@@ -61,10 +61,21 @@ package struct TypedWork: Sendable {
 
     // MARK: - Effects
 
+    /// The current work, unless the API server or a proxy carries it on. Only that has effects.
+    static var own: TypedWork? {
+        guard let work = current, !work.isInServer, !work.isRelayed else { return nil }
+        return work
+    }
+
     /// Adds an effect of the current task, if that works for a typed command.
-    package static func report(_ action: @autoclosure () -> Effect.Action) {
-        guard let work = current, !work.isInServer, !work.isRelayed else { return }
-        work.add(action())
+    package static func report(_ action: @autoclosure () -> Effect.Action) { own?.add(action()) }
+
+    /// Says that the kernel of `host` has refused to start the file `name`, because it is no program for that machine.
+    package static func noteRefusedStart(of name: String, arguments: [String], on host: String) {
+        guard var work = own else { return }
+        (work.host, work.program, work.run) = (host, name, work.log.nextRun())
+        work.add(
+            .run(Effect.Run(kind: .text, arguments: arguments, areTyped: true, isRefused: true)))
     }
 
     func add(_ action: Effect.Action) { log.add(effect(action), by: run) }
@@ -87,7 +98,7 @@ package struct TypedWork: Sendable {
 
     /// Says that the current task has read a file or a variable, so that what it writes from now on comes from there.
     package static func noteRead(_ reading: @autoclosure () -> Effect.Reading) {
-        guard let work = current, !work.isInServer, !work.isRelayed else { return }
+        guard let work = own else { return }
         if work.knowledge.reader.load(ordering: .relaxed) == 0 {
             let run = work.log.nextRun()
             work.knowledge.reader.store(run, ordering: .relaxed)
@@ -99,7 +110,7 @@ package struct TypedWork: Sendable {
 
     /// Says that the current task has written to a file. That is an effect of all the runs that the text has come from.
     package static func noteWrite(to path: @autoclosure () -> String) {
-        guard let work = current, !work.isInServer, !work.isRelayed else { return }
+        guard let work = own else { return }
         work.log.add(work.effect(.write(path: path())), from: work.known)
     }
 
@@ -135,6 +146,11 @@ package struct TypedWork: Sendable {
         var origin = work.known
         if work.looksAround { origin.isInvented = false }
         return origin
+    }
+
+    /// Says that the current task has written `bytes` to a pipe, or has read them from a file.
+    package static func notePassed(_ bytes: [UInt8]) {
+        own?.log.note(passed: bytes, from: origin)
     }
 
     /// Says that the work has read text from `origin`.
@@ -181,12 +197,12 @@ package struct TypedWork: Sendable {
     }
 
     /// Serves a connection that `client` has opened, as a proxy on the host `proxy` if that is given.
-    package static func serving(
-        _ client: TypedWork?, asProxyOn proxy: String? = nil, _ body: () async -> Void
-    ) async {
+    package static func serving<Result>(
+        _ client: TypedWork?, asProxyOn proxy: String? = nil, _ body: () async -> Result
+    ) async -> Result {
         var work = client
         if let proxy { work?.proxy = proxy }
-        await $current.withValue(work) { await body() }
+        return await $current.withValue(work) { await body() }
     }
 
     /// Runs `body`, in which a proxy opens a connection of its own for the one that `client` has opened.

@@ -23,6 +23,7 @@ package final class ContainerLog: Sendable {
         var bytes = 0
         var partial: [Stream: Entry] = [:]
         var isClosed = false
+        var origin = Origin.world
         /// The first `written` entries as a file.
         var (file, written) = ([UInt8](), 0)
     }
@@ -41,6 +42,9 @@ package final class ContainerLog: Sendable {
 
     /// The container has ended: nothing will follow.
     package var isClosed: Bool { state.value.isClosed }
+
+    /// Which programs of typed commands have written to the log.
+    package var origin: Origin { state.value.origin }
 
     /// The entries from number `start` on that are still kept.
     package func entries(from start: Int = 0) -> ArraySlice<Entry> {
@@ -65,6 +69,7 @@ package final class ContainerLog: Sendable {
     package func waitForMore() async throws(CancellationError) { try await readers.wait() }
 
     func append(_ bytes: [UInt8], to stream: Stream) {
+        state.value.origin.add(TypedWork.origin)
         var rest = bytes[...]
         while !rest.isEmpty {
             let now = simulation.now

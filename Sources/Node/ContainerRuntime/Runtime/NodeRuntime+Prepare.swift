@@ -46,12 +46,13 @@ extension NodeRuntime {
         let target = config.target.flatMap(self.container)
         let first = target ?? container
         let (arguments, variables) = (first.image.commandLine(for: first.config), first.environment)
-        let root = target?.machine?.files
+        let (root, ownVariables) = (target?.machine?.files, container.environment)
         do {
             try proc.beforeUse { [self, user, weak files] proc throws(FileError) in
                 try ProcessFiles.add(
                     to: proc, user: user, privileges, usersBegin: usersBegin, cpus: hardware.cpus
                 ) { self.containerStatus(id)?.resources.outOfMemoryScore ?? 0 }
+                try ProcessFiles.add(ownVariables, of: "self", to: proc)
                 try ProcessFiles.addFirst(
                     arguments: arguments, environment: variables, root: root, to: proc)
                 if let files { try ProcessFiles.addMounts(of: files, to: proc) }

@@ -294,10 +294,14 @@ package final class NodeRuntime: RuntimeService, ImageStore {
             end(id, exitCode: 128, reason: "StartError", message: failure.message)
             throw failure
         }
-        let main = machine.processes.start(
-            program.program, arguments: program.arguments, environment: container.environment,
-            workingDirectory: container.workingDirectory,
-            streams: container.console.streams(simulation), on: machine, isInBackground: true)
+        let main = simulation.effects.starting(
+            container: container.config.name, ofPod: container.status.podUID
+        ) {
+            machine.processes.start(
+                program.program, arguments: program.arguments, environment: container.environment,
+                workingDirectory: container.workingDirectory,
+                streams: container.console.streams(simulation), on: machine, isInBackground: true)
+        }
         container.main = main
         container.status.state = .running
         container.status.startedAt = simulation.now

@@ -42,12 +42,18 @@ enum ProcessFiles {
         for name in ["status", "oom_score_adj", "uid_map", "gid_map", "mounts"] {
             try proc.link("/1/" + name, to: "../self/" + name)
         }
-        let variables = environment.variables.map { "\($0.name)=\($0.value)" }
-        for (name, words) in [("cmdline", arguments), ("environ", variables)] {
-            try proc.write("/1/" + name, words.map { $0 + "\0" }.joined().bytes)
-        }
+        try proc.write("/1/cmdline", arguments.map { $0 + "\0" }.joined().bytes)
+        try add(environment, of: "1", to: proc)
         guard let root else { return try proc.link("/1/root", to: "/") }
         try proc.mount(root, at: "/1/root", device: "overlay", type: "overlay")
+    }
+
+    /// The variables with which `process` was started.
+    static func add(_ environment: Environment, of process: String, to proc: FileSystem)
+        throws(FileError)
+    {
+        let text = environment.variables.map { "\($0.name)=\($0.value)\0" }.joined()
+        try proc.write("/\(process)/environ", text.bytes)
     }
 
     /// `/proc/self/mounts` and `/proc/mounts`.

@@ -84,6 +84,7 @@ final class LogStream: ByteSource, Sendable {
                 try await log.waitForMore()
             }
         }
+        TypedWork.current?.learn(from: log.origin)
         let count = min(limit, state.value.bytesLeft, state.value.pending.count)
         let head = Array(state.value.pending.prefix(count))
         state.value.pending.removeFirst(count)

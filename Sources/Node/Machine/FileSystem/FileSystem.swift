@@ -125,8 +125,13 @@ package final class FileSystem: Sendable {
         TypedWork.current?.learn(from: place.node.origin)
         TypedWork.noteRead(.file(path: Self.join(place.visible)))
         switch place.node.kind {
-        case .file(let bytes): return bytes
-        case .generated(let make): return make()
+        case .file(let bytes):
+            TypedWork.notePassed(bytes)
+            return bytes
+        case .generated(let make):
+            let bytes = make()
+            TypedWork.notePassed(bytes)
+            return bytes
         case .zeros(let count):
             return [UInt8](repeating: 0, count: min(count, Defaults.fileSizeMaxBytes))
         case .directory, .view: throw .isDirectory
@@ -150,9 +155,9 @@ package final class FileSystem: Sendable {
         try walk(path).status
     }
 
-    /// What a path is, the link itself if it is one.
+    /// What a path is, the link itself if it is one. A slash at its end leads through the link.
     package func linkStat(_ path: String) throws(FileError) -> FileStatus {
-        try walk(path, followsLast: false).status
+        try walk(path, followsLast: path.hasSuffix("/")).status
     }
 
     /// Whether nothing can be changed at `path`, whatever its permissions.
@@ -193,6 +198,7 @@ package final class FileSystem: Sendable {
             var bytes: [UInt8] = []
             edit(&bytes)
             try add(path, .file(bytes), mode: mode ?? 0o644, followsLast: true)
+            TypedWork.notePassed(bytes)
             return TypedWork.noteWrite(to: (try? realPath(path)) ?? path)
         }
         let now = now
@@ -216,6 +222,7 @@ package final class FileSystem: Sendable {
                 edit(&bytes)
                 if replaces { node.origin = .nothing }
                 node.origin.add(TypedWork.origin)
+                if TypedWork.current != nil { TypedWork.notePassed(Array(bytes.dropFirst(before))) }
                 let room =
                     isPostponed ? .max : max(before, Self.room(forFileOf: bytes.count, in: budget))
                 let most = min(room, Defaults.fileSizeMaxBytes)
@@ -352,6 +359,9 @@ package final class FileSystem: Sendable {
         // Under its new name, the content is no longer the mirror's to bring back.
         place.owner.journal?.noteRead(place.node)
         try setEntry(name, of: Target(parent), to: place.node)
+        guard case .file = place.node.kind else { return }
+        TypedWork.current?.learn(from: place.node.origin)
+        TypedWork.noteWrite(to: Self.join(parent.visible + [name]))
     }
 
     package func setMode(_ path: String, _ mode: UInt16) throws(FileError) {

@@ -62,9 +62,17 @@ extension SimulatedMachine {
     ) throws(LaunchError) -> Executable {
         let name = arguments.first ?? ""
         let found = try find(name, path: path, workingDirectory: workingDirectory)
-        return try load(
-            found, as: name, arguments: arguments, shell: shell,
-            interpretersLeft: Self.interpreterLimit)
+        do {
+            return try load(
+                found, as: name, arguments: arguments, shell: shell,
+                interpretersLeft: Self.interpreterLimit)
+        } catch {
+            if case .execFormat = error {
+                let file = found.parts(between: "/").last ?? name
+                TypedWork.noteRefusedStart(of: file, arguments: arguments, on: hostname)
+            }
+            throw error
+        }
     }
 
     /// Where `command` is: itself if it has a slash, else the first directory of `path` that has

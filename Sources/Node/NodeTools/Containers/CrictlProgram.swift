@@ -97,7 +97,7 @@ struct CrictlProgram: Applet {
         async throws
     {
         switch verb {
-        case "logs": try await showLog(of: runtime.container(withPrefix: operand).id, options, call)
+        case "logs": try await showLog(of: runtime.container(withPrefix: operand), options, call)
         case "inspect":
             try await print(description(of: runtime.container(withPrefix: operand)), options, call)
         case "stop", "rm":
@@ -140,8 +140,11 @@ struct CrictlProgram: Applet {
         }
     }
 
-    private func showLog(of id: String, _ options: Options, _ call: Call) async throws {
-        guard let log = runtime.log(id) else { return }
+    private func showLog(of container: CRI.ContainerStatus, _ options: Options, _ call: Call)
+        async throws
+    {
+        guard let log = runtime.log(container.id) else { return }
+        TypedWork.noteRead(.file(path: "/var/log/pods" + runtime.logPath(of: container)))
         var next = log.end - (try options.number("T") ?? log.end)
         while true {
             try await call.write(

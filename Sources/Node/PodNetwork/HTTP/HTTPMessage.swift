@@ -18,6 +18,9 @@ package struct HTTPRequest: Sendable {
         (self.body, self.version) = (body, version)
     }
 
+    /// The `Host` header without a port.
+    package var host: String { String((headers["Host"] ?? "").prefix { $0 != ":" }) }
+
     /// Whether the sender wants to use the connection again.
     package var keepsAlive: Bool {
         let connection = headers["Connection"]?.lowercased()

@@ -20,7 +20,7 @@ package struct HTTPServer: Sendable {
 
     /// Serves until the calling task is cancelled or the listener closed.
     package func serve(_ listener: Listener) async {
-        await withTaskGroup(of: Void.self) { group in
+        await withDiscardingTaskGroup { group in
             while let connection = try? await listener.accept() {
                 group.addTask { await converse(connection) }
             }
@@ -37,7 +37,9 @@ package struct HTTPServer: Sendable {
         while !Task.isCancelled {
             do throws(HTTPError) {
                 guard let request = try await HTTP1.readRequest(from: reader) else { return }
-                var response = await handler(request, connection)
+                var response = await connection.answer(request, status: \.status) {
+                    await handler(request, connection)
+                }
                 // An invalid status code cannot be sent: the client gets nothing, as with Go's
                 // server.
                 guard (200..<1000).contains(response.status) else { return }

@@ -102,7 +102,7 @@ final class UserspaceProxy: Sendable {
         for _ in 0..<Defaults.userspaceAttempts {
             guard let endpoint = choose(name, for: client.remote) else { return }
             let server = await TypedWork.relaying(client.opener) {
-                try? await host.connect(to: endpoint)
+                await Passage.continuing(client) { try? await host.connect(to: endpoint) }
             }
             if let server { return await client.splice(with: server) }
         }

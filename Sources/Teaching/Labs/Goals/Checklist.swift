@@ -147,8 +147,8 @@ extension Texts {
     func spelled(_ value: String) -> String { value.isEmpty ? pick("no value", "没有值") : value }
     package var notTheValue: String {
         pick(
-            "No question is open, and that does not finish a goal of this step. A value counts if it is right and you have asked the cluster for it. `check` lists what is open.",
-            "现在没有待回答的问题，这个回答也没有达成本步骤的目标。只有在你向集群查询过之后，正确的值才算数。`check` 会列出尚未达成的目标。")
+            "No question is open, and that does not finish a goal of this step. A value counts if it is right and was in a reply to one of your commands. `check` lists what is open.",
+            "现在没有待回答的问题，这个回答也没有达成本步骤的目标。正确的值只有在你的某条命令的结果中出现过，才算数。`check` 会列出尚未达成的目标。")
     }
     package var predictionTakenBack: String {
         pick(

@@ -1,3 +1,4 @@
+import API
 import Encoding
 package import Session
 package import Simulation
@@ -17,7 +18,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
     private(set) var conditions: [Condition] = []
 
     enum Kind: String, CaseIterable {
-        case request, etcd, connect, lookup, run, read, write, variable, change
+        case request, http, etcd, connect, lookup, run, read, write, variable, change
 
         var fields: [Field] {
             let own: [Field] =
@@ -25,7 +26,12 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
                 case .request:
                     [
                         .user, .method, .path, .verb, .resource, .namespace, .name, .status,
-                        .refusedBy, .via, .verified, .dryRun, .query, .body, .arguments,
+                        .refusedBy, .via, .verified, .dryRun, .query, .body, .arguments, .object,
+                    ]
+                case .http:
+                    [
+                        .method, .scheme, .host, .path, .query, .header, .body, .status, .server,
+                        .verified,
                     ]
                 case .etcd: [.method, .key, .value, .endpoint, .outcome]
                 case .connect: [.to, .outcome]
@@ -44,6 +50,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             case .run: [.program, .command, .arguments]
             case .variable: [.name]
             case .change: [.kind]
+            case .http: []
             case .request, .etcd, .connect, .lookup, .read, .write: [.resource, .path]
             }
         }
@@ -52,7 +59,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
     enum Field: String {
         case from, program, user, method, path, verb, resource, namespace, name, status, via
         case verified, key, value, endpoint, outcome, to, arguments, body, command, query, running,
-            kind, sets
+            kind, sets, object, scheme, host, header, server
         case refusedBy = "refused-by"
         case dryRun = "dry-run"
 
@@ -62,9 +69,13 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             case .outcome: Effect.Outcome.allCases.map(\.rawValue)
             case .refusedBy: Effect.Station.allCases.map(\.rawValue) + [EffectPattern.none]
             case .verified, .dryRun, .running: ["true", "false"]
+            case .scheme: ["http", "https"]
             default: nil
             }
         }
+
+        /// Whether an effect has several values, one on each line. A condition asks whether any of them fits.
+        var isList: Bool { [.sets, .object, .header, .server].contains(self) }
     }
 
     struct Condition: Hashable {
@@ -123,7 +134,9 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
     /// own programs, and what they have sent.
     var needsSimulation: Bool {
         ![.request, .run].contains(kind)
-            || conditions.contains { [.from, .user, .refusedBy, .verified].contains($0.field) }
+            || conditions.contains {
+                [.from, .user, .refusedBy, .verified, .object].contains($0.field)
+            }
     }
 
     var namesProgram: Bool { conditions.contains { $0.field == .program && !$0.isNegated } }
@@ -132,7 +145,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
     var isPlainRequest: Bool {
         kind == .request
             && conditions.allSatisfy {
-                [.verb, .method, .resource, .namespace, .name, .status].contains($0.field)
+                [.verb, .method, .resource, .namespace, .name, .object, .status].contains($0.field)
             }
     }
 
@@ -154,7 +167,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             let patterns = filled[condition] ?? condition.patterns(in: view)
             filled[condition] = patterns
             let value = values[condition.field] ?? ""
-            let all = condition.field == .sets ? value.parts(between: "\n") : [value]
+            let all = condition.field.isList ? value.parts(between: "\n") : [value]
             return !patterns.isEmpty
                 && all.contains { patterns.contains(where: $0.fits(wildcard:)) }
                     != condition.isNegated
@@ -200,7 +213,9 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
                     .verified: String(request.isVerified), .dryRun: String(request.isDryRun),
                     .query: request.query, .body: request.body,
                     .arguments: effect.arguments.joined(separator: " "),
+                    .object: request.objects.joined(separator: "\n"),
                 ]
+            case .http(let request): fields(of: request)
             case .etcd(let method, let key, let value, let endpoint, let outcome):
                 [
                     .method: method, .key: key, .value: value, .endpoint: endpoint,
@@ -211,8 +226,10 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             case .run(let run):
                 [
                     .arguments: run.arguments.dropFirst().joined(separator: " "),
-                    .outcome: (record.failedRuns.contains(effect) ? Effect.Outcome.failed : .ok)
-                        .rawValue,
+                    .outcome:
+                        (run.isRefused
+                        ? Effect.Outcome.refused
+                        : record.failedRuns.contains(effect) ? .failed : .ok).rawValue,
                 ]
             case .read(.file(let path)), .write(let path): [.path: path]
             case .read(.variable(let name, let value)): [.name: name, .value: value]
@@ -232,12 +249,25 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             .running: String(record.isRunning(effect)),
         ]) { $1 }
     }
+
+    private static func fields(of request: Effect.WebRequest) -> [Field: String] {
+        let (path, query) = URLQuery.split(request.target)
+        return [
+            .method: request.method, .scheme: request.isSecure ? "https" : "http",
+            .host: request.host, .path: path,
+            .query: query.map { "\($0.name)=\($0.value)" }.joined(separator: "&"),
+            .header: request.headers.joined(separator: "\n"), .body: request.body,
+            .status: String(request.status), .verified: String(request.isVerified),
+            .server: request.servers.joined(separator: "\n"),
+        ]
+    }
 }
 
 extension EffectPattern.Kind {
     fileprivate init?(_ action: Effect.Action) {
         switch action {
         case .request: self = .request
+        case .http: self = .http
         case .etcd: self = .etcd
         case .connection: self = .connect
         case .lookup: self = .lookup

@@ -11,6 +11,8 @@ struct FactSheet {
     private let step: Lab.Step?
     /// The facts whose value the learner has asked for, each with the runs that have had one of its sources.
     private var asked: [Fact: Set<Int>] = [:]
+    /// The facts whose value was in what the learner has asked for, even if a filter has kept it off the screen.
+    private var received: Set<Fact> = []
     /// The runs of earlier steps that have had a source of the fact. A file or variable may still hold their output.
     private var saved: [Fact: Set<Int>] = [:]
     /// For an effect with sources, the runs that have had it.
@@ -38,6 +40,7 @@ struct FactSheet {
             where facts.drop(while: { $0 != fact }).contains(where: open.contains) {
                 open = facts.filter { $0 == fact || open.contains($0) }
                 (lapses[fact], asked[fact]) = (turn.input.first ?? "", nil)
+                received.remove(fact)
                 rest = min(rest ?? .max, end + 1)
             }
         }
@@ -54,6 +57,7 @@ struct FactSheet {
         for fact in facts {
             var since = start
             if open.contains(fact) {
+                if fact.isOrdered { noteSources(of: fact, in: turn, view) }
                 guard isDue(fact, holds: { view.holds($0) == .holds }),
                     let place = place(
                         of: fact, in: turn, within: fact.isOrdered ? due : start..<Int.max, typed,
@@ -73,13 +77,18 @@ struct FactSheet {
         return ends
     }
 
-    /// Takes a command of an earlier step that has saved its output. A fact that must come after others needs a new look.
+    /// Takes a command of an earlier step that has saved its output, or has started a job.
     mutating func recall(_ turn: Turn, in view: any ClusterView) {
-        for fact in open where !fact.isOrdered && !fact.isEffect {
-            for source in fact.sources {
-                let places = source.match(turn.record, in: view).places
-                saved[fact, default: []].formUnion(turn.answers(at: places, to: source))
-            }
+        for fact in open { noteSources(of: fact, in: turn, view) }
+    }
+
+    /// A fact that must come after others needs a new look, or one that goes on, as `kubectl logs -f` does.
+    private mutating func noteSources(of fact: Fact, in turn: Turn, _ view: any ClusterView) {
+        guard !fact.isEffect, !fact.isOrdered || !turn.record.liveRuns.isEmpty else { return }
+        for source in fact.sources {
+            let runs = turn.answers(at: source.match(turn.record, in: view).places, to: source)
+            saved[fact, default: []].formUnion(
+                runs.filter { !fact.isOrdered || turn.record.liveRuns.contains($0) })
         }
     }
 
@@ -87,7 +96,7 @@ struct FactSheet {
     mutating func take(answer: String, in view: any ClusterView) -> Bool {
         let given = AnswerWords(answer)
         let stated = open.firstIndex { fact in
-            asked[fact] != nil
+            isAnswerable(fact)
                 && fact.values.contains { text in
                     Fact.words(of: text, in: view).map {
                         given.means(AnswerWords($0.joined(separator: " ")), among: [])
@@ -128,10 +137,13 @@ struct FactSheet {
                 found: nearMisses[fact].map(texts.nearMiss)
                     ?? texts.noSuchEffect(isOrdered: fact.isOrdered))
         }
-        let isAnswerable = asked[fact] != nil && !fact.values.isEmpty
         return .init(
             expected: expected, found: texts.notInOutput,
-            remedy: isAnswerable ? texts.mayAnswer : nil)
+            remedy: isAnswerable(fact) ? texts.mayAnswer : nil)
+    }
+
+    private func isAnswerable(_ fact: Fact) -> Bool {
+        asked[fact] != nil && received.contains(fact)
     }
 
     /// Forgets how near commands have come, because they were meant for an earlier step.
@@ -208,6 +220,11 @@ struct FactSheet {
                 turn.answers(at: places(of: source, for: fact, in: turn, within, view), to: source))
         }
         if !runs.isEmpty { asked[fact, default: []].formUnion(runs) }
+        guard asked[fact] != nil, !fact.values.isEmpty, !received.contains(fact) else { return }
+        let values = fact.values.compactMap { Fact.words(of: $0, in: view) }
+        if turn.mayHaveReceived(values, from: fact.sources.isEmpty ? nil : answers(to: fact)) {
+            received.insert(fact)
+        }
     }
 
     /// The runs whose output can show `fact`.

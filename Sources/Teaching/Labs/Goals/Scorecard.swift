@@ -111,6 +111,7 @@ package struct Scorecard {
             let isWork = turn.record.mayHaveChangedCluster && (counts || step.hasStatesToReach)
             if isWork { backlog.outdate() }
             if !counts, !isWork || waitsForStates || turn.isLasting { backlog.add(turn) }
+            if counts, let settings = turn.settings { backlog.add(settings) }
         } else if waitsForStates {
             // A learner who still writes objects was at work on this step, and not ahead of it.
             if lab.format > 2, !turn.record.writes.isEmpty { backlog.clear() }

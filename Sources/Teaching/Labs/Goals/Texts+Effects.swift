@@ -68,6 +68,7 @@ extension Texts {
     private func words(for kind: EffectPattern.Kind) -> String {
         switch kind {
         case .request: pick("a request to the API server", "对 API 服务器的请求")
+        case .http: pick("a request to a web server", "对 Web 服务器的请求")
         case .etcd: pick("a call to etcd", "对 etcd 的调用")
         case .connect: pick("a connection", "网络连接")
         case .lookup: pick("a DNS lookup", "DNS 查询")
@@ -88,6 +89,11 @@ extension Texts {
         case .running: pick("still running", "仍在运行")
         case .kind: pick("kind", "类型")
         case .sets: pick("new value", "新的值")
+        case .object: pick("object in the response", "响应中的对象")
+        case .scheme: pick("protocol", "协议")
+        case .host: pick("host name", "主机名")
+        case .header: pick("header", "请求头")
+        case .server: pick("server on its way", "途经的服务器")
         case .user: pick("user", "用户")
         case .method: pick("method", "方法")
         case .path: pick("path", "路径")

@@ -7,6 +7,8 @@ struct Turn {
     let output: [String]
     let record: CommandRecord
 
+    private static let countable = 0..<100
+
     /// Whether nothing has been shown or done, as when only time has passed.
     var isEmpty: Bool { output.isEmpty && record.effects.isEmpty }
 
@@ -44,9 +46,40 @@ struct Turn {
                 source.namesProgram
                     || run.kind != .launches
                         && !(run.areTyped && ["echo", "printf"].contains(effect.program))
-            case .etcd, .connection, .lookup, .read, .write, .change: true
+            case .http, .etcd, .connection, .lookup, .read, .write, .change: true
             }
         }.flatMap(record.runs(with:))
+    }
+
+    /// Whether one of `values` may have been in what came from `runs`, or from anywhere, before a filter got it.
+    func mayHaveReceived(_ values: [[String]], from runs: Set<Int>?) -> Bool {
+        func fits(_ origin: Origin) -> Bool {
+            runs.map { !origin.runs.isDisjoint(with: $0) } ?? !origin.isInvented
+        }
+        // A learner may count a small number, and Kubarium does not see what a client outside shows.
+        guard !values.contains(where: { Int($0.joined()).map(Self.countable.contains) == true }),
+            !record.effects.contains(where: \.isFromOutside),
+            let passed = record.passed.text(where: fits)
+        else { return true }
+        let shown = record.parts.filter { fits($0.origin) }.flatMap(\.lines)
+        let text = Array((shown + [passed]).joined(separator: "\n").lowercased().utf8)
+        return values.contains { $0.allSatisfy { text.contains($0.lowercased().utf8) } }
+    }
+
+    /// Its exports and looks at variables, if it has changed the shell. They stay true when its step is over.
+    var settings: Turn? {
+        guard record.effects.contains(where: { $0.action == .change(.shell) }) else { return nil }
+        var record = record
+        func isSetting(_ effect: Effect) -> Bool {
+            if case .read(.variable) = effect.action {
+                true
+            } else {
+                effect.action == .change(.shell)
+            }
+        }
+        record.effects = record.effects.filter(isSetting)
+        (record.sequence, record.parts) = (record.sequence.filter(isSetting), [])
+        return Turn(input: input, output: [], record: record)
     }
 
     /// Its runs of `why` and `draw`, which read the cluster without a request.

@@ -58,7 +58,7 @@ extension LabSession {
             case .lookup(_, let outcome): outcome == .ok ? nil : texts.masterHasNoNetwork
             case .request(let request):
                 request.namespace == RealLink.realDefault ? texts.notInDefault(real) : nil
-            case .run, .etcd, .read, .write, .change: nil
+            case .run, .http, .etcd, .read, .write, .change: nil
             }
         }
         if let note = notes.first { say(note) }

@@ -62,7 +62,10 @@ enum KubectlDebug {
                         + "supported by debug")
             }
             if flags.bool("attach", default: flags.bool("stdin")) {
-                try await join(pod, options.container, invocation)
+                try await KubectlAttach.awaiting(options.container, of: pod, invocation) {
+                    () async throws(KubectlError) in
+                    try await join(pod, options.container, invocation)
+                }
             }
         }
     }

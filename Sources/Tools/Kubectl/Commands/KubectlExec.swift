@@ -111,6 +111,15 @@ enum KubectlAttach {
         try await command.run()
     }
 
+    /// Runs `body`, which waits for a new container. The container's command then works for the typed command.
+    static func awaiting(
+        _ container: String, of pod: ResourceInfo, _ invocation: Invocation,
+        _ body: () async throws(KubectlError) -> Void
+    ) async throws(KubectlError) {
+        try await invocation.simulation.effects.awaiting(
+            container: container, ofPod: pod.object["metadata"]["uid"].string ?? "", body)
+    }
+
     /// Attaches to a container that has just started, or shows its log if it has ended by then.
     static func attachOrShowLog(
         _ pod: ResourceInfo, container: String? = nil, _ invocation: Invocation,

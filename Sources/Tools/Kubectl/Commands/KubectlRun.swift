@@ -162,7 +162,12 @@ enum KubectlRun {
         async throws(KubectlError)
     {
         var failure: KubectlError?
-        do { try await joinStreams(pod, invocation) } catch { failure = error }
+        let container = pod.object["spec"]["containers"].array?.first?["name"].string ?? pod.name
+        do throws(KubectlError) {
+            try await KubectlAttach.awaiting(container, of: pod, invocation) {
+                () async throws(KubectlError) in try await joinStreams(pod, invocation)
+            }
+        } catch { failure = error }
         if invocation.flags.bool("rm") {
             if let error = failure, case .interrupted = error { throw error }
             let deletion = try Deletion(invocation)

@@ -102,7 +102,11 @@ struct PortForwarder {
         let (local, remote) = (door.listener.port, door.port.remote)
         try? await invocation.print("Handling connection for \(local)\n")
         let pod: any ByteChannel
-        do { pod = try await ports.connect(to: remote) } catch {
+        do throws(PortForwardFailure) {
+            pod = try await Passage.continuing(connection) { () async throws(PortForwardFailure) in
+                try await ports.connect(to: remote)
+            }
+        } catch {
             return .ended(
                 LogLine.error(
                     "an error occurred forwarding \(local) -> \(remote): \(error.message)",

@@ -76,7 +76,8 @@ struct HAProxyProgram: Applet {
                 group.addTask {
                     await TypedWork.serving(client.opener) {
                         guard let route = await backend?.route(),
-                            let server = try? await process.network.connect(to: route.endpoint)
+                            let server = await Passage.continuing(
+                                client, { try? await process.network.connect(to: route.endpoint) })
                         else { return client.close() }
                         await client.splice(with: server)
                     }

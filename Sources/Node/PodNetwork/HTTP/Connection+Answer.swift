@@ -1,0 +1,22 @@
+import Encoding
+import Simulation
+
+extension Connection {
+    /// Runs `body`, in which a server answers `request`. If a typed command has sent it, that is an effect of the command.
+    package func answer<Answer>(
+        _ request: HTTPRequest, status: (Answer) -> Int, _ body: () async -> Answer
+    ) async -> Answer {
+        guard let passage else { return await body() }
+        return await passage.answering(body) { answer in
+            var effect = Effect.WebRequest()
+            (effect.method, effect.target) = (request.method, request.target)
+            (effect.host, effect.isSecure) = (request.host.lowercased(), tlsSession != nil)
+            effect.headers = request.headers.fields.map { name, value in
+                "\(name.lowercased()):\(value)"
+            }
+            effect.body = String(decoding: request.body.prefix(Effect.keptBody), as: UTF8.self)
+            effect.status = status(answer)
+            return effect
+        }
+    }
+}
