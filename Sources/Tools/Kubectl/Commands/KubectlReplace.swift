@@ -51,10 +51,11 @@ enum KubectlReplace {
             var old = info
             do throws(KubectlError) {
                 old.object = try await client.value("GET", info.path)
-                try await deletion.remove(old)
+                _ = try await deletion.request(old)
                 let place = info.mapping.isNamespaced ? " from \(info.namespace) namespace" : ""
                 try await invocation.print(
                     "\(info.mapping.kindName) \(info.quotedName) deleted\(place)\n")
+                try await ObjectWaiter(invocation).waitUntilGone([old], deletion.timeout)
             } catch {
                 guard error.isNotFound else { throw error }
             }

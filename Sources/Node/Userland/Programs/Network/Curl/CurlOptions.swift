@@ -19,6 +19,7 @@ package struct CurlOptions: Sendable {
     var method: String?
     var headers: [String] = []
     var data: [Data] = []
+    var upload: String?
     var output: String?
     var writeOut: String?
     var user: String?
@@ -97,7 +98,7 @@ package struct CurlOptions: Sendable {
         "request", "header", "data", "data-ascii", "data-raw", "data-binary", "data-urlencode",
         "json", "output", "write-out", "user", "user-agent", "cacert", "cert", "key", "resolve",
         "connect-to", "connect-timeout", "max-time", "retry", "retry-delay", "url", "dump-header",
-        "oauth2-bearer", "referer",
+        "oauth2-bearer", "referer", "upload-file",
     ]
     private static func refusal(of option: String) -> Failure {
         RealOptions.gnu["curl"]?.has(option) == true ? .unsupported(option) : .unknown(option)
@@ -105,7 +106,9 @@ package struct CurlOptions: Sendable {
 
     /// The method of the first request.
     package var requestMethod: String {
-        method ?? (!sendsDataInURL && !data.isEmpty ? "POST" : isHead ? "HEAD" : "GET")
+        if let method { return method }
+        if upload != nil { return "PUT" }
+        return !sendsDataInURL && !data.isEmpty ? "POST" : isHead ? "HEAD" : "GET"
     }
 
     /// Reads the words after `curl`.
@@ -129,6 +132,7 @@ package struct CurlOptions: Sendable {
                 urls.append(word)
             }
         }
+        if upload != nil, !data.isEmpty { throw .unsupported("-T together with -d") }
     }
 
     private mutating func set(
@@ -151,6 +155,7 @@ package struct CurlOptions: Sendable {
         case "json":
             data.append(.binary(value))
             headers += ["Content-Type: application/json", "Accept: application/json"]
+        case "upload-file": upload = value
         case "output": output = value
         case "write-out": writeOut = value
         case "user": user = value

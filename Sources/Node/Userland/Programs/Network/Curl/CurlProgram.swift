@@ -185,6 +185,12 @@ struct CurlProgram: Applet {
             if !body.isEmpty { url.target += (url.target.contains("?") ? "&" : "?") + text(body) }
             body = []
         }
+        if let path = options.upload {
+            body = try await file(call, path)
+            if path != "-", url.target.hasSuffix("/") {
+                url.target += URLQuery.encode(path.parts(between: "/").last ?? "")
+            }
+        }
         var request = HTTPRequest(
             method: options.requestMethod, target: url.target, body: body)
         request.headers.append("Host", url.hostHeader)
