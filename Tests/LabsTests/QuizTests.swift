@@ -38,7 +38,8 @@ struct QuizTests {
             ),
             (
                 "answer: 0\nwrong 1: x", ["0", "none", "no pods", "一个也没有", "zero"],
-                ["one", "1 line"], ["0 1 2", "no", "yes"]
+                ["one", "1 line"],
+                ["0 1 2", "no", "yes", "no new pods, still 1", "0 more", "no change"]
             ),
             (
                 "answer: 300s\nwrong 50s: x", ["300", "5m", "5 minutes", "五分钟", "300 秒"],
@@ -50,9 +51,10 @@ struct QuizTests {
                 "answer: no\nwrong yes: x",
                 [
                     "no", "N", "No, it stays.", "不会", "否", "it will not", "it can't",
-                    "I think it doesn't", "I don't think so",
+                    "I think it doesn't", "I don't think so", "no it stays",
                 ],
-                ["yes", "Y", "会", "是的", "I think it does"], ["maybe", "3"]
+                ["yes", "Y", "会", "是的", "I think it does"],
+                ["maybe", "3", "no problem", "no effect"]
             ),
             (
                 "answer: server6-node2\nwrong server5-node1: x",
@@ -67,14 +69,14 @@ struct QuizTests {
                 "answer: blue | 蓝\nwrong red | 红: x",
                 [
                     "still blue", "the blue one", "blue, because red came later", "蓝色，因为红色没有写入",
-                    "蓝色", "还是蓝色的。",
+                    "蓝色", "还是蓝色的。", "not red but blue", "不是红色，而是蓝色",
                 ],
                 ["it is red now", "红色"],
                 ["blue or red", "blue red", "it isn't blue", "不是蓝色", "绿色", "蓝红"]
             ),
             (
                 "answer: 192.168.2.206\nwrong 10.244.1.3: x",
-                ["192.168.2.206。", "the address 192.168.2.206"],
+                ["192.168.2.206。", "the address 192.168.2.206", "HOST_IP=192.168.2.206"],
                 ["10.244.1.3"], ["192.168.2.206 192.168.2.205"]
             ),
             (

@@ -99,7 +99,7 @@ struct FactSheet {
             isAnswerable(fact)
                 && fact.values.contains { text in
                     Fact.words(of: text, in: view).map {
-                        given.means(AnswerWords($0.joined(separator: " ")), among: [])
+                        given.states($0.joined(separator: " "))
                     } ?? false
                 }
         }

@@ -18,6 +18,15 @@ struct AnswerWords {
     private static let doubts: Set = no.union([
         "or", "either", "maybe", "perhaps", "except", "than", "t", "或", "非", "除",
     ])
+    /// After one of these, a "no" is an answer. Before any other word, it may belong to that word, as in "no problem".
+    private static let clauseStarts = Set(
+        "it its they the a an i we you he she there that this these not never no only but because since"
+            .split(separator: " ").map(String.init))
+    /// With one of these, a "no" or a 0 is the size of a change, and not the number itself.
+    private static let changes: Set = [
+        "new", "more", "change", "changes", "difference", "additional", "extra", "further", "新",
+        "变",
+    ]
     private static let numerals = [
         ["zero", "零"], ["one", "once", "一"], ["two", "twice", "both", "二", "两"], ["three", "三"],
         ["four", "四"],
@@ -32,6 +41,7 @@ struct AnswerWords {
         // A remark in brackets after the answer is no second answer, and neither is a reason or a contrast.
         text = String(String.UnicodeScalarView(scalars)).replacing(/(\S)\s*\([^()]*\)\W*$/) { $0.1 }
             .replacing(/([^\s,])(?:,?\s+because\s|,\s*(?:since|not)\s|,?因为|,(?:而不是|不是)).*/) { $0.1 }
+            .replacing(/^\s*(?:not\s.+?(?:,?\s+but|,\s*only)\s|不是.+?,?而是)/, with: "")
         words = text.matches(of: /[a-z0-9]+(?:[-._:@=]+[a-z0-9]+)*|\p{Ideographic}/).map {
             String($0.output).replacing(/^v(?=\d+\.\d)/, with: "")
         }
@@ -63,6 +73,11 @@ struct AnswerWords {
         if let match = words.joined(separator: " ").wholeMatch(of: /i (don t )?think so/) {
             return match.1 == nil
         }
+        if let match = text.prefixMatch(of: /\W*no +([a-z]+)/),
+            !Self.clauseStarts.contains(String(match.1))
+        {
+            return nil
+        }
         let first = words.first { Self.yes.contains($0) || !Self.fillers.contains($0) } ?? ""
         return Self.yes.contains(first) ? true : Self.no.contains(first) ? false : nil
     }
@@ -92,12 +107,14 @@ struct AnswerWords {
             } ?? Amount(word)
         }
         // "Not one" is no number but 0.
-        if words.contains(where: Self.nothing.contains) || text.contains("都不"),
-            amounts.allSatisfy({ Amount("1").map($0.equals) == true })
-        {
-            return Amount("0")
+        let isNone =
+            (words.contains(where: Self.nothing.contains) || text.contains("都不"))
+            && amounts.allSatisfy { Amount("1").map($0.equals) == true }
+        guard let amount = isNone ? Amount("0") : amounts.count == 1 ? amounts[0] : nil else {
+            return nil
         }
-        return amounts.count == 1 ? amounts[0] : nil
+        let isZero = Amount("0").map(amount.equals) == true
+        return isZero && words.contains(where: Self.changes.contains) ? nil : amount
     }
 
     func isSame(as other: AnswerWords) -> Bool { meant == other.meant }
@@ -107,6 +124,12 @@ struct AnswerWords {
     }
 
     func contains(_ value: AnswerWords) -> Bool { range(of: value) != nil }
+
+    /// Whether it states `value` as `means` does, or is that number in a word, such as `zero`.
+    func states(_ value: String) -> Bool {
+        means(AnswerWords(value), among: [])
+            || isOneValue && Amount(value).map { amount?.equals($0) == true } == true
+    }
 
     /// Whether it states `value`, in whichever sentence: without a doubt, a second name, or one of `rivals`.
     func means(_ value: AnswerWords, among rivals: [AnswerWords]) -> Bool {
@@ -129,11 +152,12 @@ struct AnswerWords {
             }
     }
 
-    /// The end of a long name, such as `node2`, stands for all of it.
+    /// The end of a long name, such as `node2`, stands for all of it, and `NAME=VALUE` for the value.
     private func range(of value: AnswerWords) -> Range<Int>? {
         if value.words.count == 1,
             let index = words.firstIndex(where: {
                 $0.count > 4 && value.words[0].hasSuffix("-" + $0)
+                    || $0.hasSuffix("=" + value.words[0])
             })
         {
             return index..<index + 1
