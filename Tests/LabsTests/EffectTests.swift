@@ -96,6 +96,29 @@ struct EffectTests {
         }
     }
 
+    @Test("an effect has the output of its own program, before any filter")
+    func outputs() throws {
+        type("k create cm a --from-literal=tea=green; k create cm b --from-literal=tea=black")
+        for line in [
+            "k get cm a -o yaml; k get cm b -o name; echo black",
+            "k get cm a -o yaml | wc -l; echo black | cat",
+            "k get cm a -o yaml > a; echo black >> a",
+        ] {
+            try expect(line, toHave: "request output=*green*", butNot: "request output=*black*")
+        }
+        try expect(
+            "k get $(k get cm a -o name) -o jsonpath={.data.tea}",
+            toHave: "request output=green", butNot: "request arguments=*name output=green")
+    }
+
+    @Test("a reference to a list stands for each of its items")
+    func listReferences() throws {
+        let addresses = "${node/server5-node1 .status.addresses[*].address}"
+        try expect(
+            "curl -sk https://server5-node1:10250", toHave: "http host=\(addresses)",
+            butNot: "http host!=\(addresses)")
+    }
+
     @Test("a request to a web server names the pod that it has reached, whatever its way")
     func webRequests() throws {
         type(

@@ -183,6 +183,8 @@ package struct TypedWork: Sendable {
         (work.proxy, work.isInServer) = (nil, false)
         work.looksAround = kind == .looks || kind == .acts
         var origin = work.known
+        // In `kubectl logs $(kubectl get ...)`, the inner command only tells the outer one where to look.
+        if kind == .looks { origin = Origin(isInvented: origin.isInvented) }
         origin.add(run: work.run)
         work.knowledge = Knowledge(origin)
         work.knowledge.reader.store(work.run, ordering: .relaxed)

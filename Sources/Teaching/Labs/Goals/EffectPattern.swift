@@ -41,7 +41,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
                 case .variable: [.name, .value]
                 case .change: [.verb, .kind, .namespace, .name, .user, .sets]
                 }
-            return own + [.from, .program, .command, .running]
+            return own + [.from, .program, .command, .running, .output]
         }
 
         /// An effect that differs in one of these is about something else, and so no near miss.
@@ -59,7 +59,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
     enum Field: String {
         case from, program, user, method, path, verb, resource, namespace, name, status, via
         case verified, key, value, endpoint, outcome, to, arguments, body, command, query, running,
-            kind, sets, object, scheme, host, header, server
+            kind, sets, object, scheme, host, header, server, output
         case refusedBy = "refused-by"
         case dryRun = "dry-run"
 
@@ -75,7 +75,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
         }
 
         /// Whether an effect has several values, one on each line. A condition asks whether any of them fits.
-        var isList: Bool { [.sets, .object, .header, .server].contains(self) }
+        var isList: Bool { [.sets, .object, .header, .server, .output].contains(self) }
     }
 
     struct Condition: Hashable {
@@ -83,13 +83,19 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
         let isNegated: Bool
         let value: String
 
-        var hasReference: Bool { value.contains("${") }
+        /// Whether it asks the cluster or searches an output, and so is checked only if an effect fits in all else.
+        var isCostly: Bool { value.contains("${") || field == .output }
 
         /// Its alternatives with the values of their references; none while an object is missing.
+        /// A reference with `[*]` stands for each of its values.
         func patterns(in view: any ClusterView) -> [String] {
-            (try? LinePattern(value))?.filled { hole in
-                hole.reference.map { view.value(of: $0) } ?? "*"
-            }?.parts(between: "|") ?? []
+            let list = FieldReference.references(in: [value]).first { $0.path.contains("[*]") }
+            let items = list.map { view.value(of: $0)?.parts(between: " ") ?? [] } ?? [""]
+            return items.flatMap { item in
+                (try? LinePattern(value))?.filled { hole in
+                    hole.reference.map { $0 == list ? item : view.value(of: $0) } ?? "*"
+                }?.parts(between: "|") ?? []
+            }
         }
     }
 
@@ -175,14 +181,17 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
         var match = Match()
         for place in within.clamped(to: record.sequence.indices)
         where Kind(record.sequence[place].action) == kind {
-            let values = Self.fields(of: record.sequence[place], in: record, view)
-            var wrong = conditions.filter { !$0.hasReference && !fits($0, values) }.map(\.field)
+            var values = Self.fields(of: record.sequence[place], in: record, view)
+            var wrong = conditions.filter { !$0.isCostly && !fits($0, values) }.map(\.field)
             if !namesDryRun, values[.dryRun] == "true", values[.refusedBy] == Self.none {
                 wrong.append(.dryRun)
             }
-            // The cluster is asked only if an effect fits in all else.
             if wrong.isEmpty {
-                wrong = conditions.filter { $0.hasReference && !fits($0, values) }.map(\.field)
+                if conditions.contains(where: { $0.field == .output }) {
+                    let runs = record.runs(with: record.sequence[place])
+                    values[.output] = record.text { !$0.runs.isDisjoint(with: runs) }
+                }
+                wrong = conditions.filter { $0.isCostly && !fits($0, values) }.map(\.field)
             }
             if wrong.isEmpty { match.places.append(place) }
             if wrong.count == 1, conditions.count > 1, !kind.subject.contains(wrong[0]) {

@@ -94,6 +94,7 @@ extension Texts {
         case .host: pick("host name", "主机名")
         case .header: pick("header", "请求头")
         case .server: pick("server on its way", "途经的服务器")
+        case .output: pick("a line of its output", "其输出的某一行")
         case .user: pick("user", "用户")
         case .method: pick("method", "方法")
         case .path: pick("path", "路径")

@@ -59,10 +59,9 @@ struct Turn {
         // A learner may count a small number, and Kubarium does not see what a client outside shows.
         guard !values.contains(where: { Int($0.joined()).map(Self.countable.contains) == true }),
             !record.effects.contains(where: \.isFromOutside),
-            let passed = record.passed.text(where: fits)
+            record.passed.text(where: fits) != nil
         else { return true }
-        let shown = record.parts.filter { fits($0.origin) }.flatMap(\.lines)
-        let text = Array((shown + [passed]).joined(separator: "\n").lowercased().utf8)
+        let text = Array(record.text(where: fits).lowercased().utf8)
         return values.contains { $0.allSatisfy { text.contains($0.lowercased().utf8) } }
     }
 
@@ -95,6 +94,12 @@ struct Turn {
 }
 
 extension CommandRecord {
+    /// The text whose origin `fits`, on the screen and before any filter. What was computed from typed text alone is left out.
+    func text(where fits: (Origin) -> Bool) -> String {
+        let shown = parts.filter { !$0.origin.isInvented && fits($0.origin) }.flatMap(\.lines)
+        return (shown + [passed.text(where: fits) ?? ""]).joined(separator: "\n")
+    }
+
     /// Whether a program that has had `effect` was still running when the command was over.
     func isRunning(_ effect: Effect) -> Bool { !runs(with: effect).isDisjoint(with: liveRuns) }
 }
