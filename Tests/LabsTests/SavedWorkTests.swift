@@ -119,6 +119,31 @@ struct SavedWorkTests {
         #expect(desk.best(of: lab)?.points == 6)
     }
 
+    @Test(
+        "a request for help costs nothing if the step on the screen has been done meanwhile",
+        arguments: ["solution", "skip", "hint"])
+    func lateHelp(_ word: String) throws {
+        let lab = try RealLab.lab("03-downward-env")
+        let labSession = try LabSession(
+            desk.workbench, recording: SessionRecording(seed: lab.seed), known: lab)
+        let window = Desk.Window(labSession)
+        _ = labSession.open(lab)
+        window.type("kubectl create -f dow.yaml")
+        labSession.session.advance(until: { false }, limit: .seconds(30))
+        let shown = window.type(word)
+        #expect(shown.contains("step create done") && shown.contains("has cost you nothing"))
+        #expect(labSession.progress.spent.isEmpty && labSession.progress.stepIndex == 1)
+        #expect(window.type("solution").contains("solution of step environment"))
+    }
+
+    @Test("undo in a session that is continued takes back the command before exit")
+    func undoAfterExit() throws {
+        try desk.window(lab: lab, hasWorkspace: false).type("echo a > a", "exit")
+        let window = try desk.window(lab: lab, attempt: 1, hasWorkspace: false)
+        #expect(window.type("undo").contains(": echo a > a"))
+        #expect(window.type("cat a").contains("No such file"))
+    }
+
     @Test("every command is saved before the first step, and a look hides no attempt")
     func everyCommand() throws {
         try desk.window(lab: lab, hasWorkspace: false).type("echo a > a", "echo b > b", "exit")

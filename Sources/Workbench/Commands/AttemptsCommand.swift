@@ -30,10 +30,12 @@ struct AttemptsCommand: ParsableCommand {
             guard number > 0, let summary = attempts.summary(of: number) else {
                 return [String(number), "-", "-", "-", remark]
             }
-            let points = proofs.filter { $0.attempt == number }.compactMap(\.points).max() ?? 0
+            let points = proofs.filter { $0.attempt == number }.compactMap(\.points).max()
+            // An attempt that has only taken its steps over from another has no proof of its own.
+            let best = points.map { "\($0)/\(found.points)" }
             return [
                 String(number), String(summary.commands), "\(summary.steps)/\(found.steps.count)",
-                "\(points)/\(found.points)", remark,
+                best ?? (summary.steps > 0 ? "-" : "0/\(found.points)"), remark,
             ]
         }
         print(TextTable.text([texts.attemptsHeading] + rows), terminator: "")

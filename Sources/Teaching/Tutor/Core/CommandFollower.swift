@@ -21,6 +21,9 @@ struct CommandFollower {
         var isAtHost: Bool
         /// False once its record says that it has only looked.
         var mayHaveChanged = true
+
+        /// Whether it has only quit Kubarium. A session that is continued still has it.
+        var isQuit: Bool { isAtHost && terminal.isEmpty && (!isLine || text == "exit") }
     }
 
     /// A command that has not been reported to the lab yet.

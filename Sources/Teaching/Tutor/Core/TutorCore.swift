@@ -256,7 +256,15 @@ package final class TutorCore {
         noteStart()
         if terminal.hasEnded, !name.isEmpty { session.control.terminal = "" }
         events += end(after: ended.step)
-        for request in progress.takeRequests() { events += grant(request, hasNews: !news.isEmpty) }
+        // The learner has asked for help with the step that was on the screen, and not with the one that has just opened.
+        let isOtherStep =
+            progress.stepIndex != ended.step && progress.step != nil && plan.release > 3
+        for request in progress.takeRequests() {
+            events +=
+                isOtherStep && [.hint, .solution, .skip].contains(request.word)
+                ? .note(texts.doneMeanwhile(request.word))
+                : grant(request, hasNews: !news.isEmpty)
+        }
         return events
     }
 

@@ -48,7 +48,9 @@ extension LabSession {
     /// A stay in a container counts as one command once it is over, so that the learner stands at the
     /// master's prompt afterwards as before.
     func undo() {
-        let commands = core.follower.marks.filter { !$0.isOwn && $0.index >= firstUndoable }
+        let commands = core.follower.marks.filter {
+            !$0.isOwn && !$0.isQuit && $0.index >= firstUndoable
+        }
         // Looks change nothing; they go with the command before them. But a look can make the proof too large.
         let typed = commands.last { $0.mayHaveChanged || $0.index == state.attempt.excessEntry }
         if let change = outsideChange(after: typed?.index) {
