@@ -89,6 +89,7 @@ struct EffectTests {
             ("k get cm -l tier=web", "default/a", "default/b"),
             ("k get cm --field-selector metadata.name!=a", "default/b", "default/a"),
             ("k get cm a c", "default/a", "default/c"),
+            ("k create cm d", "default/d", "default/a"),
             ("k get ns default", "default", "default/default"),
             (watch + "\\&labelSelector=tier", "default/a", "default/b"),
         ] {
@@ -102,7 +103,8 @@ struct EffectTests {
         for line in [
             "k get cm a -o yaml; k get cm b -o name; echo black",
             "k get cm a -o yaml | wc -l; echo black | cat",
-            "k get cm a -o yaml > a; echo black >> a",
+            "k get cm a -o yaml > a; echo black >> a; cat a",
+            "k get cm a -o yaml | sed s/green/black/", "x=$(k get cm a -o yaml); echo black $x",
         ] {
             try expect(line, toHave: "request output=*green*", butNot: "request output=*black*")
         }

@@ -86,7 +86,7 @@ package final class BytePipe: ByteSource, ByteSink, Sendable {
 
     package func write(_ bytes: [UInt8]) async throws(WriteError) {
         state.value.origin.add(TypedWork.origin)
-        TypedWork.notePassed(bytes)
+        TypedWork.noteOutput(bytes)
         var rest = bytes[...]
         while !rest.isEmpty {
             if state.value.isReaderClosed || state.value.isWriterClosed { throw .broken }

@@ -85,6 +85,7 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
         let start = state.value.output.count
         if start < Defaults.terminalOutputBytes {
             state.value.output += bytes
+            TypedWork.noteOutput(bytes)
             let origin = TypedWork.origin
             if state.value.origins.last?.origin != origin {
                 state.value.origins.append((start, origin))

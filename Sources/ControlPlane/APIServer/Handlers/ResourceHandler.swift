@@ -237,6 +237,7 @@ final class ResourceHandler: Sendable {
         ).decode(context.request)
         let result = try await target.store.create(
             object, namespace: target.namespace, options: writeOptions(context, options))
+        context.trace?.select([result.object])
         return writer.object(
             target.representer.object(result.object), status: 201,
             negotiation: target.negotiation)

@@ -64,7 +64,7 @@ package final class RequestTrace: Sendable {
     /// The resourceVersion that an update was based on, and the one that the store had then.
     package var versions: (offered: UInt64, stored: Int64)? { state.value.versions }
 
-    /// The objects that a list or a watch has selected, as an effect names them.
+    /// The objects that a list, a watch or a creation has returned, as an effect names them.
     fileprivate var selected: [String]? { state.value.selected }
 
     func select(_ objects: [Value]) {

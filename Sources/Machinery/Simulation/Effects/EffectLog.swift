@@ -65,8 +65,8 @@ package final class EffectLog: Sendable {
         if state.value.first == nil { state.value.first = (command, host) }
     }
 
-    func note(passed bytes: [UInt8], from origin: Origin) {
-        state.value.passed.add(bytes, from: origin)
+    func note(passed bytes: [UInt8], from source: PassedText.Source) {
+        state.value.passed.add(bytes, from: source)
     }
 
     func nextRun() -> Int {

@@ -1,9 +1,16 @@
-/// What has gone through the pipes of a command, and what its programs have read from files.
+/// What the programs of a command have printed, wherever it went, and what they have read from files.
 ///
 /// It tells whether a value that a filter has changed or left out was there before the filter.
 package struct PassedText: Hashable, Sendable {
+    /// How a text has come to be here.
+    package struct Source: Hashable, Sendable {
+        package let origin: Origin
+        /// The run that has printed it; nil if it was read from a file.
+        package let writer: Int?
+    }
+
     private struct Part: Hashable {
-        let origin: Origin
+        let source: Source
         var bytes: [UInt8]
     }
 
@@ -12,28 +19,26 @@ package struct PassedText: Hashable, Sendable {
 
     private var parts: [Part] = []
     private var size = 0
-    /// The origin of the text for which there was no room.
-    private var lost: Origin?
+    /// The origin of the text for which there was no room; nil if all is here.
+    package private(set) var lost: Origin?
 
-    mutating func add(_ bytes: [UInt8], from origin: Origin) {
-        if bytes.isEmpty || origin.isInvented { return }
+    mutating func add(_ bytes: [UInt8], from source: Source) {
+        if bytes.isEmpty || source.origin.isInvented { return }
         guard size + bytes.count <= Self.mostBytes, parts.count < Self.mostParts else {
             lost = lost ?? .nothing
-            lost?.add(origin)
+            lost?.add(source.origin)
             return
         }
         size += bytes.count
-        if parts.last?.origin == origin {
+        if parts.last?.source == source {
             parts[parts.count - 1].bytes += bytes
         } else {
-            parts.append(Part(origin: origin, bytes: bytes))
+            parts.append(Part(source: source, bytes: bytes))
         }
     }
 
-    /// The text whose origin `fits`; nil if some of it was too much to keep.
-    package func text(where fits: (Origin) -> Bool) -> String? {
-        if let lost, fits(lost) { return nil }
-        return String(
-            decoding: parts.filter { fits($0.origin) }.flatMap(\.bytes), as: UTF8.self)
+    /// The text whose source `fits`. What was computed from typed text alone is left out.
+    package func text(where fits: (Source) -> Bool) -> String {
+        String(decoding: parts.filter { fits($0.source) }.flatMap(\.bytes), as: UTF8.self)
     }
 }

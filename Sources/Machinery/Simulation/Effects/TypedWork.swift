@@ -148,9 +148,15 @@ package struct TypedWork: Sendable {
         return origin
     }
 
-    /// Says that the current task has written `bytes` to a pipe, or has read them from a file.
-    package static func notePassed(_ bytes: [UInt8]) {
-        own?.log.note(passed: bytes, from: origin)
+    /// Says that the current task has written `bytes` to a pipe, a file, a variable or the terminal.
+    package static func noteOutput(_ bytes: @autoclosure () -> [UInt8]) {
+        guard let work = own else { return }
+        work.log.note(passed: bytes(), from: PassedText.Source(origin: origin, writer: work.run))
+    }
+
+    /// Says that the current task has read `bytes` from a file.
+    package static func noteInput(_ bytes: [UInt8]) {
+        own?.log.note(passed: bytes, from: PassedText.Source(origin: origin, writer: nil))
     }
 
     /// Says that the work has read text from `origin`.

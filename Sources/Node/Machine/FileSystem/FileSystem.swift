@@ -126,11 +126,11 @@ package final class FileSystem: Sendable {
         TypedWork.noteRead(.file(path: Self.join(place.visible)))
         switch place.node.kind {
         case .file(let bytes):
-            TypedWork.notePassed(bytes)
+            TypedWork.noteInput(bytes)
             return bytes
         case .generated(let make):
             let bytes = make()
-            TypedWork.notePassed(bytes)
+            TypedWork.noteInput(bytes)
             return bytes
         case .zeros(let count):
             return [UInt8](repeating: 0, count: min(count, Defaults.fileSizeMaxBytes))
@@ -198,7 +198,7 @@ package final class FileSystem: Sendable {
             var bytes: [UInt8] = []
             edit(&bytes)
             try add(path, .file(bytes), mode: mode ?? 0o644, followsLast: true)
-            TypedWork.notePassed(bytes)
+            TypedWork.noteOutput(bytes)
             return TypedWork.noteWrite(to: (try? realPath(path)) ?? path)
         }
         let now = now
@@ -222,7 +222,7 @@ package final class FileSystem: Sendable {
                 edit(&bytes)
                 if replaces { node.origin = .nothing }
                 node.origin.add(TypedWork.origin)
-                if TypedWork.current != nil { TypedWork.notePassed(Array(bytes.dropFirst(before))) }
+                TypedWork.noteOutput(Array(bytes.dropFirst(before)))
                 let room =
                     isPostponed ? .max : max(before, Self.room(forFileOf: bytes.count, in: budget))
                 let most = min(room, Defaults.fileSizeMaxBytes)

@@ -25,6 +25,7 @@ final class BoundedSink: ByteSink, Sendable {
             throw .broken
         }
         state.value.bytes += bytes
+        TypedWork.noteOutput(bytes)
         reader?.learn(from: TypedWork.origin)
     }
 }

@@ -188,8 +188,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             }
             if wrong.isEmpty {
                 if conditions.contains(where: { $0.field == .output }) {
-                    let runs = record.runs(with: record.sequence[place])
-                    values[.output] = record.text { !$0.runs.isDisjoint(with: runs) }
+                    values[.output] = record.output(with: record.sequence[place])
                 }
                 wrong = conditions.filter { $0.isCostly && !fits($0, values) }.map(\.field)
             }

@@ -59,9 +59,9 @@ struct Turn {
         // A learner may count a small number, and Kubarium does not see what a client outside shows.
         guard !values.contains(where: { Int($0.joined()).map(Self.countable.contains) == true }),
             !record.effects.contains(where: \.isFromOutside),
-            record.passed.text(where: fits) != nil
+            record.passed.lost.map(fits) != true
         else { return true }
-        let text = Array(record.text(where: fits).lowercased().utf8)
+        let text = Array(record.passed.text { fits($0.origin) }.lowercased().utf8)
         return values.contains { $0.allSatisfy { text.contains($0.lowercased().utf8) } }
     }
 
@@ -94,10 +94,10 @@ struct Turn {
 }
 
 extension CommandRecord {
-    /// The text whose origin `fits`, on the screen and before any filter. What was computed from typed text alone is left out.
-    func text(where fits: (Origin) -> Bool) -> String {
-        let shown = parts.filter { !$0.origin.isInvented && fits($0.origin) }.flatMap(\.lines)
-        return (shown + [passed.text(where: fits) ?? ""]).joined(separator: "\n")
+    /// What the programs that have had `effect` have printed themselves.
+    func output(with effect: Effect) -> String {
+        let runs = runs(with: effect)
+        return passed.text { $0.writer.map(runs.contains) == true }
     }
 
     /// Whether a program that has had `effect` was still running when the command was over.
