@@ -13,9 +13,9 @@ import Labs
 struct GradeCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "grade",
-        abstract: "Judge a folder of learners' console texts, with partial credit.",
+        abstract: "Judge a folder of learners' proofs or console texts, with partial credit.",
         discussion: """
-            Files are called LEARNER.txt, NN-LEARNER.txt or LEARNER/NN.txt, with the lab's number NN. \
+            Files are called LEARNER.proof, LEARNER.txt, NN-LEARNER.txt or LEARNER/NN.txt, with the lab's number NN. \
             A download of Moodle or Canvas is read as it is. A proof says its own lab.
             Exit codes: 0 all passed, 1 some did not, 2 there is nothing to grade.
             """)
@@ -29,7 +29,10 @@ struct GradeCommand: ParsableCommand {
     var format: GradeFormat = .table
     @Option(help: "Each learner's seed follows from the name and this word (run N --learner NAME).")
     var seedPerLearner: String?
-    @Option(help: "The class list, one name,seed per line. Missing learners are reported.")
+    @Option(
+        help:
+            "The class list, one name or name,seed per line, or a table with titles. Missing learners are reported."
+    )
     var roster: String?
     @Flag(help: "Write a row for each learner and a column for each lab.")
     var gradebook = false

@@ -98,7 +98,8 @@ struct RunCommand: ParsableCommand {
                 || session.chosenSeed != nil
         {
             throw ValidationError(
-                "--continue takes seed, nodes and etcd members from the unfinished session")
+                "--continue takes seed, nodes and etcd members from the unfinished session; leave out the options that set them, such as --seed, --learner and --class"
+            )
         }
     }
 

@@ -99,7 +99,7 @@ struct SystemctlProgram: Applet {
 
     /// Restarts the service if its configuration is valid, and else leaves it running.
     ///
-    /// Differs: a real reload keeps the open connections.
+    /// Differs: `systemctl reload` restarts the service; a real reload keeps the open connections.
     private func reload(_ name: String, _ service: ServiceManager.Service, _ call: Call)
         async throws -> Int32
     {

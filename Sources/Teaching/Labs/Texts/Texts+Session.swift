@@ -49,6 +49,11 @@ extension Texts {
             "The solution does not work on the cluster as it is now. Go back to the start of step \(step), and type it there? [Y/n] ",
             "在集群的当前状态下，这个解法行不通。要回到步骤 \(step) 的开头再输入一遍吗？[Y/n] ")
     }
+    package func doneMeanwhile(_ word: PromptWord) -> String {
+        pick(
+            "The step was already done, so `\(word.rawValue)` has cost you nothing. To use it for the new step, type it again.",
+            "上一个步骤已经完成，所以 `\(word.rawValue)` 没有让你损失什么。如果要把它用于新的步骤，请再输入一次。")
+    }
     package func leftAsItIs(_ step: String) -> String {
         pick(
             "Step \(step) ends as it is, without its points. If a later step misses its result, `reset lab` begins the lab again.",
@@ -217,6 +222,7 @@ extension Texts {
         clock             the cluster's time; clock pace instant|real|step; clock advance 1h
         why KIND/NAME     what led to an object's state, and the cause of its trouble
         why               why your last request or connection has failed
+        trace             the way of your last request through the API server
         draw [SCENE]      a picture of the live cluster; draw --list names the scenes
         step [N]          after clock pace step: run the next reconcile and show it
         ssh MACHINE       log in to a node
@@ -258,6 +264,7 @@ extension Texts {
         clock             集群时间；clock pace instant|real|step；clock advance 1h
         why KIND/NAME     对象当前状态的来龙去脉，以及故障的原因
         why               上一个失败的请求或连接为何失败
+        trace             上一个请求在 API 服务器中经过的各个环节
         draw [SCENE]      画出集群当前的样子；draw --list 列出所有的图
         step [N]          在 clock pace step 之后：执行并显示下一次调谐
         ssh MACHINE       登录节点

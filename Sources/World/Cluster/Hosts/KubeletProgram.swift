@@ -103,7 +103,7 @@ struct KubeletProgram: Program {
 
     /// With two cgroup drivers on one machine, systemd now and then removes the cgroups of running pods.
     ///
-    /// Differs: all pods of such a node are stopped together, at a fixed interval, whichever side has `cgroupfs`.
+    /// Differs: on a node with two cgroup drivers, all pods are stopped together, at a fixed interval, whichever side has `cgroupfs`.
     private func sufferCgroupConflict() async {
         while (try? await cluster.simulation.sleep(for: Defaults.cgroupConflictPeriod)) != nil {
             for sandbox in node.runtime.podSandboxes(ofPod: nil) where node.hasCgroupConflict {

@@ -205,7 +205,7 @@ package struct SiteProgram: Applet {
 
     /// Writes to the error log why the server behind `proxy_pass` has not answered.
     ///
-    /// Differs: nginx looks that server's name up for each request, as it does with a `resolver`, and not once at its start.
+    /// Differs: nginx looks up the name in `proxy_pass` for each request, as it does with a `resolver`, and not once at its start.
     private func log(
         _ failure: WebClient.Failure, of request: HTTPRequest, upstream: String, _ process: Process
     ) async {
