@@ -1,3 +1,4 @@
+import Encoding
 import Session
 import Simulation
 
@@ -62,7 +63,9 @@ struct Turn {
             record.passed.lost.map(fits) != true
         else { return true }
         let text = Array(record.passed.text { fits($0.origin) }.lowercased().utf8)
-        return values.contains { $0.allSatisfy { text.contains($0.lowercased().utf8) } }
+        // A Secret has its values in base64, which a learner may decode elsewhere.
+        let encoded = values.map { [Base64.encode(Array($0.joined(separator: " ").utf8))] }
+        return (values + encoded).contains { $0.allSatisfy { text.contains($0.lowercased().utf8) } }
     }
 
     /// Its exports and looks at variables, if it has changed the shell. They stay true when its step is over.
