@@ -155,7 +155,9 @@ package struct CurlOptions: Sendable {
         case "json":
             data.append(.binary(value))
             headers += ["Content-Type: application/json", "Accept: application/json"]
-        case "upload-file": upload = value
+        case "upload-file":
+            guard upload == nil else { throw .unsupported("\(shown) with a second file") }
+            upload = value
         case "output": output = value
         case "write-out": writeOut = value
         case "user": user = value
