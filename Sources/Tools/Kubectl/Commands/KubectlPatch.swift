@@ -39,11 +39,7 @@ enum KubectlPatch {
         _ patch: APIRequest.Body, _ contentType: String, to info: ResourceInfo
     ) throws(KubectlError) -> Value {
         guard case .value(let body) = patch else { throw .message("invalid JSON document") }
-        do {
-            return try Patch(mediaType: contentType, body: body).apply(
-                to: info.object, type: Schema.shared.type(of: info.mapping.groupVersionKind),
-                in: Schema.shared)
-        } catch { throw .message(error.message) }
+        return try LocalPatch.apply(body, as: contentType, to: info.object)
     }
 
     /// The patch, and the media type that says how to apply it.
@@ -51,12 +47,8 @@ enum KubectlPatch {
         APIRequest.Body, String
     ) {
         let flags = invocation.flags
-        let types = [
-            "json": MediaType.jsonPatch, "merge": MediaType.mergePatch,
-            "strategic": MediaType.strategicMergePatch,
-        ]
         let type = (flags.string("type") ?? "strategic").lowercased()
-        guard let contentType = types[type] else {
+        guard let contentType = LocalPatch.mediaTypes[type] else {
             throw .message("--type must be one of [json merge strategic], not \"\(type)\"")
         }
         var text = flags.string("patch")
