@@ -12,6 +12,8 @@ struct DrillCommand: ParsableCommand {
         discussion: """
             Without --seed, it picks from the labs that you have finished, and prefers what went badly. \
             With it, the same command gives everybody the same drill.
+
+            A drill makes a cluster of its own, so it refuses \(SessionOptions.clusterChoices).
             """)
 
     @Argument(help: "The topic or, with --build, the competency, as --list shows it.")
@@ -75,6 +77,8 @@ struct ExamCommand: ParsableCommand {
         discussion: """
             While an exam runs, this command goes on with it. With --class and --learner, a class gets \
             the same faults, and each learner instances of their own; `kubarium submit exam` writes the proofs.
+
+            Each task makes a cluster of its own, so an exam refuses \(SessionOptions.clusterChoices).
             """)
 
     @Argument(

@@ -161,12 +161,15 @@ package struct SessionOptions: ParsableArguments {
         if addons != nil, !topology.hasNodes { throw ValidationError("--addons needs nodes") }
     }
 
+    /// The options that a drill and an exam refuse, as their help and their error name them.
+    static let clusterChoices =
+        "--nodes, --etcd-members, --addons, --data-dir, --store and the admission plugins"
+
     /// **Throws** if an option would change the cluster, which `what` makes itself.
     func requireOwnCluster(for what: String) throws {
         guard isKept || nodes != nil || etcdMembers != nil || !cluster.isEmpty else { return }
         throw ValidationError(
-            "\(what) makes a cluster of its own: leave out --nodes, --etcd-members, --addons, --data-dir, --store and the admission plugins"
-        )
+            "\(what) makes a cluster of its own: leave out \(Self.clusterChoices)")
     }
 
     var nodeCount: Int { topology.nodeCount }
