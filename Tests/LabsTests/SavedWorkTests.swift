@@ -256,6 +256,35 @@ struct SavedWorkTests {
         #expect(try desk.trash.entries.map(desk.trash.contents) == [Array("mine\n".utf8)])
     }
 
+    @Test("undo names the step that it opens again, and no step that was open anyway")
+    func undoReopens() throws {
+        let window = try desk.window(lab: lab)
+        window.type("kubectl create configmap one", "kubectl create configmap other")
+        #expect(!window.type("undo").contains("open again"))
+        #expect(window.type("undo").contains("step \(lab.steps[0].name) is open again"))
+        _ = finish(window)
+        #expect(window.type("undo").contains("step \(lab.steps[2].name) is open again"))
+        #expect(!window.type("reset lab").contains("open again"))
+    }
+
+    @Test("undo names the file that it leaves because the file was changed from outside")
+    func undoNamesSpared() throws {
+        let window = try desk.window()
+        window.type("echo a > edited; echo a > plain")
+        try desk.put("b\n", "edited")
+        try desk.put("b\n", "other")
+        #expect(window.type("undo").contains("keeps its files as they are: edited\n"))
+        #expect(desk.files == ["edited": "b\n", "other": "b\n"])
+    }
+
+    @Test(
+        "an attempt that goes on without its workspace names the folder", arguments: [true, false])
+    func continueWithoutWorkspace(hasWorkspace: Bool) throws {
+        try desk.window(lab: lab).type("echo n > notes")
+        let shown = try desk.window(lab: lab, attempt: 1, hasWorkspace: hasWorkspace).type("true")
+        #expect(shown.contains(/had the workspace .*work, and now has none/) == !hasWorkspace)
+    }
+
     @Test("undo of mkdir leaves a file that was put into that folder from outside")
     func undoSpares() throws {
         let window = try desk.window()

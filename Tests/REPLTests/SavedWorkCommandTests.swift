@@ -97,7 +97,7 @@ final class SavedWorkCommandTests {
         try run("run", "3", lines: Self.firstStep)
         let said = try run("submit", "3")
         let points = try #require(said.firstMatch(of: /your teacher will see: (\d+)\/15 points/)?.1)
-        #expect(points == "10" && said.contains("files of your workspace: note.txt\n"), "\(said)")
+        #expect(points == "10" && said.contains("or the page's editor: note.txt\n"), "\(said)")
         #expect(said.contains("add your name: kubarium submit 3 --name"), "\(said)")
         #expect(text("03-downward-env.proof")?.contains("private.txt") == false)
         #expect(try run("attempts", "3").contains(/2 +2 +1\/5 +\d\/15 +--continue goes on here/))

@@ -137,7 +137,8 @@ extension Texts {
     package func holdsFiles(_ names: [String]) -> String {
         let list = names.map(\.withoutControlCharacters).joined(separator: ", ")
         return pick(
-            "it holds these files of your workspace: \(list)", "其中包含你工作目录中的这些文件：\(list)")
+            "it holds these files from your workspace or the page's editor: \(list)",
+            "其中包含这些来自工作目录或页面编辑器的文件：\(list)")
     }
     package func lost(_ loss: HandIn.Loss) -> String {
         if let remedy = loss.remedy {
@@ -225,6 +226,11 @@ extension Texts {
             "your last session was too large to bring back; this is a fresh cluster, and your points stay",
             "上次的会话过大，无法恢复；这是一个新集群，你的得分不受影响")
     }
+    func stepIsOpenAgain(_ step: String) -> String {
+        pick(
+            "step \(step) is open again; `task` shows what to do",
+            "步骤 \(step) 需要重做；输入 `task` 可查看任务")
+    }
     var backAtFreshCluster: String { pick("back at a fresh cluster", "回到全新的集群") }
 
     package func replacedExport(_ path: String) -> String {
@@ -292,6 +298,12 @@ extension Texts {
         pick(
             "\(name) is the workspace's, not the lab's; for the lab's, type: cp ~/\(copy) ~/\(name)",
             "\(name) 来自工作目录，并非实验自带的文件；如需实验的版本，请输入：cp ~/\(copy) ~/\(name)")
+    }
+    func withoutEarlierWorkspace(_ path: String) -> String {
+        let folder = path.withoutControlCharacters
+        return pick(
+            "this attempt had the workspace \(folder), and now has none; to work with that folder again, exit and add --workspace",
+            "这次尝试原先使用工作目录 \(folder)，现在没有工作目录；如需继续使用该目录，请退出并加上 --workspace")
     }
     func workspaceKeeps(_ names: String) -> String {
         pick("the workspace keeps its files as they are: \(names)", "工作目录中的文件保持不变：\(names)")

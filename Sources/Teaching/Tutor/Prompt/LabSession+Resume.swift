@@ -38,6 +38,9 @@ extension LabSession {
                 (attempt.files ?? [:]).filter { session.home.contents(of: $0.key) == nil },
                 of: attempt)
         }
+        if workspace == nil, let folder = attempt.mirror?.folder {
+            say(texts.withoutEarlierWorkspace(folder))
+        }
         state.attempt.earlierFiles += (attempt.files ?? [:]).keys.sorted()
         if attempt.hasLearnersSeed { noteLearnersSeed() }
         announceIfWithoutProof()

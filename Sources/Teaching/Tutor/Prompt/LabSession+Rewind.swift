@@ -19,6 +19,8 @@ extension LabSession {
         let clues: ClueLog
         let message: [String]
         let hadPrediction: Bool
+        /// The name of the step that was open; nil if none was.
+        let openStep: String?
         let files: Files
         let attempt: SessionState.Attempt
         let kept: Kept
@@ -124,7 +126,7 @@ extension LabSession {
             spent: progress.spent, clues: progress.clues,
             message: [texts.tookBack(count, what), trashed.map(texts.editsInTrash)].compactMap(
                 \.self),
-            hadPrediction: progress.hasPrediction,
+            hadPrediction: progress.hasPrediction, openStep: progress.active.step?.name,
             files: Files(
                 mirror: state.mirror?.memory, changed: session.home.names(changedSince: index),
                 spared: Set(outside.compactMap { $0.input.outsidePath.flatMap(Workspace.name) }),
@@ -181,6 +183,11 @@ extension LabSession {
         let dropsPrediction = rewind.hadPrediction && !progress.hasPrediction
         say(lines: rewind.message + (dropsPrediction ? [texts.predictionTakenBack] : []))
         rewindWorkspace(rewind.files)
+        // The message of `reset` names the step itself.
+        if rewind.files.undone != nil, let step = progress.active.step, step.name != rewind.openStep
+        {
+            say(texts.stepIsOpenAgain(step.name))
+        }
         if rewind.thenSkips { feed(.word(PromptWord.skip.rawValue), to: session.control.terminal) }
         save()
     }
@@ -197,6 +204,7 @@ extension LabSession {
             if let undone = files.undone {
                 mirror.takeBack(
                     files.changed, sparing: spared, from: home, cause: "undo: \(undone)")
+                left = changed.intersection(files.spared).sorted()
             } else {
                 left = mirror.offer(files.changed.filter { !unknown.contains($0) }, from: home)
             }

@@ -45,7 +45,7 @@ package struct Mirror: Sendable {
     /// The state of a mirror after its last exchange.
     package struct Memory: Hashable, Sendable, Codable {
         /// The workspace's path.
-        let folder: String
+        package let folder: String
         /// What the folder had, by name, when the session got it or wrote it.
         var known: [String: Known] = [:]
         /// What commands wrote and the folder did not take; offered again after each command.
