@@ -200,6 +200,19 @@ struct LintTests {
                 == ["labs/90-prices/lab.md:1: the lab has 10 points, its steps have 11"])
     }
 
+    @Test(
+        "lint notes a guard whose field has no value",
+        arguments: [
+            ("shop .metadata.uid", 0), ("shopp .metadata.uid", 1), ("shop .metadata.uuid", 1),
+        ])
+    func emptyGuard(reference: String, notes: Int) throws {
+        let lab = try ExampleLab(
+            changing: "lab.md", "name: Tea costs 12\n",
+            to: "name: Tea costs 12\nkeep: ${configmap/\(reference)}\nname: shop stays\n")
+        let found = try lab.findings().filter { $0.message.contains("has no value when") }
+        #expect(found.map(\.rule) == Array(repeating: .remark, count: notes))
+    }
+
     @Test("the checks of a lab hold for nobody who has done nothing", arguments: [true, false])
     func start(_ held: Bool) throws {
         let lab = try ExampleLab().lab()

@@ -45,7 +45,7 @@ package struct FaultCatalog: Sendable {
         var paths: [String: String] = [:]
         func claim(_ entry: CatalogEntry, for file: DrillFile) throws(DrillError) {
             if let other = paths[entry.key] {
-                throw file.error(1, "\(other) has the same name; rename this file")
+                throw file.error(1, "\(other) has the same name; rename the file that is newer")
             }
             paths[entry.key] = file.path
         }

@@ -25,8 +25,9 @@ package struct RepairDrill: Sendable {
         else {
             throw DrillError(
                 Phrase(
-                    "\(name) needs a fault that is not here; set KUBARIUM_FAULTS to the folder that has it",
-                    "\(name) 需要的故障不在这里；请把 KUBARIUM_FAULTS 设为包含它的文件夹"))
+                    "\(name) needs a fault or a building task that is not here; set KUBARIUM_FAULTS to the folder of the fault, or KUBARIUM_HOME to the folder whose labs/ has the task",
+                    "\(name) 需要的故障或搭建任务不在这里；请把 KUBARIUM_FAULTS 设为包含该故障的文件夹，或把 KUBARIUM_HOME 设为其 labs/ 中包含该任务的文件夹"
+                ))
         }
         var variables = try Variables(seed: name.seed, salt: name.codes.joined())
             .adding(picksOf: broken)

@@ -34,6 +34,11 @@ extension Texts {
             "the step \(step) needs the name \(name), but no earlier text mentions it",
             "步骤 \(step) 需要名称 \(name)，但此前没有说明")
     }
+    func emptyGuard(_ reference: String) -> String {
+        say(
+            "note: \(reference) has no value when the step opens, so this guard is broken only if the field appears; check the object's name and the field",
+            "注意：步骤开始时 \(reference) 没有值，因此只有该字段出现时此保护条件才会被破坏；请检查对象名和字段")
+    }
     func unreachableHint(_ condition: String) -> String {
         say(
             "this hint is never shown: no state of the step meets the condition \(condition)",

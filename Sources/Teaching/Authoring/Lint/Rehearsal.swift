@@ -29,6 +29,8 @@ struct Rehearsal {
         var heldBefore: [Bool] = []
         /// Whether all that is waited for held when the step began.
         var waitedBefore = true
+        /// The guards whose field had no value when the step began.
+        var emptyGuards: [Guard] = []
         /// Facts that counted already when the step began.
         var seenBefore: [Fact] = []
         /// Facts that its solution has not shown.
@@ -182,7 +184,7 @@ struct Rehearser {
         guard let scene = step.scene else { return }
         var drawn = StateCondition(command: "draw \(scene) --json", test: .shows("\"figures\""))
         drawn.isIndependent = true
-        if case .differs(let reason) = console.holds(drawn) { fail(step.line, reason) }
+        if case .differs(let reason) = console.holds(drawn) { fail(step.line, "scene: " + reason) }
     }
 
     private mutating func fail(_ line: Int, _ reason: String) {
@@ -196,6 +198,10 @@ struct Rehearser {
         rehearsal.steps[index].heldBefore = step.checks.map { console.holds($0) == .holds }
         rehearsal.steps[index].waitedBefore = step.waits.allSatisfy {
             console.holds($0.condition) == .holds
+        }
+        rehearsal.steps[index].emptyGuards = step.guards.filter {
+            guard case .unchanged(let field) = $0 else { return false }
+            return (console.value(of: field) ?? "").isEmpty
         }
         if lab.format > 1 {
             let open = scorecard.openFacts

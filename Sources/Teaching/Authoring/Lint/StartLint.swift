@@ -32,7 +32,11 @@ struct StartLint {
             {
                 findings.append(texts.passesByItself(step.name))
             }
-            return findings.map { LintFinding(.start, lab.file, step.line, $0) }
+            // An author may mean that the field must stay absent, so this is only a note.
+            let notes = seen.emptyGuards.map {
+                LintFinding(.remark, lab.file, step.line, texts.emptyGuard($0.text))
+            }
+            return findings.map { LintFinding(.start, lab.file, step.line, $0) } + notes
         }
     }
 
