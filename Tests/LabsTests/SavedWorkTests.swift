@@ -260,11 +260,11 @@ struct SavedWorkTests {
     func undoReopens() throws {
         let window = try desk.window(lab: lab)
         window.type("kubectl create configmap one", "kubectl create configmap other")
-        #expect(!window.type("undo").contains("open again"))
-        #expect(window.type("undo").contains("step \(lab.steps[0].name) is open again"))
+        #expect(!window.type("undo").contains("back at step"))
+        #expect(window.type("undo").contains("back at step \(lab.steps[0].name);"))
         _ = finish(window)
-        #expect(window.type("undo").contains("step \(lab.steps[2].name) is open again"))
-        #expect(!window.type("reset lab").contains("open again"))
+        #expect(window.type("undo").contains("back at step \(lab.steps[2].name);"))
+        #expect(!window.type("reset lab").contains("back at step"))
     }
 
     @Test("undo names the file that it leaves because the file was changed from outside")

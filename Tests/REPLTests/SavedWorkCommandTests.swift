@@ -108,6 +108,31 @@ final class SavedWorkCommandTests {
         #expect(try run("submit", "3").contains("so it stays\nyour teacher will see: \(points)/15"))
     }
 
+    @Test("a learner who has used a class word is told when an attempt lacks it")
+    func forgottenClassWord() throws {
+        let reminder = "kubarium run 3 --learner 'Ann Lee' --class spring\n"
+        #expect(try !run("run", "3", lines: Self.firstStep).contains("class word"))
+        try run("run", "0", "--learner", "Ann Lee", "--class", "spring", lines: ["true"])
+        for shown in [
+            try run("run", "3"), try run("run", "3", "--continue"), try run(lines: ["lab 3"]),
+            try run("submit", "3"),
+        ] {
+            #expect(shown.contains(reminder), "\(shown)")
+        }
+        #expect(try !run("drill", "--seed", "1").contains("class word"))
+        for shown in [
+            try run("run", "3", "--learner", "Ann Lee", "--class", "spring", lines: Self.firstStep),
+            try run("run", "3", "--learner", "Ann Lee", "--class", "spring", "--continue"),
+            try run("run", "3", "--continue", lines: ["lab 4"]), try run("submit", "3"),
+        ] {
+            #expect(!shown.contains("used a class word before"), "\(shown)")
+        }
+        #expect(try run("submit", "3").contains(#"class word is "spring""#))
+        let other = try run(
+            "run", "3", "--learner", "bob", "--class", "spring", "--continue", code: 2)
+        #expect(other.contains("leave out --seed, --learner"))
+    }
+
     @Test("--proof is checked at the start, written after each command, and stays with its lab")
     func proof() throws {
         let refusal = try run("--proof", "nowhere/p", lines: ["echo typed"], code: 1)

@@ -95,10 +95,10 @@ struct RunCommand: ParsableCommand {
         }
         if continues || attempt != nil,
             session.isKept || session.nodes != nil || session.etcdMembers != nil
-                || session.chosenSeed != nil
+                || session.seed != nil
         {
             throw ValidationError(
-                "--continue takes seed, nodes and etcd members from the unfinished session; leave out the options that set them, such as --seed, --learner and --class"
+                "--continue takes seed, nodes and etcd members from the unfinished session; leave out the options that set them, such as --seed"
             )
         }
     }

@@ -92,6 +92,7 @@ struct SessionRunner {
             labSession.noteLearnersSeed(options.chosenSeed)
             if !picture.seat, let word = options.classWord {
                 labSession.seedNote = language.texts.gradedWithWord(word, learner: learner)
+                try? kept.state.store?.remember(Enrolment(learner: learner, word: word))
             }
             try? kept.state.store?.remember(learner: learner)
         }

@@ -221,7 +221,7 @@ package struct SessionOptions: ParsableArguments {
     func requireContinuing(_ recording: SessionRecording) throws(Failure) -> SessionRecording {
         guard let fitting = continuing(recording) else {
             throw Failure(
-                "a session goes on with the cluster that it began on; leave out --seed, --nodes, --etcd-members, --addons and the admission plugins"
+                "a session goes on with the cluster that it began on; leave out --seed, --learner, --class, --nodes, --etcd-members, --addons and the admission plugins"
             )
         }
         return fitting

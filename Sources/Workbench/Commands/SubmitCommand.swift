@@ -94,6 +94,22 @@ struct SubmitCommand: ParsableCommand {
         return other.points > best.points ? other : nil
     }
 
+    /// How the teacher must grade `best` for it to count.
+    private func conditions(
+        of best: HandIn, among attempts: Attempts, _ enrolment: Enrolment?, _ library: LabLibrary
+    ) -> [String] {
+        let texts = language.texts
+        // An earlier version of the lab may have had another seed.
+        let hasOtherSeed = best.seed != best.lab.seed && best.seed != Seal(in: best.text)?.labSeed
+        let ofSeed = hasOtherSeed ? [texts.gradedWithSeed(best.seed)] : []
+        guard let enrolment, !best.lab.hasFixedSeed else { return ofSeed }
+        if LearnerSeed(secret: enrolment.word).seed(of: enrolment.learner) == best.seed {
+            return [texts.gradedWithWord(enrolment.word, learner: enrolment.learner)]
+        }
+        if attempts.isLearners(best.seed) { return ofSeed }
+        return ofSeed + [texts.withoutClassWord(enrolment, at: best.lab, library)]
+    }
+
     /// `lab` is the word that names `found` on the command line.
     private func submit(_ found: Lab, of library: LabLibrary, as lab: String, to file: String?)
         throws
@@ -132,10 +148,7 @@ struct SubmitCommand: ParsableCommand {
         notes.append(texts.teacherSees(best.points, in: found))
         if let loss { notes.append(texts.lost(loss)) }
         if case let files = best.files, !files.isEmpty { notes.append(texts.holdsFiles(files)) }
-        // An earlier version of the lab may have had another seed.
-        if best.seed != found.seed, best.seed != Seal(in: best.text)?.labSeed {
-            notes.append(texts.gradedWithSeed(best.seed))
-        }
+        notes += conditions(of: best, among: attempts, store.enrolment, library)
         if case let others = seeds.filter({ $0 != best.seed }), !others.isEmpty {
             notes.append(texts.otherSeeds(others.map { ($0, attempts.claimedPoints(with: $0)) }))
         }

@@ -164,7 +164,7 @@ extension LabLibrary {
     }
 
     /// `path` as a shell needs it.
-    static func quoted(_ path: String) -> String {
+    package static func quoted(_ path: String) -> String {
         path.allSatisfy { $0.isLetter || $0.isNumber || "/._-".contains($0) }
             ? path : "'" + path.replacing("'", with: "'\\''") + "'"
     }

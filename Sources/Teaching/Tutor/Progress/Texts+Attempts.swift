@@ -13,6 +13,19 @@ extension Texts {
         return pick(
             "to hand in, leave Kubarium and type: \(command)", "如需提交，请退出 Kubarium 后输入：\(command)")
     }
+    package func withoutClassWord(_ enrolment: Enrolment, at lab: Lab, _ library: LabLibrary?)
+        -> String
+    {
+        let command = [
+            "kubarium run", library?.argument(for: lab) ?? lab.name, "--learner",
+            LabLibrary.quoted(enrolment.learner), "--class", LabLibrary.quoted(enrolment.word),
+        ].joined(separator: " ").withoutControlCharacters
+        return pick(
+            "you have used a class word before, but not for this attempt, which earns nothing if your teacher grades with that word. "
+                + "To do the lab with the word, type in your own shell: \(command)",
+            "你之前使用过班级口令，但这次尝试没有使用；如果老师按该口令评分，这次尝试不得分。"
+                + "如需使用口令完成本实验，请在你自己的 shell 中输入：\(command)")
+    }
     var handedInByItself: String {
         pick(
             "each step is handed in when it is done; your best attempt counts",
@@ -228,8 +241,8 @@ extension Texts {
     }
     func stepIsOpenAgain(_ step: String) -> String {
         pick(
-            "step \(step) is open again; `task` shows what to do",
-            "步骤 \(step) 需要重做；输入 `task` 可查看任务")
+            "you are back at step \(step); `task` shows what to do",
+            "已回到步骤 \(step)；输入 `task` 可查看任务")
     }
     var backAtFreshCluster: String { pick("back at a fresh cluster", "回到全新的集群") }
 
@@ -302,8 +315,8 @@ extension Texts {
     func withoutEarlierWorkspace(_ path: String) -> String {
         let folder = path.withoutControlCharacters
         return pick(
-            "this attempt had the workspace \(folder), and now has none; to work with that folder again, exit and add --workspace",
-            "这次尝试原先使用工作目录 \(folder)，现在没有工作目录；如需继续使用该目录，请退出并加上 --workspace")
+            "this attempt had the workspace \(folder), and now has none, so the files that no command had read are missing; to get them, exit and add --workspace",
+            "这次尝试原先使用工作目录 \(folder)，现在没有工作目录，因此缺少未被任何命令读取过的文件；如需这些文件，请退出并加上 --workspace")
     }
     func workspaceKeeps(_ names: String) -> String {
         pick("the workspace keeps its files as they are: \(names)", "工作目录中的文件保持不变：\(names)")

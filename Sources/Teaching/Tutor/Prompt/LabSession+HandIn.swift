@@ -23,7 +23,17 @@ extension LabSession {
         return judge != nil && !isSaved ? texts.nothingIsKept : nil
     }
 
-    func announceIfWithoutProof() { say(lines: [whyNoProof].compactMap(\.self)) }
+    func announceIfWithoutProof() {
+        let reminder = state.attempt.hasLearnersSeed ? nil : progress.lab.flatMap(classWordReminder)
+        say(lines: [whyNoProof ?? reminder].compactMap(\.self))
+    }
+
+    /// What a learner who has used a class word is told about work at `lab` without one.
+    private func classWordReminder(at lab: Lab) -> String? {
+        // A class gives each seat its seed.
+        guard !lab.hasFixedSeed, seat?.deliver == nil else { return nil }
+        return store?.enrolment.map { texts.withoutClassWord($0, at: lab, workbench.library) }
+    }
 
     /// What keeps work that was done in this session from being handed in, and what to do about it.
     var troubles: [String] {
@@ -98,7 +108,9 @@ extension LabSession {
         }
         if isInterrupted { return [texts.judgingInterrupted] }
         let isLearners = seed == learnersSeed && !lab.hasFixedSeed
-        let condition = isLearners ? seedNote : seed == lab.seed ? nil : texts.gradedWithSeed(seed)
+        let condition =
+            isLearners
+            ? seedNote : seed == lab.seed ? classWordReminder(at: lab) : texts.gradedWithSeed(seed)
         return [
             best?.loss.map(texts.lost), best == nil ? nil : condition,
             texts.teacherSees(best?.handIn.points ?? 0, in: lab),
