@@ -117,7 +117,7 @@ final class SavedWorkCommandTests {
             try run("run", "3"), try run("run", "3", "--continue"), try run(lines: ["lab 3"]),
             try run("submit", "3"),
         ] {
-            #expect(shown.contains(reminder), "\(shown)")
+            #expect(shown.replacing("\n## ", with: " ").contains(reminder), "\(shown)")
         }
         #expect(try !run("drill", "--seed", "1").contains("class word"))
         for shown in [
