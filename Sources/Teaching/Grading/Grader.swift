@@ -33,6 +33,8 @@ package struct Grader {
     package var takesOnlyProofs = false
     /// Whether a step that the replay has not confirmed earns nothing.
     package var takesOnlyConfirmed = false
+    /// Whether the files are a class's own hand-ins. A class sets its exams with another word than its labs.
+    package var isOfClass = false
     /// The work of an earlier release earns nothing.
     package var oldestRelease = 1
 
@@ -253,6 +255,9 @@ package struct Grader {
         if takesOnlyProofs, !RecordingText.isRecording(text) {
             return .decided(judge.lostAll(.failed, texts.isNoProof(lab)))
         }
+        if isOthersTask(lab, for: job.submission) {
+            return .decided(judge.lostAll(.failed, texts.otherLearnersSeed))
+        }
         let claimed = RecordingText.seed(of: text)
         let own = lab.with(seed: seed(of: job.submission, lab, claimed: claimed))
         let judge = judge.with(seed: own.seed)
@@ -274,6 +279,19 @@ package struct Grader {
         } catch { return .decided(judge.broken("\(error)")) }
     }
 
+    /// Whether `lab` is a task of an exam that the class word has not given to this learner.
+    private func isOthersTask(_ lab: Lab, for submission: Submission) -> Bool {
+        guard !isOfClass, lab.isExam, let name = lab.drill?.name, case .learner(let word) = seeds
+        else { return false }
+        return !Self.seeds(of: submission, word).contains(name.seed)
+    }
+
+    /// A seed for each spelling of the learner's name, with its accents and without them.
+    private static func seeds(of submission: Submission, _ word: LearnerSeed) -> [UInt64] {
+        let names = submission.spellings + [submission.learner]
+        return (names + names.map(Roster.withoutAccents)).map(word.seed)
+    }
+
     /// What a proof with another seed than its learner's means; nil where a roster has named the seed.
     private func advice(onSeed claimed: UInt64, of lab: Lab) -> String? {
         switch seeds {
@@ -293,7 +311,7 @@ package struct Grader {
             let own = submission.owners.map { (roster.seeds[$0] ?? nil) ?? lab.seed }
             return own.first { $0 == claimed } ?? own[0]
         case .learner(let word):
-            let own = (submission.spellings + [submission.learner]).map(word.seed)
+            let own = Self.seeds(of: submission, word)
             return own.first { $0 == claimed } ?? own[0]
         }
     }

@@ -53,7 +53,7 @@ struct GradeProgram: Sendable {
         guard (try? folder.write(proof, to: name)) != nil,
             let output = try? run(
                 [folder.path, "--lab", lab.description, "--format", "json"]
-                    + (seedWord.map { ["--seed-per-learner=" + $0] } ?? [])
+                    + (seedWord.map { ["--seed-per-learner=" + $0, "--of-class"] } ?? [])
                     + (firstRelease.map { ["--since=" + $0] } ?? [])),
             let verdict = (try? JSONParser.parse(output))?.list("submissions").first,
             let points = verdict["points"].int, let most = verdict["of"].int

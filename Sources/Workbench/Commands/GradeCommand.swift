@@ -59,13 +59,18 @@ struct GradeCommand: ParsableCommand {
     var jobs: Int?
     @Option(help: "The processor seconds that one file may take.")
     var seconds = Grader.secondsPerFile
+    /// `kubarium class` judges a single hand-in with this.
+    @Flag(help: .private)
+    var ofClass = false
     @OptionGroup var language: LanguageOptions
 
     private static let releases = 1...Session.Defaults.release
 
     func validate() throws {
         if seedPerLearner != nil, roster != nil {
-            throw ValidationError("--seed-per-learner and --roster exclude one another")
+            throw ValidationError(
+                "--seed-per-learner and --roster exclude one another; give the class list with --fill"
+            )
         }
         if fill != nil, roster != nil {
             throw ValidationError("--fill names the class list itself: leave out --roster")
@@ -106,6 +111,7 @@ struct GradeCommand: ParsableCommand {
             isolation: .processes(jobs ?? ProcessInfo.processInfo.activeProcessorCount),
             secondsPerFile: seconds)
         (grader.takesOnlyProofs, grader.takesOnlyConfirmed) = (proofsOnly, confirmedOnly)
+        grader.isOfClass = ofClass || files.contains { $0.path == HandedFile.seedWord }
         grader.oldestRelease = try since ?? firstRelease(files) ?? 1
         grader.expected = list.map { Array($0.seeds.keys) } ?? (gradebook ? emptyFolders : [])
         let bar = ProgressBar("grade")

@@ -33,10 +33,12 @@ extension Roster {
 
     /// A name without case, accents, blanks and punctuation, as Canvas writes it into a file's name.
     static func key(_ name: String) -> String {
-        name.lowercased().decomposedStringWithCanonicalMapping.unicodeScalars
-            .filter { !(0x300...0x36F).contains($0.value) }.map(String.init).joined().filter {
-                $0.isLetter || $0.isNumber
-            }
+        withoutAccents(name.lowercased()).filter { $0.isLetter || $0.isNumber }
+    }
+
+    static func withoutAccents(_ name: String) -> String {
+        name.decomposedStringWithCanonicalMapping.unicodeScalars
+            .filter { !(0x300...0x36F).contains($0.value) }.map(String.init).joined()
     }
 
     /// Whose file it is, as far as the list can tell.
