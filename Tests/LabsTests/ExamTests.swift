@@ -95,12 +95,6 @@ struct ExamTests {
             window.labSession.wallClock = { now.withLock { $0 } }
             return window
         }
-        func repair(in window: Desk.Window) throws {
-            let name = try #require(window.labSession.progress.lab?.drill?.name)
-            for command in try desk.library.lab(name.asPractice.description).steps[0].solution {
-                window.type(command.input[0])
-            }
-        }
         let first = try open()
         #expect(first.type("exam --tasks 2 --minutes 10 --level 1").contains("task 1 of 2"))
         for word in ["hint", "check hint", "solution", "why", "why pod/a", "draw nodes"] {
@@ -108,7 +102,7 @@ struct ExamTests {
                 first.type(word).lowercased().contains("in an exam there are no hints"), "\(word)")
         }
         #expect(first.type("drill", "lab 3").matches(of: /an exam is running/).count == 2)
-        try repair(in: first)
+        try repair(in: first, at: desk)
         #expect(first.type("skip").contains("task 2 of 2"))
 
         now.withLock { $0 += 240 }
@@ -123,7 +117,7 @@ struct ExamTests {
             "\(solved)")
         let proof = second.labSession.proof.rendered
         second.type("next")
-        try repair(in: second)
+        try repair(in: second, at: desk)
         let task = try #require(second.labSession.progress.lab)
         now.withLock { $0 += 360 }
         let report = second.type("check")
@@ -141,5 +135,60 @@ struct ExamTests {
         try desk.write(proof, "in/ann/a.proof")
         let (table, _) = try BuiltProgram.run(["grade", desk.folder + "/in"])
         #expect(table.contains(/EXAM \w{4} +SOLVED +\S+\nann +1\/2 +1\/1\n/), "\(table)")
+    }
+
+    private func repair(in window: Desk.Window, at desk: Desk) throws {
+        let name = try #require(window.labSession.progress.lab?.drill?.name)
+        for command in try desk.library.lab(name.asPractice.description).steps[0].solution {
+            window.type(command.input[0])
+        }
+    }
+
+    private func order(of learner: String, end: Int? = nil) -> ExamDesk.Order {
+        var order = ExamDesk.Order()
+        (order.tasks, order.level, order.word, order.end) = (1, 1, "w", end)
+        order.seed = LearnerSeed(secret: "w").seed(of: learner)
+        return order
+    }
+
+    @Test(
+        "with a class word, a task counts for its learner, with or without accents, and not for a copy"
+    )
+    func copied() throws {
+        let desk = try Desk(root: BuiltProgram.root)
+        let window = try desk.window()
+        window.labSession.wallClock = { 1000 }
+        window.labSession.exam(.begin(order(of: "jose")))
+        try repair(in: window, at: desk)
+        window.type("check")
+        for name in ["José", "carl"] {
+            try desk.write(window.labSession.proof.rendered, "in/\(name)/a.proof")
+        }
+        func grade(_ options: String...) throws -> String {
+            try BuiltProgram.run(["grade", desk.folder + "/in"] + options).0
+        }
+        let table = try grade("--seed-per-learner", "w")
+        #expect(table.contains(/José +\S+ +passed +10\/10/), "\(table)")
+        #expect(table.contains(/carl +\S+ +failed +0\/10 .*another learner's name/), "\(table)")
+        // A class sets its exams with another word than the one that lies beside its hand-ins.
+        try desk.write("secret\n", "in/" + HandedFile.seedWord)
+        #expect(try grade().contains(/José +\S+ +passed +10\/10/))
+    }
+
+    @Test(
+        "a seat hands in the exam of its class, and not one that the learner has begun",
+        arguments: [true, false])
+    func handedIn(isOfClass: Bool) throws {
+        let desk = try Desk(root: BuiltProgram.root)
+        let window = try desk.window(hasWorkspace: false)
+        var deliveries = 0
+        window.labSession.wallClock = { 1000 }
+        window.labSession.takeSeat(ClassSeat { _ in deliveries += 1 }, opening: nil)
+        window.labSession.exam(.begin(order(of: "ann", end: isOfClass ? 2000 : nil)))
+        #expect(window.type("lab 0").contains("exam end") == !isOfClass)
+        try repair(in: window, at: desk)
+        let shown = window.type("check", "submit")
+        #expect((deliveries > 0) == isOfClass)
+        #expect(shown.contains("is practice, and is not handed in") == !isOfClass, "\(shown)")
     }
 }

@@ -77,7 +77,15 @@ package struct ExamDesk {
     func admits(_ lab: Lab) -> Bool { running?.tasks.contains(lab.name) == true }
 
     /// Why nothing else can be begun now; nil if no exam runs.
-    package var busy: String? { running.map { _ in texts.examIsRunning } }
+    package var busy: String? {
+        running.map { $0.isOfClass ? texts.classExamIsRunning : texts.examIsRunning }
+    }
+
+    /// Whether `lab` is a task of an exam that the learner has begun, not a class.
+    func isOwnPractice(_ lab: Lab) -> Bool {
+        let exams = ((try? store.practice())?.exams ?? []).filter { $0.tasks.contains(lab.name) }
+        return !exams.isEmpty && !exams.contains(where: \.isOfClass)
+    }
 
     /// Why `lab` cannot be opened now; nil if it can.
     package func refusal(toOpen lab: Lab) -> String? {

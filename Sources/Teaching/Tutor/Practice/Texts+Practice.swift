@@ -74,6 +74,16 @@ extension Texts {
             "an exam is running; go on with: exam, or end it with: exam end",
             "考试正在进行；用 exam 继续，或用 exam end 结束")
     }
+    var classExamIsRunning: String {
+        pick(
+            "an exam is running, and it ends for all at once; go on with: exam",
+            "考试正在进行，对所有人同时结束；用 exam 继续")
+    }
+    var ownExamIsPractice: String {
+        pick(
+            "an exam that you have begun yourself is practice, and is not handed in",
+            "你自己开始的考试属于练习，不会提交")
+    }
     var examWasSat: String {
         pick("you have sat this exam already; another seed gives another", "你已经参加过这场考试；换一个种子可得到另一场")
     }

@@ -65,6 +65,7 @@ extension LabSession {
     /// How to hand `lab` in, and what that earns: for the end of a lab, and for `submit`.
     func handInLines(_ lab: Lab) -> [String] {
         if lab.isExam, seat?.deliver == nil { return [texts.howToSubmitExam] }
+        if isOwnExam(lab) { return [texts.ownExamIsPractice] }
         let isOpen = lab.name == progress.lab?.name
         if isOpen { save() }
         let reason = isOpen ? whyNoProof : nil

@@ -57,7 +57,9 @@ extension LabSession {
 
     /// Hands in the proof of the step that has just been done. A drill is practice, and waits for `submit`.
     func handInStep(_ text: String, of lab: Lab) {
-        guard let deliver = seat?.deliver, lab.drill == nil || lab.isExam else { return }
+        guard let deliver = seat?.deliver, lab.drill == nil || lab.isExam, !isOwnExam(lab) else {
+            return
+        }
         // The replay gives the prompt's points to every proof that it does not refuse unseen.
         let isRefused = workbench.refusal(of: recording, in: lab.with(seed: seed(for: lab))) != nil
         let handIn = HandIn(
@@ -66,6 +68,9 @@ extension LabSession {
             steps: isRefused ? 0 : progress.book.doneSteps(of: lab))
         deliver(.proof(handIn, isAsked: false))
     }
+
+    /// In a class, such an exam would get a column in the gradebook, and raise everybody's maximum.
+    func isOwnExam(_ lab: Lab) -> Bool { lab.isExam && examDesk?.isOwnPractice(lab) == true }
 
     /// `submit [N]`: in a class, hands in the best attempt; elsewhere, says how to.
     package func submit(_ word: String? = nil) {
@@ -77,6 +82,7 @@ extension LabSession {
             let lines = lab.map(handInLines) ?? [texts.noLab]
             return say(lines: lines.isEmpty ? [texts.nothingIsKept] : lines)
         }
+        if let lab, isOwnExam(lab) { return say(texts.ownExamIsPractice) }
         let best = lab.flatMap { lab in
             judge.flatMap {
                 store?.attempts(at: lab).best(of: lab, seed: seed(for: lab), judge: $0)
