@@ -1,4 +1,6 @@
 package import ArgumentParser
+import Labs
+import UserFiles
 
 /// `kubarium class`: a terminal and a cluster for each learner, in the browser.
 package struct ClassCommand: ParsableCommand {
@@ -34,5 +36,11 @@ package struct ClassCommand: ParsableCommand {
 
     package init() {}
 
-    package func run() throws { try ServerProgram.require().teach(self) }
+    package func run() throws {
+        let server = try ServerProgram.require()
+        if !pictureOnly, let course = Course.root(around: FilePlace.absolute(folder)) {
+            StandardError.write("kubarium: \(language.texts.classInCourse(folder, course))\n")
+        }
+        try server.teach(self)
+    }
 }

@@ -168,6 +168,12 @@ extension Texts {
         pick("going on after \(counted(commands, "command"))", "已恢复 \(commands) 条命令")
     }
 
+    package func classInCourse(_ folder: String, _ course: String) -> String {
+        pick(
+            "\(folder) holds your key and the learners' work, and lies inside the course \(course); leave it out when you give the course out, or keep the class elsewhere with --folder",
+            "\(folder) 保存着你的密钥和学员的作业，而它位于课程 \(course) 之内；分发课程时请不要包含它，或用 --folder 把班级放在别处")
+    }
+
     package func otherSeed(_ seed: UInt64) -> String {
         pick(
             "this is not a session of the lab's cluster; its seed is \(seed)",
