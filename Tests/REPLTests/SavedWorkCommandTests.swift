@@ -110,7 +110,7 @@ final class SavedWorkCommandTests {
 
     @Test("a learner who has used a class word is told when an attempt lacks it")
     func forgottenClassWord() throws {
-        let reminder = "kubarium run 3 --learner 'Ann Lee' --class spring\n"
+        let reminder = "kubarium run 3 --learner 'Ann Lee' --class spring"
         #expect(try !run("run", "3", lines: Self.firstStep).contains("class word"))
         try run("run", "0", "--learner", "Ann Lee", "--class", "spring", lines: ["true"])
         for shown in [
