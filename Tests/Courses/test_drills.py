@@ -16,3 +16,9 @@ class ContinueTests(InFolder):
     def test_a_later_attempt_that_only_looked_does_not_hide_the_work(self):
         self.assertIn("NotFound", self.kubarium("drill", "--fault", "selector", "--seed", 1, typed=[LOOK], code=None))
         self.assertIn("\nconfigmap/mine\n", self.kubarium("drill", "--continue", typed=[LOOK]))
+
+    def test_chinese_replaces_no_single_words_in_a_sentence_of_kubariums_own(self):
+        words = ["drill", "--task", "replace-a-bare-pod", "--seed", 1, "--lang", "zh"]
+        shown = self.kubarium(*words, typed=["check"], code=None)
+        self.assertIn("is still there", shown)
+        self.assertNotIn("is 已不存在", shown)

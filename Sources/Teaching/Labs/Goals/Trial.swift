@@ -152,7 +152,7 @@ package struct Trial {
         let gaps = unmet.map { state, reason in
             (
                 state.description,
-                translated(Checklist.Gap(state, reason: reason, texts).filled(in: view))
+                translated(Checklist.Gap(state, reason: reason, texts).filled(in: view), of: state)
             )
         }
         let checklist = Checklist(
@@ -166,8 +166,10 @@ package struct Trial {
                 + (isSpoilt ? [texts.brokenGuardCosts] : []))
     }
 
-    private func translated(_ gap: Checklist.Gap) -> Checklist.Gap {
-        guard texts.language == .chinese, let book = step.phrasebook else { return gap }
+    /// The phrasebook has the words that commands print. In Kubarium's own sentences, they would stand for other words.
+    private func translated(_ gap: Checklist.Gap, of state: StateCondition) -> Checklist.Gap {
+        guard texts.language == .chinese, case .prints = state.test, let book = step.phrasebook
+        else { return gap }
         return Checklist.Gap(expected: book.chinese(gap.expected), found: book.chinese(gap.found))
     }
 
