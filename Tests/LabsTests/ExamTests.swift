@@ -175,6 +175,24 @@ struct ExamTests {
         #expect(try grade().contains(/José +\S+ +passed +10\/10/))
     }
 
+    @Test("an exam can still be handed in after a later one")
+    func earlierExam() throws {
+        let desk = try Desk(root: BuiltProgram.root)
+        let window = try desk.window()
+        window.labSession.wallClock = { 1000 }
+        window.labSession.exam(.begin(order(of: "ann")))
+        let name = try #require(window.labSession.progress.lab?.drill?.name.task?.examName)
+        try repair(in: window, at: desk)
+        window.type("check", "exam end", "exam new --tasks 1", "exam end")
+        func submit(_ exam: String) throws -> (output: String, code: Int32) {
+            try BuiltProgram.run(
+                ["submit", exam, desk.folder + "/out"], environment: ["KUBARIUM_STATE": desk.state])
+        }
+        let last = try submit("exam")
+        #expect(last.code == 1 && last.output.contains("kubarium submit " + name), "\(last)")
+        #expect(try submit(name).output.contains("your teacher will see: 10/10"))
+    }
+
     @Test(
         "a seat hands in the exam of its class, and not one that the learner has begun",
         arguments: [true, false])

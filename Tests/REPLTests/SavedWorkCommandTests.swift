@@ -133,6 +133,44 @@ final class SavedWorkCommandTests {
         #expect(other.contains("leave out --seed, --learner"))
     }
 
+    @Test(
+        "submit warns exactly if grade would take the file for another learner",
+        arguments: [
+            ("ann", "Ann Lee", "03-downward-env.proof", false),
+            ("Ann Lee", "Ann Lee", "03-ann.proof", false),
+            ("ann", "Ann Lee", "03-ann.proof", true),
+            ("Ann Lee", "Ann Lee", "03-lee ann.proof", true),
+            ("Jose", "José", "03-downward-env.proof", true),
+        ])
+    func nameOfFile(learner: String, name: String, file: String, fits: Bool) throws {
+        try run("run", "3", "--learner", learner, "--class", "x", lines: Self.firstStep)
+        let said = try run("submit", "3", "w/" + file, "--name", name)
+        #expect(said.contains("then earns nothing") == !fits, "\(said)")
+        #expect(
+            try run("grade", "w", "--seed-per-learner", "x", code: 1).contains(" 0/15") == !fits)
+    }
+
+    @Test(
+        "work with the class word outlasts a typo, a forgotten word and a move to another computer")
+    func classWordStays() throws {
+        try run("run", "3", "--learner", "ann", "--class", "autumn", lines: Self.firstStep)
+        let typo = try run(
+            "run", "3", "--learner", "ann", "--class", "autum", lines: ["touch typo"])
+        #expect(typo.contains(#"and the class word "autumn". If"#), "\(typo)")
+        let again = try run(
+            "run", "3", "--learner", "ann", "--class", "autumn", "--continue",
+            lines: ["kubectl get pods"])
+        #expect(again.contains(/downward +1\/1/) && !again.contains("last time"), "\(again)")
+        let forgotten = try run("run", "3", lines: Self.firstStep + ["submit"])
+        #expect(forgotten.contains("type: kubarium submit 3\n"), "\(forgotten)")
+        try run("progress", "--export", "all.json")
+        try FileManager.default.removeItem(atPath: folder + "/state")
+        try run("progress", "--import", "all.json")
+        let said = try run("submit", "3")
+        #expect(
+            said.contains(#"class word is "autumn""#) && said.contains("your name, ann"), "\(said)")
+    }
+
     @Test("--proof is checked at the start, written after each command, and stays with its lab")
     func proof() throws {
         let refusal = try run("--proof", "nowhere/p", lines: ["echo typed"], code: 1)

@@ -16,6 +16,9 @@ package struct DrillName: Hashable, Sendable, CustomStringConvertible {
         /// Counted from 1.
         package let number: Int
         package let count: Int
+
+        /// What the gradebook and `submit` call the whole exam.
+        package var examName: String { "exam-" + paper }
     }
 
     package static let levels = 1...3

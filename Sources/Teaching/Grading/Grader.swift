@@ -283,13 +283,7 @@ package struct Grader {
     private func isOthersTask(_ lab: Lab, for submission: Submission) -> Bool {
         guard !isOfClass, lab.isExam, let name = lab.drill?.name, case .learner(let word) = seeds
         else { return false }
-        return !Self.seeds(of: submission, word).contains(name.seed)
-    }
-
-    /// A seed for each spelling of the learner's name, with its accents and without them.
-    private static func seeds(of submission: Submission, _ word: LearnerSeed) -> [UInt64] {
-        let names = submission.spellings + [submission.learner]
-        return (names + names.map(Roster.withoutAccents)).map(word.seed)
+        return !word.seeds(of: submission).contains(name.seed)
     }
 
     /// What a proof with another seed than its learner's means; nil where a roster has named the seed.
@@ -311,7 +305,7 @@ package struct Grader {
             let own = submission.owners.map { (roster.seeds[$0] ?? nil) ?? lab.seed }
             return own.first { $0 == claimed } ?? own[0]
         case .learner(let word):
-            let own = Self.seeds(of: submission, word)
+            let own = word.seeds(of: submission)
             return own.first { $0 == claimed } ?? own[0]
         }
     }

@@ -92,7 +92,7 @@ struct SessionRunner {
             labSession.noteLearnersSeed(options.chosenSeed)
             if !picture.seat, let word = options.classWord {
                 labSession.seedNote = language.texts.gradedWithWord(word, learner: learner)
-                try? kept.state.store?.remember(Enrolment(learner: learner, word: word))
+                enrol(learner, with: word)
             }
             try? kept.state.store?.remember(learner: learner)
         }
@@ -111,6 +111,24 @@ struct SessionRunner {
             try proof.write(labSession.proof.rendered, cause: "--proof")
         }
         throw ExitCode(labSession.isFileSaved ? code : 1)
+    }
+
+    /// Remembers the name and the class word. A pair that is new may be a typo.
+    private func enrol(_ learner: String, with word: String) {
+        guard let store = kept.state.store, let seed = options.chosenSeed else { return }
+        if let last = store.enrolments.last, store.enrolment(with: seed) == nil {
+            StandardError.write("kubarium: \(language.texts.otherEnrolment(last))\n")
+        }
+        try? store.remember([Enrolment(learner: learner, word: word, seed: seed)])
+    }
+
+    /// The attempt at `lab` that goes on; with `--learner`, the one with that learner's seed comes first.
+    private func unfinished(among attempts: Attempts, at lab: Lab) -> Int? {
+        guard options.learner != nil, !lab.hasFixedSeed else { return attempts.unfinished }
+        return attempts.unfinished {
+            (try? attempts.session($0))?.recording.seed == options.chosenSeed
+        }
+            ?? attempts.unfinished
     }
 
     private func open(_ recording: SessionRecording) throws(Failure) -> LabSession {
@@ -166,7 +184,7 @@ struct SessionRunner {
         case .ask:
             guard isTerminal, !options.isKept, real == nil,
                 let attempts = kept.state.store?.attempts(at: lab),
-                let number = attempts.unfinished
+                let number = unfinished(among: attempts, at: lab)
             else { return nil }
             do {
                 var attempt = try attempts.session(number)
@@ -182,7 +200,8 @@ struct SessionRunner {
             guard let number = attempts?.unfinished ?? attempts?.numbers.last else { return nil }
             return try attempt(at: lab, .attempt(number))
         case .unfinished:
-            guard let number = try kept.state.requiredStore().attempts(at: lab).unfinished else {
+            let attempts = try kept.state.requiredStore().attempts(at: lab)
+            guard let number = unfinished(among: attempts, at: lab) else {
                 throw Failure("there is no unfinished session of lab \(lab.label)", code: 1)
             }
             return try attempt(at: lab, .attempt(number))

@@ -18,7 +18,7 @@ struct SubmitCommand: ParsableCommand {
 
     @Argument(
         help:
-            "The lab's number, a file that `record` wrote, a drill's name, or `drill` or `exam` for the last one."
+            "The lab's number, a file that `record` wrote, a drill's name, `drill` or `exam` for the last one, or an earlier exam, as in exam-51c0."
     )
     var lab: String
     @Argument(
@@ -45,7 +45,8 @@ struct SubmitCommand: ParsableCommand {
             StandardError.write("kubarium: \(error)\n")
         }
         switch lab {
-        case PromptWord.exam.rawValue: try submitExam()
+        case PromptWord.exam.rawValue: try submitExam(nil)
+        case _ where lab.wholeMatch(of: /exam-[0-9a-f]{4}/) != nil: try submitExam(lab)
         case PromptWord.drill.rawValue:
             let library = try language.library()
             let last: Lab
@@ -59,23 +60,25 @@ struct SubmitCommand: ParsableCommand {
         }
     }
 
-    /// Writes a proof for each task that has earned points into one folder.
-    private func submitExam() throws {
-        let (library, store, folder) = (
-            try language.library(), try state.requiredStore(), file ?? "exam"
-        )
+    /// Writes a proof for each task that has earned points into one folder. Without `paper`, the exam is the last one.
+    private func submitExam(_ paper: String?) throws {
+        let (library, folder) = (try language.library(), file ?? "exam")
         let (desk, tasks): (ExamDesk, [Lab])
         desk = try state.examDesk(library)
-        do { tasks = try desk.lastTasks().filter { !store.attempts(at: $0).proofs.isEmpty } } catch
-        {
+        do { tasks = try desk.provedTasks(of: paper) } catch {
             throw Failure(error.description, code: 1)
         }
-        guard !tasks.isEmpty else { throw Failure(language.texts.noTaskSolved, code: 1) }
+        let earlier = desk.earlierPapers.filter { $0 != paper }
+        let others = earlier.isEmpty ? [] : [language.texts.earlierExams(earlier)]
+        guard !tasks.isEmpty else {
+            let none = paper.map(language.texts.noTaskSolved(in:)) ?? language.texts.noTaskSolved
+            throw Failure(([none] + others).joined(separator: "\n"), code: 1)
+        }
         try? FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         for task in tasks {
             try submit(task, of: library, as: task.name, to: "\(folder)/\(task.name).proof")
         }
-        print(language.texts.nameTheFolder(folder))
+        for line in [language.texts.nameTheFolder(folder)] + others { print(line) }
     }
 
     /// The proof `text` of a file, if it is to stay in place of `best`. It may come from another computer, or
@@ -95,19 +98,19 @@ struct SubmitCommand: ParsableCommand {
     }
 
     /// How the teacher must grade `best` for it to count.
-    private func conditions(
-        of best: HandIn, among attempts: Attempts, _ enrolment: Enrolment?, _ library: LabLibrary
-    ) -> [String] {
+    private func conditions(of best: HandIn, in store: ProgressStore, _ library: LabLibrary)
+        -> [String]
+    {
         let texts = language.texts
         // An earlier version of the lab may have had another seed.
         let hasOtherSeed = best.seed != best.lab.seed && best.seed != Seal(in: best.text)?.labSeed
         let ofSeed = hasOtherSeed ? [texts.gradedWithSeed(best.seed)] : []
-        guard let enrolment, !best.lab.hasFixedSeed else { return ofSeed }
-        if LearnerSeed(secret: enrolment.word).seed(of: enrolment.learner) == best.seed {
-            return [texts.gradedWithWord(enrolment.word, learner: enrolment.learner)]
+        guard let last = store.enrolments.last, !best.lab.hasFixedSeed else { return ofSeed }
+        if let own = store.enrolment(with: best.seed) {
+            return [texts.gradedWithWord(own.word, learner: own.learner)]
         }
-        if attempts.isLearners(best.seed) { return ofSeed }
-        return ofSeed + [texts.withoutClassWord(enrolment, at: best.lab, library)]
+        if store.attempts(at: best.lab).isLearners(best.seed) { return ofSeed }
+        return ofSeed + [texts.withoutClassWord(last, at: best.lab, library)]
     }
 
     /// `lab` is the word that names `found` on the command line.
@@ -148,7 +151,14 @@ struct SubmitCommand: ParsableCommand {
         notes.append(texts.teacherSees(best.points, in: found))
         if let loss { notes.append(texts.lost(loss)) }
         if case let files = best.files, !files.isEmpty { notes.append(texts.holdsFiles(files)) }
-        notes += conditions(of: best, among: attempts, store.enrolment, library)
+        notes += conditions(of: best, in: store, library)
+        if !output.isStream, !found.hasFixedSeed, let own = store.enrolment(with: best.seed),
+            let other = Submissions.otherLearner(
+                of: output.text ?? "", called: URL(fileURLWithPath: output.path).lastPathComponent,
+                at: found, than: own)
+        {
+            notes.append(texts.takenForOther(other, own, lab: library.argument(for: found)))
+        }
         if case let others = seeds.filter({ $0 != best.seed }), !others.isEmpty {
             notes.append(texts.otherSeeds(others.map { ($0, attempts.claimedPoints(with: $0)) }))
         }

@@ -61,7 +61,7 @@ package struct Gradebook {
         guard let drill = lab.drill else {
             return lab.prelude == nil ? Column(name: lab.name, most: lab.points) : nil
         }
-        return drill.name.task.map { Column(name: "exam-" + $0.paper, most: $0.count * lab.points) }
+        return drill.name.task.map { Column(name: $0.examName, most: $0.count * lab.points) }
     }
 
     private static func row(

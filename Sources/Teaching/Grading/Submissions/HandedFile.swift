@@ -179,3 +179,10 @@ package struct HandedFile: Sendable, Hashable {
         "\(year)-\(padded(month, 2))-\(padded(day, 2))"
     }
 }
+
+extension HandedFile {
+    /// A file that is not on disk.
+    init(_ text: String, called name: String) {
+        self.init(path: name, day: "", content: .unpacked(Array(text.utf8)))
+    }
+}

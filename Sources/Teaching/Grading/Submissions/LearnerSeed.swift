@@ -17,4 +17,10 @@ package struct LearnerSeed: Sendable {
         let digest = Digest.sha256.hex(Array((secret + "\n" + name).utf8))
         return UInt64(digest.prefix(12), radix: 16) ?? 0
     }
+
+    /// A seed for each spelling of the submission's learner, with its accents and without them.
+    func seeds(of submission: Submission) -> [UInt64] {
+        let names = submission.spellings + [submission.learner]
+        return (names + names.map(Roster.withoutAccents)).map(seed)
+    }
 }

@@ -1,5 +1,6 @@
 package import Labs
 import Session
+package import Tutor
 
 /// Tells of each file whose it is, and of which lab.
 package struct Submissions {
@@ -42,6 +43,16 @@ package struct Submissions {
             }
             return submission
         }
+    }
+
+    /// The learner for whom `grade` takes the proof `text` in a file of this name; nil if that learner has the seed of
+    /// `enrolment`.
+    package static func otherLearner(
+        of text: String, called name: String, at lab: Lab, than enrolment: Enrolment
+    ) -> String? {
+        Submissions([HandedFile(text, called: name)], lab: lab, of: [lab]).all.first {
+            !LearnerSeed(secret: enrolment.word).seeds(of: $0).contains(enrolment.seed)
+        }?.learner
     }
 
     /// Gives each file to its learner of `roster`. Without a roster, keeps two learners of one name apart.

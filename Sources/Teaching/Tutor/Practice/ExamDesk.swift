@@ -122,11 +122,25 @@ package struct ExamDesk {
         }
     }
 
-    /// The tasks of the last exam.
-    package func lastTasks() throws(LabError) -> [Lab] {
+    /// The tasks that have a proof, of the exam called `paper`, as in `exam-51c0`; without a name, of the last exam.
+    package func provedTasks(of paper: String?) throws(LabError) -> [Lab] {
         guard let last else { throw LabError(texts.noExamYet) }
-        return try last.tasks.map { name throws(LabError) in try library.lab(name) }
+        let names = paper == nil ? last.tasks : try record().exams.flatMap(\.tasks)
+        return try names.filter { hasProof($0) && (paper == nil || Self.paper(of: $0) == paper) }
+            .map { name throws(LabError) in try library.lab(name) }
     }
+
+    /// The names of the exams before the last one that have a proof. **Order**: as they were sat.
+    package var earlierPapers: [String] {
+        let exams = ((try? store.practice())?.exams ?? []).dropLast()
+        return exams.compactMap { $0.tasks.first(where: hasProof).flatMap(Self.paper) }
+    }
+
+    private func hasProof(_ task: String) -> Bool {
+        !Attempts(name: task, in: store).proofs.isEmpty
+    }
+
+    private static func paper(of task: String) -> String? { DrillName(task)?.task?.examName }
 
     /// `open` is the name of the lab that is open. **Throws** a sentence that says what to do instead.
     package func answer(_ request: Request, open: String? = nil) throws(LabError) -> Answer {

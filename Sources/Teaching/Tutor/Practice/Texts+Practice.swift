@@ -84,6 +84,15 @@ extension Texts {
             "an exam that you have begun yourself is practice, and is not handed in",
             "你自己开始的考试属于练习，不会提交")
     }
+    package func noTaskSolved(in exam: String) -> String {
+        pick("no task of \(exam) has earned points here", "\(exam) 在这里没有任何题目得分")
+    }
+    package func earlierExams(_ names: [String]) -> String {
+        let commands = names.map { "kubarium submit " + $0 }.joined(separator: pick(", or ", "，或 "))
+        return pick(
+            "you have points in an earlier exam; to hand that in, type: \(commands)",
+            "你在之前的考试中有得分；如需提交，请输入：\(commands)")
+    }
     var examWasSat: String {
         pick("you have sat this exam already; another seed gives another", "你已经参加过这场考试；换一个种子可得到另一场")
     }

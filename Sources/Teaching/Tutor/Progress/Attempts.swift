@@ -102,9 +102,12 @@ package struct Attempts: Sendable {
 
     /// The attempt that `--continue` goes on with: the newest that is more than a look, unless it is
     /// finished; else a look that came after it.
-    package var unfinished: Int? {
+    package var unfinished: Int? { unfinished { _ in true } }
+
+    /// The same among the attempts whose number `fits`.
+    package func unfinished(where fits: (Int) -> Bool) -> Int? {
         var look: Int?
-        for number in numbers.reversed() {
+        for number in numbers.reversed() where fits(number) {
             guard let summary = summary(of: number) else { continue }
             guard summary.isLook else { return summary.isFinished ? look : number }
             if !summary.isFinished { look = look ?? number }

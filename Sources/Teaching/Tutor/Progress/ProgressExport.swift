@@ -3,8 +3,8 @@ package import Labs
 import Session
 import UserFiles
 
-/// What `kubarium progress --export` carries to another machine: the progress, and for each lab and
-/// seed the best proof.
+/// What `kubarium progress --export` carries to another machine: the progress, the learner's name and
+/// class words, and for each lab and seed the best proof.
 ///
 /// It is a `ProgressBook`'s file with one more member, which earlier releases pass over:
 /// ```
@@ -20,11 +20,13 @@ package struct ProgressExport {
     }
 
     private let book: ProgressBook
+    private let learner: String?
+    private let enrolments: [Enrolment]
     private var proofs: [Proof] = []
 
     /// All that `store` has. `judge` chooses the proofs, as it does for `kubarium submit`.
     package init(of store: ProgressStore, library: LabLibrary?, judge: HandIn.Judge) {
-        book = store.book
+        (book, learner, enrolments) = (store.book, store.learner, store.enrolments)
         for name in store.attemptedLabs {
             let attempts = Attempts(name: name, in: store)
             guard let lab = try? library?.lab(name), lab.name == name else {
@@ -69,6 +71,8 @@ package struct ProgressExport {
 
     package var rendered: String {
         var file = book.json
+        if let learner { file["learner"] = .string(learner) }
+        if !enrolments.isEmpty { file["classes"] = .array(enrolments.map(\.json)) }
         if !proofs.isEmpty {
             file["proofs"] = .array(
                 proofs.map {
@@ -85,7 +89,11 @@ package struct ProgressExport {
     /// **Throws** if `text` is no export, or if one of its proofs is damaged.
     package init(parsing text: String) throws(ProgressBook.Damage) {
         book = try ProgressBook(parsing: text)
-        for (index, entry) in ((try? JSONParser.parse(text))?.list("proofs") ?? []).enumerated() {
+        let file = (try? JSONParser.parse(text)) ?? .null
+        (learner, enrolments) = (
+            file["learner"].string, file.list("classes").compactMap(Enrolment.init)
+        )
+        for (index, entry) in file.list("proofs").enumerated() {
             // The lab's name becomes that of a folder.
             let lab = entry.text("lab")
             guard SafeFolder.isInside(lab), !lab.contains("/"), let steps = entry["steps"].int,
@@ -115,6 +123,9 @@ package struct ProgressExport {
             try attempts.add(
                 proof.text, steps: proof.summary.steps, points: proof.points, to: number)
         }
+        // What this computer has been told stays the newest.
+        if let learner, store.learner == nil { try store.remember(learner: learner) }
+        try store.remember(enrolments + store.enrolments)
         return try store.merge(book)
     }
 }

@@ -18,7 +18,6 @@ package struct ProgressStore: Sendable {
 
     private static let progressFile = "progress.json"
     private static let nameFile = "name"
-    private static let enrolmentFile = "class.json"
 
     /// `spareRoot` is a folder elsewhere for the proofs that `folder` cannot take.
     package init(folder: String, spareRoot: String? = nil) {
@@ -39,7 +38,7 @@ package struct ProgressStore: Sendable {
         folder.protect(
             names: [
                 Self.progressFile, "progress.json.damaged", "history", "sessions", "attempts",
-                "practice.json", "courses", Self.nameFile, Self.enrolmentFile,
+                "practice.json", "courses", Self.nameFile, Self.enrolmentsFile,
             ])
         folder.folder("sessions").protectAll()
         guard let bytes = try? folder.read(Self.progressFile) else { return (ProgressBook(), nil) }
@@ -110,21 +109,6 @@ package struct ProgressStore: Sendable {
 
     package func remember(learner: String) throws(Failure) {
         if learner != self.learner { try write(learner + "\n", to: Self.nameFile) }
-    }
-
-    /// The class word that the learner has used last; nil if there was none.
-    package var enrolment: Enrolment? {
-        (try? folder.read(Self.enrolmentFile)).flatMap {
-            try? JSONDecoder().decode(Enrolment.self, from: Data($0))
-        }
-    }
-
-    package func remember(_ enrolment: Enrolment) throws(Failure) {
-        guard enrolment != self.enrolment else { return }
-        let encoder = JSONEncoder()
-        encoder.outputFormatting = .sortedKeys
-        guard let bytes = try? encoder.encode(enrolment) else { return }
-        try write(String(decoding: bytes, as: UTF8.self) + "\n", to: Self.enrolmentFile)
     }
 
     /// The attempts at `lab`; without a lab, the sessions of a seat's own cluster.

@@ -26,6 +26,22 @@ extension Texts {
             "你之前使用过班级口令，但这次尝试没有使用；如果老师按该口令评分，这次尝试不得分。"
                 + "如需使用口令完成本实验，请在你自己的 shell 中输入：\(command)")
     }
+    package func otherEnrolment(_ earlier: Enrolment) -> String {
+        pick(
+            "last time you gave the name \"\(earlier.learner)\" and the class word \"\(earlier.word)\". If today's differ by mistake, exit and start again, or this work earns nothing",
+            "上次你使用的名字是“\(earlier.learner)”，班级口令是“\(earlier.word)”。如果这次是输错了，请退出后重新开始，否则这次的作业不得分"
+        ).withoutControlCharacters
+    }
+    package func takenForOther(_ other: String, _ enrolment: Enrolment, lab: String) -> String {
+        let (name, command) = (
+            enrolment.learner,
+            "kubarium submit \(lab) --name \(LabLibrary.quoted(enrolment.learner))"
+        )
+        return pick(
+            "warning: by its name, or the name in it, this file is the work of \"\(other)\", and then earns nothing, because you did the lab as \"\(name)\". To write a file that fits, type: \(command)",
+            "注意：按文件名或文件中的名字，这份作业属于“\(other)”，那样将不得分，因为你是以“\(name)”的名字完成实验的。如需生成相符的文件，请输入：\(command)"
+        ).withoutControlCharacters
+    }
     var handedInByItself: String {
         pick(
             "each step is handed in when it is done; your best attempt counts",

@@ -32,7 +32,7 @@ extension LabSession {
     private func classWordReminder(at lab: Lab) -> String? {
         // A class gives each seat its seed.
         guard !lab.hasFixedSeed, seat?.deliver == nil else { return nil }
-        return store?.enrolment.map { texts.withoutClassWord($0, at: lab, workbench.library) }
+        return store?.enrolments.last.map { texts.withoutClassWord($0, at: lab, workbench.library) }
     }
 
     /// What keeps work that was done in this session from being handed in, and what to do about it.
@@ -78,18 +78,37 @@ extension LabSession {
                 }
         }
         guard let attempts = store?.attempts(at: lab) else { return lines }
-        let points = pointLines(of: lab, seed: seed) {
-            attempts.best(of: lab, seed: seed, judge: $0)
+        func points(with seed: UInt64) -> [String] {
+            pointLines(of: lab, seed: seed) { attempts.best(of: lab, seed: seed, judge: $0) }
         }
         let isLost =
             reason != nil
             || isOpen && state.attempt.unsavedSteps != nil && wayOut != nil && kept.sparePath == nil
-        if isLost || isOpen && state.excess != nil { return lines + points }
-        if seat?.deliver != nil { return lines + [texts.handedInByItself] + points }
+        if isLost || isOpen && state.excess != nil { return lines + points(with: seed) }
+        if seat?.deliver != nil { return lines + [texts.handedInByItself] + points(with: seed) }
+        // The advice must not replace work with the class word by work for which the word was forgotten.
+        if seed == lab.seed, !lab.hasFixedSeed, let own = attempts.seeds(of: lab).first,
+            attempts.isLearners(own)
+        {
+            let claimed = attempts.claimedPoints(with: seed)
+            return lines + [texts.howToSubmit(lab, workbench.library, seed: nil)]
+                + points(with: own)
+                + (claimed == nil ? [] : [texts.otherSeeds([(seed, claimed)])])
+        }
         // `kubarium submit` chooses among the seeds of all attempts, later ones included.
         let isChosen = attempts.seeds(of: lab).first ?? seed == seed && seed == self.seed(for: lab)
         return lines + [texts.howToSubmit(lab, workbench.library, seed: isChosen ? nil : seed)]
-            + points
+            + points(with: seed)
+    }
+
+    /// How the teacher must grade work with `seed` for it to count; nil if nothing is to be said.
+    private func condition(of lab: Lab, seed: UInt64) -> String? {
+        let ofWord = (lab.hasFixedSeed ? nil : store?.enrolment(with: seed)).map {
+            texts.gradedWithWord($0.word, learner: $0.learner)
+        }
+        if seed == learnersSeed, !lab.hasFixedSeed { return seedNote ?? ofWord }
+        return ofWord
+            ?? (seed == lab.seed ? classWordReminder(at: lab) : texts.gradedWithSeed(seed))
     }
 
     /// What the proof earns that `choose` finds with the judge; nothing where there is no judge.
@@ -108,12 +127,8 @@ extension LabSession {
             return verdict
         }
         if isInterrupted { return [texts.judgingInterrupted] }
-        let isLearners = seed == learnersSeed && !lab.hasFixedSeed
-        let condition =
-            isLearners
-            ? seedNote : seed == lab.seed ? classWordReminder(at: lab) : texts.gradedWithSeed(seed)
         return [
-            best?.loss.map(texts.lost), best == nil ? nil : condition,
+            best?.loss.map(texts.lost), best == nil ? nil : condition(of: lab, seed: seed),
             texts.teacherSees(best?.handIn.points ?? 0, in: lab),
         ].compactMap(\.self)
     }
