@@ -191,6 +191,30 @@ struct ExamTests {
         let last = try submit("exam")
         #expect(last.code == 1 && last.output.contains("kubarium submit " + name), "\(last)")
         #expect(try submit(name).output.contains("your teacher will see: 10/10"))
+        // An import brings the proofs and the class word, but no record of the exam.
+        let seed = LearnerSeed(secret: "w").seed(of: "ann")
+        try desk.store.remember([Enrolment(learner: "ann", word: "w", seed: seed)])
+        try FileManager.default.removeItem(atPath: desk.state + "/practice.json")
+        #expect(try submit("exam").output.contains("kubarium submit " + name))
+        #expect(try submit(name).output.contains(#""ann", and hand it in"#))
+    }
+
+    @Test(
+        "an exam says that it lacks the class word, and that it runs in place of the one asked for")
+    func wrongExam() throws {
+        let desk = try Desk(root: BuiltProgram.root)
+        try desk.store.remember([Enrolment(learner: "ann", word: "w", seed: 7)])
+        let exams = ExamDesk(desk.library, desk.store, now: 1000)
+        func said(_ order: ExamDesk.Order) throws -> String {
+            try exams.answer(.begin(order)).lines.joined(separator: "\n")
+        }
+        var plain = ExamDesk.Order()
+        (plain.tasks, plain.level) = (1, 1)
+        #expect(try said(plain).contains("kubarium exam --learner ann --class w"))
+        #expect(try !said(plain).contains("no effect"))
+        #expect(try said(order(of: "ann")).contains("your options have no effect"))
+        _ = try exams.answer(.end)
+        for _ in 1...2 { #expect(try !said(order(of: "ann")).contains(/no effect|class word/)) }
     }
 
     @Test(

@@ -1,3 +1,4 @@
+import Drills
 import Evidence
 import Tutor
 import Grading
@@ -78,7 +79,19 @@ struct SubmitCommand: ParsableCommand {
         for task in tasks {
             try submit(task, of: library, as: task.name, to: "\(folder)/\(task.name).proof")
         }
-        for line in [language.texts.nameTheFolder(folder)] + others { print(line) }
+        for line in folderAdvice(folder, for: tasks[0]) + others { print(line) }
+    }
+
+    /// What the folder of the exam with this `task` must be called, and how the teacher must grade it.
+    private func folderAdvice(_ folder: String, for task: Lab) -> [String] {
+        let (texts, enrolments) = (language.texts, state.store?.enrolments ?? [])
+        guard let own = enrolments.first(where: { $0.seed == task.drill?.name.seed }) else {
+            return enrolments.suffix(1).map(texts.examWithoutWord) + [texts.nameTheFolder(folder)]
+        }
+        return [
+            texts.gradedWithWord(own.word, learner: own.learner),
+            texts.nameTheFolder(folder, after: own.learner),
+        ]
     }
 
     /// The proof `text` of a file, if it is to stay in place of `best`. It may come from another computer, or

@@ -124,16 +124,20 @@ package struct ExamDesk {
 
     /// The tasks that have a proof, of the exam called `paper`, as in `exam-51c0`; without a name, of the last exam.
     package func provedTasks(of paper: String?) throws(LabError) -> [Lab] {
-        guard let last else { throw LabError(texts.noExamYet) }
-        let names = paper == nil ? last.tasks : try record().exams.flatMap(\.tasks)
-        return try names.filter { hasProof($0) && (paper == nil || Self.paper(of: $0) == paper) }
-            .map { name throws(LabError) in try library.lab(name) }
+        if last == nil, earlierPapers.isEmpty { throw LabError(texts.noExamYet) }
+        let names =
+            paper == nil
+            ? last?.tasks ?? [] : store.attemptedLabs.filter { Self.paper(of: $0) == paper }
+        return try names.filter(hasProof).map { name throws(LabError) in try library.lab(name) }
     }
 
-    /// The names of the exams before the last one that have a proof. **Order**: as they were sat.
+    /// The names of the exams besides the last one that have a proof, imported ones included. **Order**: sorted.
     package var earlierPapers: [String] {
-        let exams = ((try? store.practice())?.exams ?? []).dropLast()
-        return exams.compactMap { $0.tasks.first(where: hasProof).flatMap(Self.paper) }
+        let lastTasks = last?.tasks ?? []
+        let tasks = store.attemptedLabs.filter {
+            Self.paper(of: $0) != nil && !lastTasks.contains($0) && hasProof($0)
+        }
+        return Set(tasks.compactMap(Self.paper)).sorted()
     }
 
     private func hasProof(_ task: String) -> Bool {
@@ -159,6 +163,10 @@ package struct ExamDesk {
         let unsolved = unsolved(of: sitting)
         let current = sitting.tasks.firstIndex { $0 == open }.map { $0 + 1 }
         switch request {
+        case .begin(let order) where !Self.fits(order, sitting):
+            let going = try go(to: current ?? sitting.task, in: sitting)
+            let advice = sitting.isOfClass ? texts.classExamIsRunning : texts.otherExamIsRunning
+            return Answer(lines: [advice] + going.lines, task: going.task)
         case .begin, .plain, .report:
             return try go(to: current ?? sitting.task, in: sitting)
         case .task(let number):
@@ -175,6 +183,17 @@ package struct ExamDesk {
         }
     }
 
+    /// Whether `sitting` has all that `order` asks for.
+    private static func fits(_ order: Order, _ sitting: Sitting) -> Bool {
+        let (paper, seed) = (sitting.paper, sitting.tasks.first.flatMap(DrillName.init)?.seed)
+        let numbers = [
+            (order.tasks, paper.tasks), (order.minutes, paper.minutes), (order.level, paper.level),
+        ]
+        return numbers.allSatisfy { ($0 ?? $1) == $1 } && (order.word ?? paper.word) == paper.word
+            && (order.seed ?? seed) == seed
+            && (order.curriculum?.lowercased() ?? paper.curriculum) == paper.curriculum
+    }
+
     private func begin(_ order: Order) throws(LabError) -> Answer {
         let sitting = try sitting(for: order)
         if let sat = try record().exams.first(where: { $0.tasks == sitting.tasks }) {
@@ -183,7 +202,10 @@ package struct ExamDesk {
         try change { $0.exams.append(sitting) }
         let first = try go(to: 1, in: sitting)
         let more = order.curriculum == nil ? [] : [texts.partialCreditRule, texts.notAffiliated]
-        return Answer(lines: [texts.examRules] + more + first.lines, task: first.task)
+        let reminder = order.word == nil ? store.enrolments.last.map(texts.examWithoutWord) : nil
+        return Answer(
+            lines: [texts.examRules] + more + [reminder].compactMap(\.self) + first.lines,
+            task: first.task)
     }
 
     /// A class sends its exam at each start of a seat, and again if the teacher ends it early.

@@ -1,6 +1,7 @@
 import Drills
 package import Labs
 import Phrases
+import Session
 
 /// The messages about drills and exams.
 extension Texts {
@@ -92,6 +93,23 @@ extension Texts {
         return pick(
             "you have points in an earlier exam; to hand that in, type: \(commands)",
             "你在之前的考试中有得分；如需提交，请输入：\(commands)")
+    }
+    var otherExamIsRunning: String {
+        pick(
+            "another exam is still running, so your options have no effect; to begin the one that you asked for, type `exam end` first",
+            "另一场考试仍在进行，因此你给出的选项不起作用；如需开始你指定的考试，请先输入 `exam end`")
+    }
+    package func examWithoutWord(_ enrolment: Enrolment) -> String {
+        let options = enrolment.options
+        return pick(
+            "this exam is without your class word, so it earns nothing if your teacher grades with that word; homework needs: kubarium exam \(options)",
+            "这场考试没有使用你的班级口令；如果老师按该口令评分，它将不得分。作业应使用：kubarium exam \(options)")
+    }
+    package func nameTheFolder(_ folder: String, after learner: String) -> String {
+        pick(
+            "call the folder \(folder) \"\(learner)\", and hand it in; under another name it earns nothing",
+            "请把文件夹 \(folder) 改名为“\(learner)”后提交；使用其他名字将不得分"
+        ).withoutControlCharacters
     }
     var examWasSat: String {
         pick("you have sat this exam already; another seed gives another", "你已经参加过这场考试；换一个种子可得到另一场")

@@ -1,6 +1,7 @@
 import API
 import Encoding
 import Labs
+import Session
 import UserFiles
 
 /// What a learner has given with `--learner` and `--class`. A teacher who grades with that word takes no other work.
@@ -20,6 +21,12 @@ package struct Enrolment: Hashable, Sendable {
             let seed = UInt64(json.text("seed"))
         else { return nil }
         self.init(learner: learner, word: word, seed: seed)
+    }
+
+    /// The options that give this seed, as a shell needs them.
+    var options: String {
+        "--learner \(LabLibrary.quoted(learner)) --class \(LabLibrary.quoted(word))"
+            .withoutControlCharacters
     }
 
     var json: Value {

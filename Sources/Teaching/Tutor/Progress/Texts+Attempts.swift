@@ -16,10 +16,7 @@ extension Texts {
     package func withoutClassWord(_ enrolment: Enrolment, at lab: Lab, _ library: LabLibrary?)
         -> String
     {
-        let command = [
-            "kubarium run", library?.argument(for: lab) ?? lab.name, "--learner",
-            LabLibrary.quoted(enrolment.learner), "--class", LabLibrary.quoted(enrolment.word),
-        ].joined(separator: " ").withoutControlCharacters
+        let command = "kubarium run \(library?.argument(for: lab) ?? lab.name) \(enrolment.options)"
         return pick(
             "you have used a class word before, but not for this attempt, which earns nothing if your teacher grades with that word. "
                 + "To do the lab with the word, type in your own shell: \(command)",
@@ -122,8 +119,9 @@ extension Texts {
     }
     package func replacedOtherProof(_ path: String, of lab: String, seed: UInt64) -> String {
         pick(
-            "\(path) held a proof of lab \(lab) with seed \(seed), which is now in the trash (kubarium restore)",
-            "\(path) 中原有实验 \(lab)（种子 \(seed)）的证明，现已放入回收站（kubarium restore）")
+            "\(path) held a proof of lab \(lab) with seed \(seed), which is now in the trash (kubarium restore). If you made that one with a class word, bring it back: your teacher may take no other",
+            "\(path) 中原有实验 \(lab)（种子 \(seed)）的证明，现已放入回收站（kubarium restore）。如果那份是使用班级口令完成的，请恢复它：老师可能只接受那一份"
+        )
     }
     var nothingIsKept: String {
         pick(
