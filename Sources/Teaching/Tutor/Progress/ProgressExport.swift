@@ -6,8 +6,9 @@ import UserFiles
 /// What `kubarium progress --export` carries to another machine: the progress, the learner's name and
 /// class words, and for each lab and seed the best proof.
 ///
-/// It is a `ProgressBook`'s file with one more member, which earlier releases pass over:
+/// It is a `ProgressBook`'s file with more members, which earlier releases pass over:
 /// ```
+/// "learner": "ann", "classes": [{"learner": "ann", "word": "spring", "seed": "54914944476773"}],
 /// "proofs": [{"lab": "03-downward-env", "steps": 5, "points": 15, "finished": true,
 ///             "learnersSeed": false, "text": "kubarium-session 4\n..."}]
 /// ```
