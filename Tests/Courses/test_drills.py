@@ -20,5 +20,5 @@ class ContinueTests(InFolder):
     def test_chinese_replaces_no_single_words_in_a_sentence_of_kubariums_own(self):
         words = ["drill", "--task", "replace-a-bare-pod", "--seed", 1, "--lang", "zh"]
         shown = self.kubarium(*words, typed=["check"], code=None)
-        self.assertIn("is still there", shown)
+        self.assertIn("仍然存在", shown)
         self.assertNotIn("is 已不存在", shown)

@@ -1,4 +1,4 @@
-/// Translations of the words that the states of building tasks print: `labs/drills/phrases.txt`.
+/// Translations of the words that states print: `labs/drills/phrases.txt`, or a lab's fence `phrases`.
 package struct Phrasebook: Hashable, Sendable {
     /// **Order**: the longest English phrase first.
     private let phrases: [Wording]
@@ -6,7 +6,11 @@ package struct Phrasebook: Hashable, Sendable {
     /// **Throws** a sentence with the file and the line.
     init(_ file: DrillFile?) throws(DrillError) {
         try file?.allow(["says"])
-        phrases = (file?.all("says") ?? []).map(\.wording).sorted {
+        self.init(pairs: (file?.all("says") ?? []).map { ($0.wording.english, $0.wording.chinese) })
+    }
+
+    package init(pairs: [(english: String, chinese: String)]) {
+        phrases = pairs.map { Wording(english: $0.english, chinese: $0.chinese) }.sorted {
             ($0.english.count, $0.english) > ($1.english.count, $1.english)
         }
     }

@@ -1,6 +1,7 @@
 import API
 import Client
 import Encoding
+import Phrases
 
 extension ConditionChecker {
     /// What every user or service account may do in a fresh cluster.
@@ -25,11 +26,13 @@ extension ConditionChecker {
                         || !resources.contains($0.resource)
                 }
                 if let (verb, resource) = extra {
-                    return .differs("\(condition.name) may \(verb) \(resource) in \(namespace)")
+                    return .differs(
+                        "\(condition.name) may \(verb) \(resource) in \(namespace)",
+                        "\(condition.name) 可以在 \(namespace) 中 \(verb) \(resource)")
                 }
             }
             return .holds
-        } catch { return .differs(error.message) }
+        } catch { return .differs(Phrase(error.message)) }
     }
 
     private func rights(of user: String, in namespace: String) async throws(Status) -> [(

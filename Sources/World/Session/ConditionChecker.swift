@@ -4,6 +4,7 @@ import Client
 import ContainerRuntime
 import Encoding
 import Machine
+import Phrases
 import Simulation
 import Transcript
 import Userland
@@ -21,20 +22,18 @@ struct ConditionChecker: Sendable {
         if case .mayOnly(let verbs, let resources) = test {
             return await checkRights(of: condition, verbs: verbs, resources: resources)
         }
-        guard let path = path(condition.kind, condition.namespace, condition.name) else {
-            return .differs("there is no kind \(condition.kind)")
-        }
-        let object: Value
-        do throws(Status) { object = try await client.value("GET", path) } catch {
-            if error.code == 404 {
-                return condition.test == .isGone
-                    ? .holds : .differs("there is no \(condition.kind)/\(condition.name)")
-            }
-            return .differs(error.message)
-        }
         var condition = condition
         condition.test = test
-        return judge(object, condition)
+        if condition.kind == RaftObjects.kind {
+            return judge(RaftObjects(cluster)?.object(named: condition.name), condition)
+        }
+        guard let path = path(condition.kind, condition.namespace, condition.name) else {
+            return .differs("there is no kind \(condition.kind)", "没有 \(condition.kind) 这种类型")
+        }
+        do throws(Status) { return judge(try await client.value("GET", path), condition) } catch {
+            return error.code == 404
+                ? judge(Value?.none, condition) : .differs(Phrase(error.message))
+        }
     }
 
     /// A test with the values that its references have now.
@@ -58,6 +57,9 @@ struct ConditionChecker: Sendable {
 
     /// The object that `reference` names, or for the name `*` the list of all.
     func object(of reference: FieldReference) async -> Value? {
+        if reference.kind == RaftObjects.kind {
+            return RaftObjects(cluster)?.object(named: reference.name)
+        }
         guard
             let path = path(
                 reference.kind, reference.namespace, reference.name == "*" ? "" : reference.name)
@@ -74,43 +76,54 @@ struct ConditionChecker: Sendable {
         return text
     }
 
-    private func judge(_ object: Value, _ condition: StateCondition) -> ConditionOutcome {
+    private func judge(_ object: Value?, _ condition: StateCondition) -> ConditionOutcome {
         let name = "\(condition.kind)/\(condition.name)"
+        guard let object else {
+            return condition.test == .isGone
+                ? .holds : .differs("there is no \(name)", "\(name) 不存在")
+        }
         switch condition.test {
         case .exists: return .holds
-        case .isGone: return .differs("\(name) is still there")
-        case .shows, .prints, .mayOnly: return .differs("\(name) is not an object")
+        case .isGone: return .differs("\(name) is still there", "\(name) 仍然存在")
+        case .shows, .prints, .mayOnly: return .differs("\(name) is not an object", "\(name) 不是对象")
         case .runs(let image):
             let spec = object["spec"]["template"]["spec"] ?? object["spec"] ?? [:]
             let images = spec.list("containers").map { $0.text("image") }
             return images.contains { ImageReference($0) == ImageReference(image) }
-                ? .holds : .differs("\(name) runs \(images.joined(separator: ", "))")
+                ? .holds
+                : .differs(
+                    "\(name) runs \(images.joined(separator: ", "))",
+                    "\(name) 运行 \(images.joined(separator: "、"))")
         case .kept(let path, let bound, let since):
             let versions = versions(of: object, sinceChangeAt: since)
             // A count of zero is left out of an object.
             let broken = versions.map { Self.text(at: path, in: $0) }.first {
                 ($0.isEmpty ? 0 : Int($0)).map(bound.admits) != true
             }
-            return broken.map { .differs("\(name) had \(path) = \($0)") } ?? .holds
+            return broken.map {
+                .differs("\(name) had \(path) = \($0)", "\(name) 的 \(path) 曾为 \($0)")
+            } ?? .holds
         case .has(let path, let value):
             let found = Self.text(at: path, in: object)
             if found == value { return .holds }
-            return .differs(
-                found.isEmpty
-                    ? "\(name) has no \(path)"
-                    : "\(name) still has \(path) = \(found.replacing("\n", with: "\\n"))")
+            if found.isEmpty { return .differs("\(name) has no \(path)", "\(name) 没有 \(path)") }
+            let line = found.replacing("\n", with: "\\n")
+            return .differs("\(name) still has \(path) = \(line)", "\(name) 的 \(path) 为 \(line)")
         case .isInState("Running"):
             let phase = object["status"]["phase"].string ?? "unknown"
-            guard phase == "Running" else { return .differs("\(name) is \(phase)") }
+            guard phase == "Running" else {
+                return .differs("\(name) is \(phase)", "\(name) 处于 \(phase) 状态")
+            }
             let containers = object["status"]["containerStatuses"].array ?? []
             let ready = containers.allSatisfy { $0["state"]["running"] != nil }
-            return ready ? .holds : .differs("not every container of \(name) runs")
+            return ready
+                ? .holds : .differs("not every container of \(name) runs", "\(name) 还有容器没有运行")
         case .isInState(let word):
             let conditions = object["status"]["conditions"].array ?? []
             let found = conditions.first { $0["type"].string == word }
             if found["status"].string == "True" { return .holds }
             if object["status"]["phase"].string == word { return .holds }
-            return .differs("\(name) is not \(word)")
+            return .differs("\(name) is not \(word)", "\(name) 不处于 \(word) 状态")
         }
     }
 
@@ -166,7 +179,10 @@ struct ConditionChecker: Sendable {
                 let inspector = try cluster.inspector(on: machine)
                 machine = inspector.machine
                 environment.merge(inspector.variables)
-            } catch { return .differs("`\(command)` cannot be run: \(error.text)") }
+            } catch {
+                return .differs(
+                    "`\(command)` cannot be run: \(error.text)", "无法运行 `\(command)`：\(error.text)")
+            }
         }
         let sink = CollectingSink(simulation)
         let streams = Process.Streams(
@@ -180,7 +196,8 @@ struct ConditionChecker: Sendable {
         machine.processes.reuse(from: next)
         guard case .shows(let text) = test else { return judge(sink.text, of: condition, test) }
         let isThere = sink.text.split(separator: "\n").contains { $0.contains(text) }
-        return isThere ? .holds : .differs("`\(command)` shows no \(text)")
+        return isThere
+            ? .holds : .differs("`\(command)` shows no \(text)", "`\(command)` 没有显示 \(text)")
     }
 
     /// How much of an output a reason quotes. **Unit**: characters.

@@ -1,3 +1,4 @@
+package import Phrases
 package import Simulation
 package import Transcript
 
@@ -173,5 +174,9 @@ package struct SessionOrigin: Sendable, Hashable {
 package enum ConditionOutcome: Sendable, Hashable {
     case holds
     /// It does not; the text says what is so instead.
-    case differs(String)
+    case differs(Phrase)
+
+    static func differs(_ english: String, _ chinese: String) -> Self {
+        .differs(Phrase(english, chinese))
+    }
 }

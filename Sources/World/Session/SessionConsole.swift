@@ -1,6 +1,7 @@
 import API
 import Cluster
 import Encoding
+import Phrases
 package import Simulation
 package import Transcript
 
@@ -169,6 +170,9 @@ package final class SessionConsole: Console {
 
     private func cachedObject(of reference: FieldReference) -> Value? {
         let cluster = session.cluster
+        if reference.kind == RaftObjects.kind {
+            return RaftObjects(cluster)?.object(named: reference.name)
+        }
         if cluster.real != nil {
             let checker = ConditionChecker(cluster: cluster, machine: session.master)
             return

@@ -1,4 +1,5 @@
 import Encoding
+package import Phrases
 
 /// A state of the cluster that a lab waits for or checks.
 ///
@@ -145,14 +146,22 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
     }
 
     /// What is wanted and what is so, given the `reason` why it does not hold. Neither names a `prints` command.
-    package func comparison(_ reason: String) -> (expected: String, found: String) {
+    package func comparison(_ reason: Phrase, in language: Language) -> (
+        expected: String, found: String
+    ) {
+        let found = reason.text(in: language)
         guard case .prints(let pattern) = test else {
-            return (description, reason.replacing(" still has ", with: " has "))
+            return (
+                language == .chinese ? chinese : description,
+                found.replacing(" still has ", with: " has ")
+            )
         }
-        return (pattern, String(reason.trimmingPrefix(printing(""))))
+        return (pattern, String(found.trimmingPrefix(printing("").text(in: language))))
     }
 
-    func printing(_ output: String) -> String { "`\(command)` prints \(output)" }
+    func printing(_ output: String) -> Phrase {
+        Phrase("`\(command)` prints \(output)", "`\(command)` 输出 \(output)")
+    }
 
     package var description: String {
         let object = "\(kind)/\(name)" + (namespace == "default" ? "" : " in \(namespace)")
@@ -162,13 +171,31 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
         case .isGone: return "\(object) is gone"
         case .has(let path, let value): return "\(object) has \(path) = \(value)"
         case .shows(let text): return "`\(command)` shows \(text)"
-        case .prints(let pattern): return printing(pattern)
+        case .prints(let pattern): return "`\(command)` prints \(pattern)"
         case .runs(let image): return "\(object) runs \(image)"
         case .kept(let path, let bound, let since):
             return "\(object) kept \(path) \(bound) since \(since)"
         case .mayOnly(let verbs, let resources):
             let lists = [verbs, resources].map { $0.joined(separator: ",") }
             return "\(object) may only \(lists.joined(separator: " "))"
+        }
+    }
+
+    private var chinese: String {
+        let object = (namespace == "default" ? "" : "\(namespace) 中的 ") + "\(kind)/\(name)"
+        switch test {
+        case .isInState(let word): return "\(object) 处于 \(word) 状态"
+        case .exists: return "\(object) 存在"
+        case .isGone: return "\(object) 不存在"
+        case .has(let path, let value): return "\(object) 的 \(path) 为 \(value)"
+        case .shows(let text): return "`\(command)` 显示 \(text)"
+        case .prints(let pattern): return printing(pattern).text(in: .chinese)
+        case .runs(let image): return "\(object) 运行 \(image)"
+        case .kept(let path, let bound, let since):
+            return "自 \(since) 上次变化以来，\(object) 的 \(path) 始终 \(bound)"
+        case .mayOnly(let verbs, let resources):
+            let lists = [verbs, resources].map { $0.joined(separator: "、") }
+            return "\(name) 只能在 \(namespace) 中 \(lists.joined(separator: " "))"
         }
     }
 }

@@ -96,7 +96,7 @@ package struct Effect: Hashable, Sendable {
     }
 
     /// How much of a request's body an effect keeps. **Unit**: bytes.
-    package static let keptBody = 4096
+    package static let keptBody = 32_768
 
     /// The stations of the API server that can refuse a request.
     package enum Station: String, Sendable, CaseIterable {

@@ -140,7 +140,7 @@ package struct LabLint {
         var rehearsal = rehearser.run(offering: isLast ? FileLint(lab, texts).manifests : [])
         rehearsal.gaps = session.simulation.gaps.entries().withoutRepeats
         if let failure {
-            rehearsal.failures = [.init(line: lab.steps[0].line, reason: "set-up: " + failure)]
+            rehearsal.failures = [.init(line: lab.steps[0].line, reason: "set-up: \(failure)")]
         }
         return rehearsal
     }

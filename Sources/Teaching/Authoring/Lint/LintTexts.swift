@@ -71,7 +71,7 @@ extension Texts {
     func hangsAtSeed(_ seed: UInt64) -> String {
         say("at seed \(seed): ", "种子为 \(seed) 时：") + hangs
     }
-    func notSoAtSeed(_ seed: UInt64, _ reason: String) -> String {
+    func notSoAtSeed(_ seed: UInt64, _ reason: Phrase) -> String {
         say("at seed \(seed): ", "种子为 \(seed) 时：") + notSo(reason)
     }
     func noTask(_ step: String) -> String {

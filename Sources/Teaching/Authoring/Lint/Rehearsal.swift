@@ -42,7 +42,7 @@ struct Rehearsal {
     /// Something that a step waits for or checks, and that is not so after its solution.
     struct Failure {
         var line: Int
-        var reason: String
+        var reason: Phrase
     }
 
     var seed: UInt64
@@ -109,11 +109,11 @@ struct Rehearser {
             if looks { rehearsal.steps[index].unseen = scorecard.openFacts }
             if looks, !step.guards.isEmpty {
                 let goals = scorecard.openGoals(Texts(.english), in: console)
-                for name in goals?.checklist.brokenGuards ?? [] { fail(step.line, name) }
+                for name in goals?.checklist.brokenGuards ?? [] { fail(step.line, Phrase(name)) }
             }
             scorecard.finishStep(in: console)
             if let failure = scorecard.failedSetUp, let next = scorecard.step {
-                fail(next.line, "set-up: " + failure)
+                fail(next.line, "set-up: \(failure)")
             }
             draw(step)
             rehearsal.questionFindings +=
@@ -172,7 +172,9 @@ struct Rehearser {
             }
         }
         guard step.trial.isEmpty else {
-            return Trial(step, Texts(.english)).failure(in: console).map { fail(step.line, $0) }
+            return Trial(step, Texts(.english)).failure(in: console).map {
+                fail(step.line, Phrase($0))
+            }
                 ?? ()
         }
         for check in step.checks {
@@ -187,7 +189,7 @@ struct Rehearser {
         if case .differs(let reason) = console.holds(drawn) { fail(step.line, "scene: " + reason) }
     }
 
-    private mutating func fail(_ line: Int, _ reason: String) {
+    private mutating func fail(_ line: Int, _ reason: Phrase) {
         rehearsal.failures.append(Rehearsal.Failure(line: line, reason: reason))
     }
 

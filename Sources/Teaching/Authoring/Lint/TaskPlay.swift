@@ -1,6 +1,7 @@
 import Drills
 import Grading
 import Labs
+import Phrases
 import Session
 
 /// One building task on its cluster, for `DrillLint`.
@@ -30,7 +31,9 @@ struct TaskPlay {
         let unmet = trial.unmetStates(in: stage.console)
         let early = step.states.filter { $0.isGuard == (unmet[$0] != nil) }.map { state in
             let name = step.names[state.description] ?? state.description
-            return unmet[state].map { "at first, a guard is broken: \(name): \($0)" }
+            return unmet[state].map {
+                "at first, a guard is broken: \(name): \($0.text(in: .english))"
+            }
                 ?? "at first, a goal holds already: \(name)"
         }
         guard early.isEmpty else { return early }

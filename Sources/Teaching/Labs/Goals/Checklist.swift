@@ -1,4 +1,6 @@
+import Drills
 import Encoding
+import Phrases
 import Session
 import Transcript
 
@@ -59,6 +61,9 @@ package struct Checklist {
     /// The names of the goals that are reached.
     package var reachedGoals: [String] { items.filter { !$0.isGuard && $0.isMet }.map(\.name) }
 
+    /// How many goals stand above the first one that is open.
+    package var reachedInOrder: Int { items.filter { !$0.isGuard }.prefix(while: \.isMet).count }
+
     /// One line for each item. With `details`, each unmet one is explained; a broken guard always is.
     package func lines(_ texts: Texts, withDetails: Bool) -> [String] {
         items.flatMap { item in
@@ -79,14 +84,16 @@ extension Checklist.Gap {
         return Self(expected: text, found: found, remedy: remedy)
     }
 
-    init(_ state: StateCondition, reason: String, _ texts: Texts) {
-        let (wanted, found) = state.comparison(reason)
+    init(_ state: StateCondition, of step: Lab.Step, reason: Phrase, _ texts: Texts) {
+        let (wanted, found) = state.comparison(reason, in: texts.language)
         guard case .prints = state.test else {
             self.init(expected: wanted, found: found)
             return
         }
         func spoken(_ output: String) -> String {
-            output == StateCondition.nothing ? texts.pick(output, "没有输出") : output
+            guard texts.language == .chinese else { return output }
+            return output == StateCondition.nothing
+                ? "没有输出" : step.phrasebook?.chinese(output) ?? output
         }
         let all = wanted.parts(between: " | ").map(spoken).map(texts.wildcard)
         self.init(expected: all.joined(separator: texts.pick(", or ", "，或")), found: spoken(found))

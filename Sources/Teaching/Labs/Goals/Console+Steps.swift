@@ -1,3 +1,4 @@
+package import Phrases
 import Session
 import Transcript
 
@@ -12,7 +13,7 @@ package enum Patience {
 
 extension Console {
     /// Why the first state of `step` does not hold, after waiting; nil if all do.
-    package func unmetState(of step: Lab.Step, patience: Patience) -> String? {
+    package func unmetState(of step: Lab.Step, patience: Patience) -> Phrase? {
         for state in step.states {
             let written = step.waits.first { $0.condition == state }?.limit
             let limit: Duration? =

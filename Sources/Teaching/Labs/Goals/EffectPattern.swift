@@ -27,6 +27,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
                     [
                         .user, .method, .path, .verb, .resource, .namespace, .name, .status,
                         .refusedBy, .via, .verified, .dryRun, .query, .body, .arguments, .object,
+                        .sends,
                     ]
                 case .http:
                     [
@@ -59,7 +60,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
     enum Field: String {
         case from, program, user, method, path, verb, resource, namespace, name, status, via
         case verified, key, value, endpoint, outcome, to, arguments, body, command, query, running,
-            kind, sets, object, scheme, host, header, server, output
+            kind, sets, object, scheme, host, header, server, output, sends
         case refusedBy = "refused-by"
         case dryRun = "dry-run"
 
@@ -75,7 +76,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
         }
 
         /// Whether an effect has several values, one on each line. A condition asks whether any of them fits.
-        var isList: Bool { [.sets, .object, .header, .server, .output].contains(self) }
+        var isList: Bool { [.sets, .sends, .object, .header, .server, .output].contains(self) }
     }
 
     struct Condition: Hashable {
@@ -83,8 +84,21 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
         let isNegated: Bool
         let value: String
 
-        /// Whether it asks the cluster or searches an output, and so is checked only if an effect fits in all else.
-        var isCostly: Bool { value.contains("${") || field == .output }
+        /// Whether it asks the cluster or reads a long text, and so is checked only if an effect fits in all else.
+        var isCostly: Bool { value.contains("${") || [.output, .sends].contains(field) }
+
+        /// What an effect has in its place. Of the many fields that a request sends, only those that it names are of interest.
+        func missed(by found: String) -> Condition {
+            guard field == .sends else {
+                return Condition(field: field, isNegated: false, value: found)
+            }
+            let paths = value.parts(between: "|").map { String($0.prefix { $0 != "=" }) }
+            let named = found.parts(between: "\n").filter { line in
+                paths.contains { line.fits(wildcard: $0 + "=*") }
+            }
+            let shown = named.isEmpty ? paths.prefix(1).map { $0 + "=" } : named
+            return Condition(field: field, isNegated: false, value: shown.joined(separator: "\n"))
+        }
 
         /// Its alternatives with the values of their references; none while an object is missing.
         /// A reference with `[*]` stands for each of its values.
@@ -182,20 +196,22 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
         for place in within.clamped(to: record.sequence.indices)
         where Kind(record.sequence[place].action) == kind {
             var values = Self.fields(of: record.sequence[place], in: record, view)
-            var wrong = conditions.filter { !$0.isCostly && !fits($0, values) }.map(\.field)
+            var wrong = conditions.filter { !$0.isCostly && !fits($0, values) }
             if !namesDryRun, values[.dryRun] == "true", values[.refusedBy] == Self.none {
-                wrong.append(.dryRun)
+                wrong.append(Condition(field: .dryRun, isNegated: false, value: "false"))
             }
             if wrong.isEmpty {
                 if conditions.contains(where: { $0.field == .output }) {
                     values[.output] = record.output(with: record.sequence[place])
                 }
-                wrong = conditions.filter { $0.isCostly && !fits($0, values) }.map(\.field)
+                if conditions.contains(where: { $0.field == .sends }) {
+                    values[.sends] = FieldList.sent(in: values[.body] ?? "").joined(separator: "\n")
+                }
+                wrong = conditions.filter { $0.isCostly && !fits($0, values) }
             }
             if wrong.isEmpty { match.places.append(place) }
-            if wrong.count == 1, conditions.count > 1, !kind.subject.contains(wrong[0]) {
-                match.nearMiss = Condition(
-                    field: wrong[0], isNegated: false, value: values[wrong[0]] ?? "")
+            if wrong.count == 1, conditions.count > 1, !kind.subject.contains(wrong[0].field) {
+                match.nearMiss = wrong[0].missed(by: values[wrong[0].field] ?? "")
             }
         }
         return match
@@ -247,7 +263,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
                         .verb: $0.verb.rawValue, .kind: $0.subject.kind,
                         .namespace: $0.subject.namespace,
                         .name: $0.subject.name, .user: $0.user,
-                        .sets: $0.setFields.joined(separator: "\n"),
+                        .sets: FieldList.set(by: $0).joined(separator: "\n"),
                     ]
                 } ?? [:]
             case .change(.file), .change(.shell): [:]

@@ -230,8 +230,8 @@ struct FactSheet {
     /// The runs whose output can show `fact`.
     private func answers(to fact: Fact) -> Set<Int> { (asked[fact] ?? []).union(saved[fact] ?? []) }
 
-    /// A fact with sources must be in the answer to one of them. It may have been typed, too: one who has asked could as well
-    /// state it with `answer`.
+    /// A fact with sources must be in the answer to one of them. It may have been typed, too, if that answer had it:
+    /// the learner could then as well state it with `answer`.
     private mutating func isShown(
         _ words: [String], of fact: Fact, by turn: Turn, _ typed: TypedText
     ) -> Bool {
@@ -247,6 +247,12 @@ struct FactSheet {
             wasTyped = true
             return false
         }
-        return fact.sources.isEmpty || shows(turn.record.lines(from: answers(to: fact)))
+        if fact.sources.isEmpty { return true }
+        guard shows(turn.record.lines(from: answers(to: fact))) else { return false }
+        let isFound =
+            received.contains(fact) || TypedText.runs(given: [words], in: turn).isEmpty
+            || turn.mayHaveReceived([words], from: answers(to: fact))
+        if !isFound { wasTyped = true }
+        return isFound
     }
 }

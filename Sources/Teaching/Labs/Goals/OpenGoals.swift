@@ -1,3 +1,4 @@
+import Phrases
 package import Session
 import Transcript
 
@@ -30,7 +31,7 @@ package struct OpenGoals {
     ) {
         var sentences = facts.map { step.missing[$0.text] ?? texts.notSeen($0) }
         let states = step.states
-        var unmet: [(state: StateCondition, reason: String)] = []
+        var unmet: [(state: StateCondition, reason: Phrase)] = []
         var held: [StateCondition] = []
         // A command in a pod that does not run would fail, so it is not tried.
         for state in states where !unmet.contains(where: { state.needs($0.state) }) {
@@ -60,7 +61,7 @@ package struct OpenGoals {
         guard step.hasNamedGoals else { return }
         var gaps = gaps(held)
         for (state, reason) in unmet where !untold.contains(state) {
-            gaps[state.description] = Checklist.Gap(state, reason: reason, texts)
+            gaps[state.description] = Checklist.Gap(state, of: step, reason: reason, texts)
         }
         let open = facts.map(\.text) + states.filter { !held.contains($0) }.map(\.description)
         checklist = Checklist(

@@ -51,8 +51,8 @@ extension Texts {
     }
 
     private func alternatives(of condition: EffectPattern.Condition) -> String {
-        var all = condition.value.parts(between: "|")
-            .map(wildcard)
+        var all = condition.value.parts(between: "|", omittingEmpty: true).map(wildcard)
+        if condition.value.parts(between: "|").contains("") { all.append(pick("empty", "空")) }
         if all.count > Self.mostAlternatives {
             all = all.prefix(Self.mostAlternatives - 1) + [pick("similar", "类似的值")]
         }
@@ -89,6 +89,7 @@ extension Texts {
         case .running: pick("still running", "仍在运行")
         case .kind: pick("kind", "类型")
         case .sets: pick("new value", "新的值")
+        case .sends: pick("field in the request", "请求中的字段")
         case .object: pick("object in the response", "响应中的对象")
         case .scheme: pick("protocol", "协议")
         case .host: pick("host name", "主机名")

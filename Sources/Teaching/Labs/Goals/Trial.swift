@@ -1,5 +1,4 @@
-import Drills
-import Phrases
+package import Phrases
 package import Session
 package import Simulation
 
@@ -93,13 +92,13 @@ package struct Trial {
         return unmet
     }
 
-    private func sentence(for state: StateCondition, _ reason: String) -> String {
+    private func sentence(for state: StateCondition, _ reason: Phrase) -> String {
         let missing = step.missing[state.description]?
-            .replacing("{found}", with: state.comparison(reason).found)
+            .replacing("{found}", with: state.comparison(reason, in: texts.language).found)
         guard let name = step.names[state.description] else {
             return missing ?? texts.notSo(reason)
         }
-        return [texts.unmet(name, .init(state, reason: reason, texts)), missing]
+        return [texts.unmet(name, .init(state, of: step, reason: reason, texts)), missing]
             .compactMap(\.self).joined(separator: " ")
     }
 
@@ -152,7 +151,7 @@ package struct Trial {
         let gaps = unmet.map { state, reason in
             (
                 state.description,
-                translated(Checklist.Gap(state, reason: reason, texts).filled(in: view), of: state)
+                Checklist.Gap(state, of: step, reason: reason, texts).filled(in: view)
             )
         }
         let checklist = Checklist(
@@ -166,15 +165,8 @@ package struct Trial {
                 + (isSpoilt ? [texts.brokenGuardCosts] : []))
     }
 
-    /// The phrasebook has the words that commands print. In Kubarium's own sentences, they would stand for other words.
-    private func translated(_ gap: Checklist.Gap, of state: StateCondition) -> Checklist.Gap {
-        guard texts.language == .chinese, case .prints = state.test, let book = step.phrasebook
-        else { return gap }
-        return Checklist.Gap(expected: book.chinese(gap.expected), found: book.chinese(gap.found))
-    }
-
     /// The states that do not hold now, each with the reason.
-    package func unmetStates(in view: any ClusterView) -> [StateCondition: String] {
+    package func unmetStates(in view: any ClusterView) -> [StateCondition: Phrase] {
         step.states.reduce(into: [:]) { unmet, state in
             if case .differs(let reason) = view.holds(state) { unmet[state] = reason }
         }

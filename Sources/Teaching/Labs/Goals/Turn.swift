@@ -62,10 +62,28 @@ struct Turn {
             !record.effects.contains(where: \.isFromOutside),
             record.passed.lost.map(fits) != true
         else { return true }
-        let text = Array(record.passed.text { fits($0.origin) }.lowercased().utf8)
+        // Behind a tool that got the value from the keyboard, the value may be that tool's own.
+        let given = TypedText.runs(given: values, in: self)
+        let passed = record.passed.text { source in
+            let isFirstHand = source.writer.map { runs?.contains($0) == true } ?? true
+            return fits(source.origin)
+                && (isFirstHand || source.origin.runs.isDisjoint(with: given))
+        }
+        let text = Array((passed + variables(readBy: runs ?? [])).lowercased().utf8)
         // A Secret has its values in base64, which a learner may decode elsewhere.
         let encoded = values.map { [Base64.encode(Array($0.joined(separator: " ").utf8))] }
         return (values + encoded).contains { $0.allSatisfy { text.contains($0.lowercased().utf8) } }
+    }
+
+    /// The values of the variables that `runs` have read, each behind a line end.
+    private func variables(readBy runs: Set<Int>) -> String {
+        record.effects.reduce(into: "") { text, effect in
+            if case .read(.variable(_, let value)) = effect.action,
+                !record.runs(with: effect).isDisjoint(with: runs)
+            {
+                text += "\n" + value
+            }
+        }
     }
 
     /// Its exports and looks at variables, if it has changed the shell. They stay true when its step is over.

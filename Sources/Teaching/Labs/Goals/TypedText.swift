@@ -79,10 +79,29 @@ package struct TypedText {
             let end = run.arguments.indices.dropFirst().prefix(mostOwnArguments).first {
                 started.contains(run.arguments[$0...])
             }
-            let own = run.arguments[..<(end ?? run.arguments.count)].joined(separator: " ")
-            if run.areTyped { return own }
-            return own.parts(between: " ").filter { Fact.shows(typed, [$0]) }.joined(separator: " ")
+            return typedArguments(of: run, upTo: end ?? .max, in: typed)
         }
+    }
+
+    /// The runs of text tools that got one of `values` from the keyboard, as in `sed 's/.*/8192/'` or `echo 8192`.
+    static func runs(given values: [[String]], in turn: Turn) -> Set<Int> {
+        let typed = turn.input.joined(separator: "\n")
+        let given = turn.record.ownEffects.filter { effect in
+            guard case .run(let run) = effect.action, run.kind == .text else { return false }
+            return values.contains {
+                Fact.shows(run.arguments.joined(separator: " "), $0)
+                    && Fact.shows(typedArguments(of: run, in: typed), $0)
+            }
+        }
+        return Set(given.flatMap(turn.record.runs(with:)))
+    }
+
+    private static func typedArguments(of run: Effect.Run, upTo end: Int = .max, in typed: String)
+        -> String
+    {
+        let own = run.arguments.prefix(end).joined(separator: " ")
+        if run.areTyped { return own }
+        return own.parts(between: " ").filter { Fact.shows(typed, [$0]) }.joined(separator: " ")
     }
 
     /// How many arguments may stand before a command that a program passes on.

@@ -1,3 +1,4 @@
+import Drills
 import Encoding
 import Session
 package import Transcript
@@ -20,7 +21,7 @@ package import Transcript
 /// ````
 /// What a step may say is in `StepParser`, and what a question may in `QuestionParser`. The steps below
 /// a line `=== optional` come after the lab's end. A fence `setup` holds a hidden script for the next step,
-/// and a fence `functions` shell functions for the states of all steps below it.
+/// and a fence `functions` shell functions for the states of all steps below it. A fence `phrases` translates what they print.
 package struct LabParser {
     private var file: String
     private var head: [String: String] = [:]
@@ -38,6 +39,8 @@ package struct LabParser {
     private var setUp: (script: String, line: Int)?
     /// What the `functions` fences have defined so far, and the line at which the open one begins.
     private var functions: (text: String, openSince: Int?) = ("", nil)
+    /// The same for the `phrases` fences.
+    private var phrases: (pairs: [(english: String, chinese: String)], openSince: Int?) = ([], nil)
 
     private static let keys = [
         "title", "section", "seed", "points", "etcd-members", "format", "nodes", "addons",
@@ -104,6 +107,8 @@ package struct LabParser {
             } else {
                 functions.text += line + "\n"
             }
+        } else if phrases.openSince != nil {
+            try takePhrase(line.trimmed, number)
         } else if step != nil {
             if line.trimmed == "```" { closeStep() } else { try step?.take(line, number) }
         } else if question != nil {
@@ -132,6 +137,8 @@ package struct LabParser {
             (script, setUp) = ([], ("", number))
         } else if line.trimmed == "```functions", try format > 3 {
             functions.openSince = number
+        } else if line.trimmed == "```phrases", try format > 3 {
+            phrases.openSince = number
         } else if line.hasPrefix("```step") {
             let name = String(line.dropFirst(7)).trimmed
             guard !name.isEmpty, !name.contains(" ") else {
@@ -145,9 +152,20 @@ package struct LabParser {
         }
     }
 
+    private mutating func takePhrase(_ line: String, _ number: Int) throws(LabError) {
+        if line == "```" {
+            phrases.openSince = nil
+        } else if let (english, chinese) = line.splitOnce(" => ") {
+            phrases.pairs.append((english.trimmed, chinese.trimmed))
+        } else if !line.isEmpty {
+            throw error(number, "write a phrase as: ENGLISH => CHINESE")
+        }
+    }
+
     private mutating func closeStep() {
         guard var closed = step.take()?.step else { return }
         closed.setUp = setUp.take()?.script
+        if !phrases.pairs.isEmpty { closed.phrasebook = Phrasebook(pairs: phrases.pairs) }
         blocks.append(.step(closed))
     }
 
@@ -173,6 +191,7 @@ package struct LabParser {
         if let step = step?.step { throw error(step.line, "the step \(step.name) has no end") }
         if let question { throw error(question.line, "the question has no end") }
         if let line = functions.openSince { throw error(line, "the functions have no end") }
+        if let line = phrases.openSince { throw error(line, "the phrases have no end") }
         if let setUp { throw error(setUp.line, "a set-up needs an end, and a step below it") }
         closeProse()
         guard let title = head["title"], !title.isEmpty else { throw error(1, "there is no title") }

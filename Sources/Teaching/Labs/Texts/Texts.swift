@@ -85,8 +85,8 @@ package struct Texts: Sendable {
     package func missing(_ step: String) -> String {
         pick("the step \(step) is missing", "缺少步骤 \(step)")
     }
-    package func notSo(_ reason: String) -> String {
-        pick("not met yet: \(reason)", "条件尚未满足：\(reason)")
+    package func notSo(_ reason: Phrase) -> String {
+        pick("not met yet: ", "条件尚未满足：") + reason.text(in: language)
     }
     /// Of a fact for which the lab has no words of its own.
     func notSeen(_ fact: Fact) -> String {

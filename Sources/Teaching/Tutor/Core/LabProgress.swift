@@ -492,20 +492,23 @@ package final class LabProgress: Sendable {
 
     /// The open step's next hint that fits the current state; repeats the last hint at the end.
     ///
-    /// Hints follow the order of the goals. If half of the goals are reached, the first half of the
-    /// hints comes last, unless a hint's own condition says that it fits.
+    /// Hints follow the order of the goals. If the first half of the goals is reached, the first half of the
+    /// hints is left out, unless a hint's own condition says that it fits. Without named goals, only the
+    /// number of reached goals is known, so those hints come last.
     package func nextHint(_ texts: Texts, in view: any ClusterView) -> [TutorEvent] {
         guard let lab else { return .note(texts.noLab) }
         guard let step else { return .note(texts.noHint) }
         let hints = step.hints
         let goalCount = max(1, lab.facts(of: step).count + step.states.count { !$0.isGuard })
-        let reached = state.value.scorecard?.marks?.reached ?? state.value.reached ?? 0
+        let checklist = state.value.scorecard?.marks?.checklist ?? state.value.checklist
+        let reached = step.hasNamedGoals ? checklist.reachedInOrder : state.value.reached ?? 0
         let share = (hints.count * reached + goalCount - 1) / goalCount
         let firstOpen = min(share, hints.count - 1)
         let fitting = hints.indices.filter { hints[$0].condition?.fits(view.holds) ?? true }
         let fresh = fitting.filter { !state.value.givenHints.contains($0) }
         let next =
-            fresh.first { $0 >= firstOpen || hints[$0].condition != nil } ?? fresh.first
+            fresh.first { $0 >= firstOpen || hints[$0].condition != nil }
+            ?? (step.hasNamedGoals ? nil : fresh.first)
             ?? fitting.last
         guard let next else { return .note(texts.noHint) }
         state.value.givenHints.insert(next)

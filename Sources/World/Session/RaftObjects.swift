@@ -1,0 +1,78 @@
+import API
+import Cluster
+import Diagnosis
+import Encoding
+import Etcd
+
+/// Describes an etcd of several members as objects, so that a goal can judge it even while it answers no client.
+///
+/// ```
+/// raft/cluster has {.groups} = etcd1,etcd2 etcd3,etcd4,etcd5
+/// raft/etcd1 has {.uncommitted.colour} = red
+/// ```
+struct RaftObjects {
+    static let kind = "raft"
+    private static let none = "none"
+
+    private let group: EtcdGroup
+    private let sides: EtcdSides
+
+    /// Nil for an etcd of one member.
+    init?(_ cluster: Cluster) {
+        guard let group = cluster.etcdGroup, let sides = EtcdSides(cluster) else { return nil }
+        (self.group, self.sides) = (group, sides)
+    }
+
+    /// The object `cluster`, or that of a member; nil for any other name, and for a member that has been removed.
+    func object(named name: String) -> Value? {
+        if name == "cluster" { return whole }
+        guard sides.voters.contains(name), let member = group.member(name) else { return nil }
+        let hearsLeader = leader.map { $0 == name || group.presentState.reaches($0, name) } == true
+        return [
+            "running": .bool(member.isRunning),
+            "hearsLeader": .bool(member.isRunning && hearsLeader),
+            "uncommitted": Self.uncommitted(in: member),
+        ]
+    }
+
+    private var whole: Value {
+        let (state, voters) = (group.presentState, sides.voters)
+        let isWhole = voters.allSatisfy { from in
+            voters.allSatisfy { from == $0 || state.reaches(from, $0) }
+        }
+        return [
+            "leader": .string(leader ?? Self.none),
+            "members": .string(Self.list(voters)),
+            "down": .string(Self.list(sides.down)),
+            "running": .string(String(voters.count - sides.down.count)),
+            "groups": .string(sides.sides.map(Self.list).joined(separator: " ")),
+            "partitioned": .bool(!isWhole),
+        ]
+    }
+
+    /// A leader that is cut off keeps its role for a moment, so the one with the latest term counts.
+    private var leader: String? {
+        let leaders = sides.sides.joined().compactMap { name in
+            group.member(name)?.standing.flatMap {
+                $0.role == .leader ? (name: name, term: $0.term) : nil
+            }
+        }
+        return leaders.max { $0.term < $1.term }?.name
+    }
+
+    /// For each key, the last short value that the member has in its log without knowing it to be committed.
+    private static func uncommitted(in member: EtcdMember) -> Value {
+        var values: Value = [:]
+        guard let standing = member.standing, standing.lastIndex > standing.commitIndex else {
+            return values
+        }
+        for line in member.lastEntries(Int(standing.lastIndex - standing.commitIndex)) {
+            if let key = line.key, let value = line.value { values[key] = .string(value) }
+        }
+        return values
+    }
+
+    private static func list(_ names: [String]) -> String {
+        names.isEmpty ? none : names.joined(separator: ",")
+    }
+}

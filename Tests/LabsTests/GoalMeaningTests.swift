@@ -1,0 +1,100 @@
+import Labs
+import Phrases
+import Session
+import TestSupport
+import Testing
+import Tutor
+
+@Suite("Goals that judge what was sent, received and reached", .contained)
+struct GoalMeaningTests {
+    private static let tea = "kubectl create configmap tea --from-literal=price=10"
+    private static let price =
+        "goal: did request verb=patch sends=data.price=12 sends!=data.stock=*\nname: Send the price"
+
+    @Test(
+        "sends fits the fields of a body in any notation, and not their words in another place",
+        arguments: [
+            (#"-p '{"data":{"price":"12"}}'"#, true),
+            (#"--type=merge -p 'data: {price: "12", note: stock}'"#, true),
+            (#"--type=json -p '[{"value":"12","op":"add","path":"/data/price"}]'"#, true),
+            (#"--type=json -p '[{"op":"add","path":"/data","value":{"price":"12"}}]'"#, true),
+            (#"-p '{"data":{"price":"11","tax":"12"}}'"#, false),
+            (#"-p '{"metadata":{"labels":{"price":"12"}}}'"#, false),
+            (#"-p '{"data":{"price":"12","stock":null}}'"#, false),
+        ])
+    func sends(_ patch: String, counts: Bool) throws {
+        let open = try OpenLab(Self.price)
+        open.window.type(Self.tea, "kubectl patch configmap tea \(patch)")
+        #expect((open.step == nil) == counts)
+    }
+
+    @Test("check shows only that field of a request in which it differs")
+    func sentInstead() throws {
+        let open = try OpenLab(Self.price)
+        open.window.type(Self.tea, #"kubectl patch cm tea -p '{"data":{"a":"b","price":"11"}}'"#)
+        let shown = open.window.type("check")
+        #expect(shown.contains("data.price=11") && !shown.contains("data.a"), "\(shown)")
+    }
+
+    @Test(
+        "a value that a filter has put into a reply counts neither there nor in an answer",
+        arguments: [
+            ("kubectl get ns -o name | sed 's/.*/Active/'", false),
+            ("(kubectl get ns -o name; echo Active) | cat", false),
+            ("x=$(kubectl get ns -o name); echo $x Active", false),
+            ("kubectl get ns | awk '/Active/'", true),
+            ("kubectl get ns > f; sed -n /Active/p f", true),
+        ])
+    func inserted(_ line: String, counts: Bool) throws {
+        let open = try OpenLab(
+            "goal: find Active\nfrom: did request resource=namespaces\nname: Find the phase")
+        open.window.type(line)
+        #expect((open.step == nil) == counts)
+        open.window.type("answer Active")
+        #expect((open.step == nil) == counts)
+    }
+
+    @Test("states describe the members of etcd, also while it has no quorum")
+    func members() throws {
+        let open = try OpenLab(head: "etcd-members: 3", Self.price)
+        let console = SessionConsole(open.window.labSession.session)
+        func expect(_ states: String...) throws {
+            for text in states {
+                let state = try #require(StateCondition(parsing: "raft/" + text))
+                #expect(console.holds(state) == .holds)
+            }
+        }
+        try expect(
+            "cluster has {.down} = none", "cluster has {.partitioned} = false", "etcd4 is gone")
+        open.window.type("partition etcd3", "sleep 10")
+        try expect(
+            "cluster has {.groups} = etcd1,etcd2 etcd3", "cluster has {.partitioned} = true",
+            "etcd1 has {.hearsLeader} = true", "etcd3 has {.hearsLeader} = false")
+        open.window.type("crash etcd2", "sleep 10")
+        try expect(
+            "cluster has {.leader} = none", "cluster has {.down} = etcd2",
+            "cluster has {.running} = 2", "etcd2 has {.running} = false")
+    }
+
+    @Test("check describes states in Chinese, and takes a command's words from the lab's phrases")
+    func chinese() throws {
+        let open = try OpenLab(
+            head: "\n```phrases\nhot tea => 热茶\nno tea => 没有茶\n```",
+            "goal: pod/web is Ready\nname: A\ngoal: `echo no tea` prints hot tea\nname: B")
+        let session = open.window.labSession
+        let goals = session.progress.openGoals(Texts(.chinese), in: SessionConsole(session.session))
+        let gaps = goals?.checklist.items.compactMap(\.gap).map { [$0.expected, $0.found] }
+        #expect(gaps == [["pod/web 处于 Ready 状态", "pod/web 不存在"], ["热茶", "没有茶"]])
+    }
+
+    @Test(
+        "hints begin at the first open goal, and never go back to a vaguer one",
+        arguments: [("a", [3, 4, 4]), ("b", [1, 2, 3])])
+    func hints(created: String, expected: [Int]) throws {
+        let open = try OpenLab(
+            "goal: cm/a is there\nname: A\ngoal: cm/b is there\nname: B\n"
+                + (1...4).map { "hint: Advice \($0)." }.joined(separator: "\n"))
+        open.window.type("kubectl create configmap \(created)")
+        for number in expected { #expect(open.window.type("hint").contains("Advice \(number).")) }
+    }
+}

@@ -1,0 +1,37 @@
+import Evidence
+import Foundation
+import Labs
+import Phrases
+import Session
+import TestSupport
+import Testing
+import Transcript
+import Tutor
+
+/// A lab of format 4 that is open in a window. Each of `steps` has the lines of one step, called `s1`, `s2` and so on.
+struct OpenLab {
+    let desk: Desk
+    let lab: Lab
+    let window: Desk.Window
+
+    init(format: Int = 4, head: String = "", _ steps: String...) throws {
+        desk = try Desk()
+        let blocks = steps.enumerated().map {
+            "Text.\n\n```step s\($0 + 1)\ndo: Do it.\n\($1)\n```\n"
+        }
+        try desk.write(
+            "title: T\nformat: \(format)\nseed: 3\npoints: \(steps.count)\n\(head)\n\n"
+                + blocks.joined(),
+            "labs/03-goals/lab.md")
+        try desk.write("", "transcripts/03-goals.txt")
+        lab = try desk.library.lab("3")
+        window = try desk.window(lab: lab, hasWorkspace: false)
+    }
+
+    var step: String? { window.labSession.progress.step?.name }
+
+    /// What the proof earns.
+    var points: Int {
+        verdict(ofProof: window.labSession.proof.rendered, in: lab, desk.workbench).points
+    }
+}
