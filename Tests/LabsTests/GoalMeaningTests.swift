@@ -54,6 +54,63 @@ struct GoalMeaningTests {
         #expect((open.step == nil) == counts)
     }
 
+    @Test(
+        "a deletion is a change with the verb deleted, also if the object stays for a while",
+        arguments: [
+            ("delete pod web --wait=false", true), ("delete pod web --force", true),
+            ("label pod web a=b", false),
+        ])
+    func deletion(_ command: String, counts: Bool) throws {
+        let open = try OpenLab("goal: did change verb=deleted kind=Pod\nname: Delete the pod")
+        open.window.type("kubectl run web --image=nginx; sleep 10", "kubectl \(command)")
+        #expect((open.step == nil) == counts)
+    }
+
+    @Test("a value without a line end counts although the next output joins it")
+    func joined() throws {
+        let open = try OpenLab("goal: find Active\nname: Find the phase")
+        let shown = open.window.type("kubectl get ns default -o jsonpath={.status.phase}; hostname")
+        #expect(shown.contains("Activeserver4") && open.step == nil && open.points == 1)
+    }
+
+    @Test("a variable that awk prints in a container's shell is not taken for typed text")
+    func environment() throws {
+        let open = try OpenLab("goal: find web\nfrom: did variable name=HOSTNAME\nname: Find it")
+        open.window.type(
+            "kubectl run web --image=busybox -- sleep 1d; sleep 10", "kubectl exec -it web -- sh",
+            #"awk 'BEGIN { print ENVIRON["HOSTNAME"] }'"#)
+        #expect(open.step == nil)
+    }
+
+    @Test(
+        "a subcommand of helm is recognized by its alias, and a call for help has none",
+        arguments: [("helm -n default ls", true), ("helm list --help", false)])
+    func helm(_ line: String, counts: Bool) throws {
+        let open = try OpenLab("goal: did run program=helm command=list\nname: List the releases")
+        open.window.type(line)
+        #expect((open.step == nil) == counts)
+    }
+
+    @Test("a variable or a command in an answer does not use up the first try")
+    func unexpanded() throws {
+        let open = try OpenLab(
+            head:
+                "\n```question phase\nask: Which phase?\nanswer: ${namespace/default .status.phase}\nbecause: It is.\n```",
+            Self.price)
+        for typed in ["$P", "$(phase)"] {
+            #expect(open.window.type("answer \(typed)").contains("does not expand"))
+        }
+        open.window.type("answer Active")
+        #expect(open.window.labSession.progress.understanding?.understood == 1)
+    }
+
+    @Test("check names the source from which an effect must come")
+    func source() throws {
+        let open = try OpenLab(
+            "goal: did http status=200\nfrom: did lookup name=teapot\nname: Visit")
+        #expect(open.window.type("check").contains("teapot"))
+    }
+
     @Test("states describe the members of etcd, also while it has no quorum")
     func members() throws {
         let open = try OpenLab(head: "etcd-members: 3", Self.price)

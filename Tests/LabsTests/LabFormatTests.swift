@@ -1,4 +1,5 @@
 import Labs
+import Phrases
 import Session
 import TestSupport
 import Testing

@@ -65,6 +65,7 @@ package struct HelmProgram: Applet {
                 "Error: unknown command \(GoText.quoted(name)) for \"helm\"\nRun 'helm --help' for usage."
             )
         }
+        TypedWork.noteSubcommand([name])
         let command = HelmCommand(
             call: call,
             options: try Options(

@@ -8,7 +8,7 @@ import Etcd
 ///
 /// ```
 /// raft/cluster has {.groups} = etcd1,etcd2 etcd3,etcd4,etcd5
-/// raft/etcd1 has {.uncommitted.colour} = red
+/// raft/etcd1 has {.uncommitted.colour.red} = true
 /// ```
 struct RaftObjects {
     static let kind = "raft"
@@ -27,10 +27,13 @@ struct RaftObjects {
     func object(named name: String) -> Value? {
         if name == "cluster" { return whole }
         guard sides.voters.contains(name), let member = group.member(name) else { return nil }
-        let hearsLeader = leader.map { $0 == name || group.presentState.reaches($0, name) } == true
+        let state = group.presentState
+        let audience = sides.sides.joined().filter { other in
+            leader.map { $0 == other || state.reaches($0, other) } == true
+        }
         return [
             "running": .bool(member.isRunning),
-            "hearsLeader": .bool(member.isRunning && hearsLeader),
+            "hearsLeader": .bool(audience.contains(name) && audience.count >= sides.quorum),
             "uncommitted": Self.uncommitted(in: member),
         ]
     }
@@ -60,14 +63,17 @@ struct RaftObjects {
         return leaders.max { $0.term < $1.term }?.name
     }
 
-    /// For each key, the last short value that the member has in its log without knowing it to be committed.
+    /// For each key, the short values that the member has in its log without knowing them to be committed.
     private static func uncommitted(in member: EtcdMember) -> Value {
         var values: Value = [:]
         guard let standing = member.standing, standing.lastIndex > standing.commitIndex else {
             return values
         }
         for line in member.lastEntries(Int(standing.lastIndex - standing.commitIndex)) {
-            if let key = line.key, let value = line.value { values[key] = .string(value) }
+            guard let key = line.key, let value = line.value else { continue }
+            var written: Value = values[key] ?? [:]
+            written[value] = .bool(true)
+            values[key] = written
         }
         return values
     }

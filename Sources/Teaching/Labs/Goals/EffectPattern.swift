@@ -187,7 +187,8 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             let patterns = filled[condition] ?? condition.patterns(in: view)
             filled[condition] = patterns
             let value = values[condition.field] ?? ""
-            let all = condition.field.isList ? value.parts(between: "\n") : [value]
+            let all =
+                condition.field.isList ? value.parts(between: "\n", omittingEmpty: true) : [value]
             return !patterns.isEmpty
                 && all.contains { patterns.contains(where: $0.fits(wildcard:)) }
                     != condition.isNegated
@@ -260,7 +261,8 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             case .change(.object(let id)):
                 view.write(withID: id).map {
                     [
-                        .verb: $0.verb.rawValue, .kind: $0.subject.kind,
+                        .verb: ($0.beginsDeletion ? .deleted : $0.verb).rawValue,
+                        .kind: $0.subject.kind,
                         .namespace: $0.subject.namespace,
                         .name: $0.subject.name, .user: $0.user,
                         .sets: FieldList.set(by: $0).joined(separator: "\n"),
@@ -284,6 +286,14 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             .status: String(request.status), .verified: String(request.isVerified),
             .server: request.servers.joined(separator: "\n"),
         ]
+    }
+}
+
+extension History.Write {
+    /// The deletion of a running pod, or of an object with finalizers, only marks it. A component removes it later.
+    fileprivate var beginsDeletion: Bool {
+        (old as? Value)["metadata"]["deletionTimestamp"] == nil
+            && (new as? Value)["metadata"]["deletionTimestamp"] != nil
     }
 }
 

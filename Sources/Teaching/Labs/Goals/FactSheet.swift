@@ -122,13 +122,16 @@ struct FactSheet {
         if !isDue(fact, holds: held.contains) {
             return .init(expected: texts.goalsAboveFirst, found: texts.goalAboveIsOpen)
         }
-        let expected = effect ?? source.map(texts.shownOutput(of:)) ?? texts.shownOutput
+        let caused = effect.map { effect in
+            source.map { texts.effect(effect, causedBy: $0) } ?? effect
+        }
+        let expected = caused ?? source.map(texts.shownOutput(of:)) ?? texts.shownOutput
         if let command = lapses[fact] {
             return .init(expected: expected, found: texts.lapsed(by: command))
         }
-        if let effect, let source, doers[fact] != nil {
+        if doers[fact] != nil {
             return .init(
-                expected: texts.effect(effect, causedBy: source),
+                expected: expected,
                 found: nearMisses[fact].map(texts.nearMiss) ?? texts.otherCause)
         }
         if effect != nil || source != nil && asked[fact] == nil {
@@ -240,8 +243,11 @@ struct FactSheet {
             isTolerant
                 ? Fact.shows(wrapped: lines, words) : lines.contains { Fact.shows($0, words) }
         }
-        guard shows(turn.output) else { return false }
-        guard shows(turn.record.observedLines(of: turn.output)),
+        // If one program prints no line end, the output of the next one joins its last word.
+        let parts = isTolerant ? turn.record.parts.filter { !$0.origin.isInvented } : []
+        let isInPart = turn.record.parts.count > 1 && parts.contains { shows($0.lines) }
+        guard isInPart || shows(turn.output) else { return false }
+        guard isInPart || shows(turn.record.observedLines(of: turn.output)),
             !(fact.sources.isEmpty && typed.explains(words, turn.input, turn.record))
         else {
             wasTyped = true

@@ -140,6 +140,7 @@ package struct Quiz {
         let question = questions[index]
         let key = AnswerKey(question, in: view).joined(with: asked)
         let judgement = key.judge(value)
+        if judgement != .right, value.contains(/\$[A-Za-z_({]/) { return [texts.notExpanded] }
         if judgement == .unclear {
             return [
                 texts.unclear

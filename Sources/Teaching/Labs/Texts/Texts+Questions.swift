@@ -1,5 +1,10 @@
 /// The messages about questions, drawings and optional steps.
 extension Texts {
+    var notExpanded: String {
+        pick(
+            "`answer` does not expand variables or run commands. Type the value itself. This try cost nothing.",
+            "`answer` 不会展开变量，也不会执行命令。请直接输入这个值。这次回答不计入结果。")
+    }
     func heading(of question: LabQuestion, _ number: Int, of count: Int) -> String {
         question.kind == .prediction
             ? pick("Predict (\(number) of \(count)): ", "预测（\(number)/\(count)）：")

@@ -17,6 +17,7 @@ struct AwkProgram: Applet {
             throw AppletFailure("", showsUsage: true)
         }
         if program.contains("ENVIRON") {
+            TypedWork.current?.learn(from: .world)
             for (name, value) in call.process.environment {
                 TypedWork.noteRead(.variable(name: name, value: value))
             }
