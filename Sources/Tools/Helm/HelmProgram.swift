@@ -65,7 +65,8 @@ package struct HelmProgram: Applet {
                 "Error: unknown command \(GoText.quoted(name)) for \"helm\"\nRun 'helm --help' for usage."
             )
         }
-        TypedWork.noteSubcommand([name])
+        // Each call of kubectl within this run notes a subcommand of its own, and the last note counts.
+        defer { TypedWork.noteSubcommand([name]) }
         let command = HelmCommand(
             call: call,
             options: try Options(
