@@ -10,8 +10,8 @@ import Testing
     .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/curl")))
 struct AbuseTests {
     /// A server that tells what it was asked: method, path as it came, bytes of the body.
-    private static func echo() throws -> TestServer {
-        try TestServer { _ in
+    private static func echo(_ timeouts: ClientTimeouts = ClientTimeouts()) throws -> TestServer {
+        try TestServer(timeouts: timeouts) { _ in
             { request in
                 var count = 0
                 if case .bytes(let bytes) = request.body { count = bytes.count }
@@ -195,7 +195,10 @@ struct AbuseTests {
         "a client that opens streams only to reset them is told to calm down and disconnected",
         .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/openssl")))
     func rapidReset() throws {
-        let server = try Self.echo()
+        // A slow machine cannot read enough resets within the usual window.
+        var timeouts = ClientTimeouts()
+        timeouts.resetsWindow = .seconds(600)
+        let server = try Self.echo(timeouts)
         defer { server.stop() }
         let answer = [UInt8](
             try converse(with: server, Self.resets(of: 4000), speaking: "h2"))

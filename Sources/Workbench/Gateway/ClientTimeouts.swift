@@ -12,6 +12,8 @@ package struct ClientTimeouts: Sendable {
     package var body = Duration.seconds(60)
     /// For another request on a connection that is kept. Source: kube-apiserver, 90 s.
     package var idle = Duration.seconds(90)
+    /// Within this time, a client may reset `Defaults.resetsMax` streams.
+    package var resetsWindow = Duration.seconds(2)
 
     package init() {}
 }

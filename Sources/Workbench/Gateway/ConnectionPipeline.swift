@@ -73,7 +73,7 @@ struct ConnectionPipeline: Sendable {
         connection.controlFrameRateLimit.maximumCount = Defaults.controlFramesMax
         var stream = NIOHTTP2Handler.StreamConfiguration()
         stream.streamResetFrameRateLimit.maximumCount = Defaults.resetsMax
-        stream.streamResetFrameRateLimit.windowLength = Defaults.resetsWindow
+        stream.streamResetFrameRateLimit.windowLength = TimeAmount(pipeline.timeouts.resetsWindow)
         stream.targetWindowSize = 1 << 20
         stream.outboundBufferSizeHighWatermark = 65_536
         stream.outboundBufferSizeLowWatermark = 32_768

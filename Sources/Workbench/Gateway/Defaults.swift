@@ -12,10 +12,9 @@ enum Defaults {
     static let refusalLinger: TimeAmount = .milliseconds(500)
     /// Requests at a time on one HTTP/2 connection. Source: kube-apiserver, 100.
     static let streamsMax = 100
-    /// Streams that a client may reset within `resetsWindow`. A busy watcher resets many, and curl
+    /// Streams that a client may reset within `ClientTimeouts.resetsWindow`. A busy watcher resets many, and curl
     /// resets each stream whose last byte it has seen before its end; a flood has thousands a second.
     static let resetsMax = 1000
-    static let resetsWindow: TimeAmount = .seconds(2)
     /// PING, SETTINGS and PRIORITY frames within 30 s. Source: Go's server, the control frames it queues.
     static let controlFramesMax = 10_000
     /// **Unit**: bytes of a request's line and header fields; the command of `exec` is among them.
