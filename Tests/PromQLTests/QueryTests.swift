@@ -65,6 +65,20 @@ struct QueryTests {
     }
 
     @Test(
+        "the case of a keyword does not matter",
+        arguments: [
+            "SUM BY (code) (requests_total)", "Max(up) Without (pod)", "up AND ON (pod) up",
+            "up == BOOL 1", "up OFFSET 1m",
+        ])
+    func keywords(query: String) throws {
+        let (store, time) = (try store(), Self.start + 607_000)
+        let answers = try [query, query.lowercased()].map {
+            try Query($0).evaluate(in: store, at: time).json(at: time)
+        }
+        #expect(answers[0] == answers[1] && answers[0]["result"].array?.isEmpty == false)
+    }
+
+    @Test(
         "what is missing is refused by name",
         arguments: [
             "up[5m:1m]", "rate(up[1m])[5m:]", "up @ 1", "up * on (a) group_left up",

@@ -75,8 +75,10 @@ struct QueryParser {
             return .number(number)
         }
         guard let name = scanner.name() else { return try selector([], at: start) }
-        if let aggregation = Aggregation(rawValue: name) { return try aggregate(aggregation) }
-        if ["quantile", "count_values", "stddev", "stdvar"].contains(name) {
+        // An aggregation is a keyword, whose case does not matter. A function's name is not.
+        let keyword = name.lowercased()
+        if let aggregation = Aggregation(rawValue: keyword) { return try aggregate(aggregation) }
+        if ["quantile", "count_values", "stddev", "stdvar"].contains(keyword) {
             throw unsupported("the aggregation \(name)", at: start)
         }
         guard scanner.take("(") else {

@@ -40,15 +40,14 @@ struct Scanner {
         return String(decoding: word, as: UTF8.self)
     }
 
-    /// Takes a symbol, or a keyword that is not the start of a longer name.
+    /// Takes a symbol, or a keyword in either case that is not the start of a longer name.
     mutating func take(_ word: String) -> Bool {
-        guard rest.starts(with: word.utf8) else { return false }
-        if word.first?.isLetter == true, rest.dropFirst(word.count).first.map(Self.isInName) == true
-        {
-            return false
-        }
-        skip(word.count)
-        return true
+        let isNext =
+            word.first?.isLetter == true
+            ? rest.prefix(while: Self.isInName).elementsEqual(word.utf8) { $0 | 32 == $1 | 32 }
+            : rest.starts(with: word.utf8)
+        if isNext { skip(word.count) }
+        return isNext
     }
 
     mutating func take(oneOf words: [String]) -> String? { words.first { take($0) } }
