@@ -3,10 +3,13 @@ import Etcd
 
 extension ResponseHeader {
     /// Members of a JSON object; what is zero is left out, as protobuf does.
-    var json: String {
+    var json: String { json(hex: false) }
+
+    /// With `hex`, the IDs are texts in hexadecimal.
+    func json(hex: Bool) -> String {
         jsonObject([
-            ("cluster_id", clusterID == 0 ? nil : "\(clusterID)"),
-            ("member_id", memberID == 0 ? nil : "\(memberID)"),
+            ("cluster_id", clusterID == 0 ? nil : jsonID(clusterID, hex: hex)),
+            ("member_id", memberID == 0 ? nil : jsonID(memberID, hex: hex)),
             ("revision", revision == 0 ? nil : "\(revision)"),
             ("raft_term", raftTerm == 0 ? nil : "\(raftTerm)"),
         ])
@@ -62,6 +65,11 @@ func jsonObject(_ members: [(String, String?)]) -> String {
 /// A JSON array; nil if there is nothing to show, since etcd leaves empty lists out.
 func jsonArray(_ elements: [String]) -> String? {
     elements.isEmpty ? nil : "[" + elements.joined(separator: ",") + "]"
+}
+
+/// The ID of a cluster or a member, as a number or as a text in hexadecimal.
+func jsonID(_ id: UInt64, hex: Bool) -> String {
+    hex ? jsonString(Hex.text(id, width: 1)) : "\(id)"
 }
 
 /// A JSON string as Go writes it.

@@ -19,7 +19,7 @@ func memberList(_ session: Session) async throws(Exit) {
     switch session.format {
     case .simple:
         for row in rows { try await session.print(row.joined(separator: ", ")) }
-    case .json: try await session.print(list.json)
+    case .json: try await session.print(list.json(hex: session.flags.bool("hex")))
     case .fields:
         let members = list.members.map(\.fields).joined()
         try await session.print(Array((list.header.fields + members).utf8))
@@ -91,7 +91,7 @@ private func show(
     if !changed { list.changed = nil }
     switch session.format {
     case .simple: try await session.print("\(sentence) \(paddedID(list.header.clusterID))")
-    case .json: try await session.print(list.json)
+    case .json: try await session.print(list.json(hex: session.flags.bool("hex")))
     case .fields, .table: throw session.unsupportedFormat()
     case .protobuf:
         if list.changed == nil {
@@ -137,10 +137,10 @@ private func checkedPeerURLs(_ session: Session) throws(Exit) -> [String] {
 }
 
 extension MemberList {
-    fileprivate var json: String {
+    fileprivate func json(hex: Bool) -> String {
         jsonObject([
-            ("header", header.json), ("member", changed?.json),
-            ("members", jsonArray(members.map(\.json))),
+            ("header", header.json(hex: hex)), ("member", changed?.json(hex: hex)),
+            ("members", jsonArray(members.map { $0.json(hex: hex) })),
         ])
     }
 }
@@ -153,9 +153,9 @@ extension StoreMember {
         ]
     }
 
-    fileprivate var json: String {
+    fileprivate func json(hex: Bool) -> String {
         jsonObject([
-            ("ID", "\(id)"), ("name", name.isEmpty ? nil : jsonString(name)),
+            ("ID", jsonID(id, hex: hex)), ("name", name.isEmpty ? nil : jsonString(name)),
             ("peerURLs", jsonArray(peerURLs.map(jsonString))),
             ("clientURLs", jsonArray(clientURLs.map(jsonString))),
             ("isLearner", isLearner ? "true" : nil),
