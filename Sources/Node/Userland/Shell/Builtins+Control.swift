@@ -75,7 +75,7 @@ extension Builtins {
         }
         let name = found ?? arguments[1]
         let content: [UInt8]
-        do throws(FileError) { content = try shell.process.readFile(name) } catch {
+        do throws(FileError) { content = try await shell.process.readFileOrInput(name) } catch {
             throw ShellFailure(
                 shell.state.dialect.isBash
                     ? "\(name): \(error.text)"

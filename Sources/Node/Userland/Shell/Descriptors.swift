@@ -126,11 +126,13 @@ struct EndlessSource: ByteSource {
 }
 
 extension Process {
+    private static let inputPaths = ["/dev/stdin", "/proc/self/fd/0"]
+
     /// Opens a file for reading, from its start.
     func openForReading(_ path: String) throws(FileError) -> any ByteSource {
         let path = resolve(path)
         switch path {
-        case "/dev/stdin", "/proc/self/fd/0": return input
+        case _ where Self.inputPaths.contains(path): return input
         case "/dev/null": return FixedSource(simulation)
         case "/dev/zero": return EndlessSource(simulation: simulation, random: nil, work: work)
         case "/dev/urandom", "/dev/random":
@@ -147,6 +149,17 @@ extension Process {
         if status.kind == .directory { throw .isDirectory }
         guard allows(status, 4) else { throw .permissionDenied }
         return try files.read(path)
+    }
+
+    /// The same for a path that may also be `/dev/stdin`. An interrupted read gives nothing.
+    func readFileOrInput(_ path: String) async throws(FileError) -> [UInt8] {
+        guard Self.inputPaths.contains(resolve(path)) else { return try readFile(path) }
+        var all: [UInt8] = []
+        while let bytes = try? await input.read(upTo: .max) {
+            all += bytes
+            guard all.count <= ShellLimits.inputBytes else { throw .noSpace }
+        }
+        return Task.isCancelled ? [] : all
     }
 
     /// Opens a file for writing, made if need be; emptied unless `appends`.

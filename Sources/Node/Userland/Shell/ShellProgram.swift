@@ -133,7 +133,7 @@ package struct ShellProgram: Program {
             }
             if let script = invocation.script {
                 let content: [UInt8]
-                do throws(FileError) { content = try process.readFile(script) } catch {
+                do throws(FileError) { content = try await process.readFileOrInput(script) } catch {
                     await cannotOpen(script, error, process)
                     return error == .notFound ? 127 : 126
                 }

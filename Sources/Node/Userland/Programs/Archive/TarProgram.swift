@@ -107,7 +107,7 @@ struct TarProgram: Applet {
             }
             return bytes
         }
-        do throws(FileError) { return try call.process.readFile(name) } catch {
+        do throws(FileError) { return try await call.process.readFileOrInput(name) } catch {
             let reason = "\(name): Cannot open: \(error.text)\n"
             guard isFiltered else { throw Fatal(text: "tar: " + reason + Fatal.notRecoverable) }
             throw Fatal(

@@ -137,7 +137,7 @@ struct CurlTransfer {
 
     private func secure(_ connection: Connection) async throws {
         let roots = try await certificateAuthorities()
-        let identity = try clientCertificate()
+        let identity = try await clientCertificate()
         let hello = TLSClientOptions(serverName: url.host, certificateChain: identity)
         let session: TLSSession
         do {
@@ -202,7 +202,7 @@ struct CurlTransfer {
         let variable = ["CURL_CA_BUNDLE", "SSL_CERT_FILE"].first { environment[$0] != nil }
         let named = options.caFile ?? variable.flatMap { environment[$0] }
         let path = named ?? Self.bundles.first(where: call.files.exists) ?? Self.bundles[0]
-        guard let bytes = try? call.process.readFile(path) else {
+        guard let bytes = try? await call.process.readFileOrInput(path) else {
             if named == nil { return [] }
             throw CurlFailure(77, "error setting certificate file: \(path)")
         }
@@ -216,9 +216,9 @@ struct CurlTransfer {
         return roots
     }
 
-    private func clientCertificate() throws -> [[UInt8]] {
+    private func clientCertificate() async throws -> [[UInt8]] {
         guard let path = options.certificate else { return [] }
-        guard let bytes = try? call.process.readFile(path),
+        guard let bytes = try? await call.process.readFileOrInput(path),
             case let chain = PEM.decode(text(bytes), type: "CERTIFICATE"), !chain.isEmpty
         else {
             throw CurlFailure(
@@ -227,9 +227,9 @@ struct CurlTransfer {
                     + "error:80000002:system library::No such file or directory, "
                     + "(no key found, wrong pass phrase, or wrong file format?)")
         }
-        guard let key = try? call.process.readFile(options.key ?? path),
-            text(key).contains("PRIVATE KEY")
-        else {
+        var key = bytes
+        if let path = options.key { key = (try? await call.process.readFileOrInput(path)) ?? [] }
+        guard text(key).contains("PRIVATE KEY") else {
             throw CurlFailure(
                 58, "unable to set private key file: '\(options.key ?? path)' type PEM")
         }
