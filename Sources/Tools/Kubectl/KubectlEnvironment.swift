@@ -24,6 +24,8 @@ package struct KubectlEnvironment: Sendable {
     package var host: (any KubectlHost)?
     /// Shared by the commands of one cluster.
     package var memory: KubectlMemory
+    /// Whether it replays work of releases 1 to 3, whose kubectl took a workload's first running pod, even if that was not ready.
+    package var isOfRelease3 = false
 
     package init(
         simulation: Simulation,

@@ -48,7 +48,7 @@ package struct KubectlProgram: Program {
     private static func environment(
         _ cluster: Cluster, _ process: Process, variables: [String: String]
     ) -> KubectlEnvironment {
-        KubectlEnvironment(
+        var environment = KubectlEnvironment(
             simulation: process.simulation,
             client: { config throws(KubectlError) in
                 try KubectlDialer(cluster: cluster, process: process).dial(config)
@@ -58,6 +58,8 @@ package struct KubectlProgram: Program {
             isOutputTerminal: process.streams.isOutputTerminal, variables: variables,
             workingDirectory: process.workingDirectory, files: MachineFiles(files: process.files),
             host: MachineHost(process: process), memory: cluster.kubectlMemory)
+        environment.isOfRelease3 = cluster.isOfRelease3.value
+        return environment
     }
 }
 

@@ -3,6 +3,7 @@ package import Evidence
 package import Labs
 import Legacy
 import Session
+import Simulation
 package import Tutor
 
 /// Judges a proof, or a screen with stamps.
@@ -171,7 +172,7 @@ package struct ProofJudge {
         if let finding = refusal(of: work, in: lab) { return refused(finding) }
         let changed = ChangedSteps(goals.changed, of: lab, texts)
         let (core, departure) = try work.replay(in: goals.lab, workbench, fresh: fresh) { core in
-            core.session.cluster.serveChartsOfRelease3()
+            core.session.cluster.isOfRelease3.value = true
             return { _, events in changed.take(events, of: core) }
         }
         let refused = changed.refused(

@@ -153,7 +153,7 @@ enum KubectlAttach {
 
 /// Which pod, and which of its containers, `exec`, `attach` and `logs` mean.
 enum PodTarget {
-    /// `web`, `pod/web`, or `deploy/web`: then the first of its pods.
+    /// `web`, `pod/web`, or `deploy/web`: then one of its pods.
     static func find(_ word: String, _ invocation: Invocation) async throws(KubectlError)
         -> ResourceInfo
     {
@@ -174,7 +174,7 @@ enum PodTarget {
         return try await invocation.get(owner.mapping, name)
     }
 
-    /// `owner` if it is a pod, else the first of its pods that runs, else its first, which may be still to come.
+    /// `owner` if it is a pod, else the best of its pods, which may be still to come.
     static func pod(
         of owner: ResourceInfo, _ invocation: Invocation
     ) async throws(KubectlError) -> ResourceInfo {
@@ -186,8 +186,7 @@ enum PodTarget {
         let deadline = invocation.now.advanced(by: limit)
         while true {
             let found = try await podsOf(owner, pods, invocation)
-            let running = found.filter { $0.object["status"]["phase"] == "Running" }
-            if let first = running.first ?? found.first {
+            if let first = best(of: found, forLogs: isLogs, invocation.environment) {
                 if isLogs, found.count > 1 {
                     try await invocation.printError(
                         "Found \(found.count) pods, using pod/\(first.name)\n")
@@ -201,6 +200,21 @@ enum PodTarget {
                 throw .interrupted
             }
         }
+    }
+
+    /// Prefers a pod that runs, then one that is ready, and then, except for a log, one that is not being deleted.
+    ///
+    /// Upstream: kubectl pkg/util/podutils/podutils.go `ActivePods` and `ByLogging`.
+    /// Differs: of equally good pods, kubectl takes the first by name, and not the one that has been ready for longest.
+    private static func best(
+        of pods: [ResourceInfo], forLogs: Bool, _ environment: KubectlEnvironment
+    ) -> ResourceInfo? {
+        func faults(_ info: ResourceInfo) -> [Bool] {
+            let (pod, isStopped) = (Pod(info.object), info.object["status"]["phase"] != "Running")
+            return environment.isOfRelease3
+                ? [isStopped] : [isStopped, !pod.isReady, !forLogs && pod.metadata.isBeingDeleted]
+        }
+        return pods.min { faults($0).lexicographicallyPrecedes(faults($1)) { !$0 && $1 } }
     }
 
     /// The pods that a workload's selector chooses, by name.

@@ -34,7 +34,7 @@ final class OutsideWorld: Sendable {
     private let router: NetworkNamespace
     private let hosts: [Host]
     private let addOns: [AddOn]
-    fileprivate let hasChartsOfRelease3: Confined<Bool>
+    private let hasChartsOfRelease3: Confined<Bool>
 
     /// A site with what it needs to be reached.
     private struct Host: Sendable {
@@ -43,7 +43,9 @@ final class OutsideWorld: Sendable {
         var identity: Identity
     }
 
-    init(_ network: SimulatedNetwork, _ topology: Topology) throws(ClusterError) {
+    init(_ network: SimulatedNetwork, _ topology: Topology, isOfRelease3: Confined<Bool>)
+        throws(ClusterError)
+    {
         addOns =
             AddOns.all.map { $0.fitting(topology) }
             + (topology.has(.addOnManifests)
@@ -53,7 +55,7 @@ final class OutsideWorld: Sendable {
                 ]
                     + AddOn.gatewayFabricVariants : [])
         simulation = network.simulation
-        hasChartsOfRelease3 = Confined(network.simulation, false)
+        hasChartsOfRelease3 = isOfRelease3
         router = network.makeHost("router", addresses: [topology.nameServer])
         do {
             let authority = try PublicAuthority.make()
@@ -170,9 +172,4 @@ final class OutsideWorld: Sendable {
         }
         return reply.bytes
     }
-}
-
-extension Cluster {
-    /// Makes the simulated Internet serve the charts of releases 1 to 3, for a replay of their work.
-    package func serveChartsOfRelease3() { outside.hasChartsOfRelease3.value = true }
 }
