@@ -144,6 +144,20 @@ struct SavedWorkTests {
         #expect(window.type("cat a").contains("No such file"))
     }
 
+    @Test(
+        "a session that is continued has the variables and the directory of its shell",
+        arguments: ["exit", "quit", "logout"])
+    func shellAfterExit(word: String) throws {
+        try desk.window(lab: lab, hasWorkspace: false)
+            .type("kubectl create configmap one", "A=tea; cd /tmp", word)
+        let window = try desk.window(lab: lab, attempt: 1, hasWorkspace: false)
+        #expect(window.type("echo $A $PWD") == "tea /tmp\n")
+        _ = finish(window)
+        let points = verdict(ofProof: window.labSession.proof.rendered, in: lab, desk.workbench)
+            .points
+        #expect(points == lab.points)
+    }
+
     @Test("every command is saved before the first step, and a look hides no attempt")
     func everyCommand() throws {
         try desk.window(lab: lab, hasWorkspace: false).type("echo a > a", "echo b > b", "exit")

@@ -22,8 +22,11 @@ struct CommandFollower {
         /// False once its record says that it has only looked.
         var mayHaveChanged = true
 
-        /// Whether it has only quit Kubarium. A session that is continued still has it.
-        var isQuit: Bool { isAtHost && terminal.isEmpty && (!isLine || text == "exit") }
+        /// Whether it can only have left a shell of the first terminal. A session of an earlier release may go on after it.
+        var isQuit: Bool {
+            isAtHost && terminal.isEmpty
+                && (!isLine || ["exit", "quit", "logout"].contains(text.trimmed))
+        }
     }
 
     /// A command that has not been reported to the lab yet.

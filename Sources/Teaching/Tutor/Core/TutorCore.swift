@@ -111,7 +111,18 @@ package final class TutorCore {
     }
 
     /// The session so far as it is saved: sealed, and without digests.
-    var saved: RecordingText { text(of: recording, outputs: nil) }
+    ///
+    /// It lacks the `exit` that has ended Kubarium, so that the same shell goes on, with its variables and its directory.
+    var saved: RecordingText {
+        var recording = recording
+        if let quit = follower.marks.last, quit.isQuit, stepStart?.index ?? 0 <= quit.index,
+            session.existingTerminal("")?.hasEnded == true,
+            session.inputLog[quit.index...].dropFirst().map(\.input) == [.told]
+        {
+            recording.entries.removeLast(2)
+        }
+        return text(of: recording, outputs: nil)
+    }
 
     /// The same with a digest over all that it showed.
     package var proof: RecordingText { text(of: recording, outputs: outputs) }
