@@ -133,6 +133,40 @@ struct GoalMeaningTests {
             "cluster has {.running} = 2", "etcd2 has {.running} = false")
     }
 
+    @Test(
+        "raft fits the members of etcd as they were when the program started",
+        arguments: [
+            ("crash etcd3; etcdctl put a b; restart etcd3", true),
+            ("etcdctl put a b; crash etcd3", false),
+            ("crash etcd3; restart etcd3; etcdctl put a b", false),
+        ])
+    func membersAtTheTime(_ line: String, counts: Bool) throws {
+        let open = try OpenLab(
+            head: "etcd-members: 3", "goal: did etcd method=KV/Put raft=down=etcd3\nname: Write")
+        open.window.type(line)
+        #expect((open.step == nil) == counts && open.points == (counts ? 1 : 0))
+        if !counts { #expect(open.window.type("check").contains("down=none")) }
+    }
+
+    @Test(
+        "server fits the API server that has answered, however the client was told its address",
+        arguments: [
+            ("kubectl get ns --server https://cp3:6443", true),
+            (
+                "sed 's,server: .*,server: https://cp3:6443,' .kube/config > c; KUBECONFIG=c kubectl get ns",
+                true
+            ),
+            ("curl -k https://cp3:6443/api/v1/namespaces", true),
+            ("kubectl get ns --server https://cp2:6443 -l cp3=192.168.2.206", false),
+        ])
+    func apiServer(_ line: String, counts: Bool) throws {
+        let open = try OpenLab(
+            head: "profile: ha",
+            "goal: did request resource=namespaces server=192.168.2.206:6443\nname: Ask cp3")
+        open.window.type(line)
+        #expect((open.step == nil) == counts)
+    }
+
     @Test("check describes states in Chinese, and takes a command's words from the lab's phrases")
     func chinese() throws {
         let open = try OpenLab(

@@ -217,7 +217,7 @@ package final class SimulatedNetwork: Sendable {
         package var latency: Duration
 
         /// The endpoint as others know it, also if the client has dialled `localhost`.
-        var server: Endpoint {
+        package var server: Endpoint {
             guard endpoint.address.isLoopback, let address = namespace.addresses.first else {
                 return endpoint
             }

@@ -65,8 +65,7 @@ package struct HelmProgram: Applet {
                 "Error: unknown command \(GoText.quoted(name)) for \"helm\"\nRun 'helm --help' for usage."
             )
         }
-        // Each call of kubectl within this run notes a subcommand of its own, and the last note counts.
-        defer { TypedWork.noteSubcommand([name]) }
+        TypedWork.noteSubcommand([name])
         let command = HelmCommand(
             call: call,
             options: try Options(

@@ -74,7 +74,9 @@ package struct ComponentTransport: APITransport {
             if let problem = verification(port.certificate.chain) { throw .unreachable(problem) }
             state.value.verified = port
         }
-        let response = await port.server.handle(request)
+        let response = await TypedWork.delivering(
+            through: [route, onward].compactMap { $0?.server.description }
+        ) { await port.server.handle(request) }
         let isConnected: @Sendable () -> Bool = { [namespace] in
             namespace.network.connects(namespace, route.namespace) && relay?.isOpen != false
                 && namespace.network.connects(route.namespace, (onward ?? route).namespace)

@@ -90,6 +90,9 @@ package final class LearnerSession {
             ? nil : try? simulation.run { try await store.status() }
         origin = SessionOrigin(instant: simulation.now, revision: status?.revision ?? 0)
         home = HomeRecord(master.files, simulation)
+        simulation.effects.circumstances.value = { [cluster] in
+            RaftObjects(cluster)?.circumstances ?? []
+        }
         _ = open("")
         control.holdsReconciles = true
     }

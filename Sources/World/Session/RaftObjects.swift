@@ -23,6 +23,11 @@ struct RaftObjects {
         (self.group, self.sides) = (group, sides)
     }
 
+    /// The fields of the object `cluster` as `FIELD=VALUE`.
+    var circumstances: [String] {
+        whole.object?.map { "\($0.0)=\(JSONPath.text($0.1))" } ?? []
+    }
+
     /// The object `cluster`, or that of a member; nil for any other name, and for a member that has been removed.
     func object(named name: String) -> Value? {
         if name == "cluster" { return whole }

@@ -234,7 +234,7 @@ extension Effect.Request {
         resource = [info.resource, info.subresource].filter { !$0.isEmpty }.joined(separator: "/")
         (proxy, isVerified, isDryRun) = (work.proxy, work.isVerified, request.isDryRun)
         query = request.query.map { "\($0.name)=\($0.value)" }.joined(separator: "&")
-        body = request.bodyText
+        (body, servers) = (request.bodyText, work.servers)
     }
 
     fileprivate static func object(_ name: String, in namespace: String) -> String {

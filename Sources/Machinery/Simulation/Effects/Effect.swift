@@ -11,6 +11,8 @@ package struct Effect: Hashable, Sendable {
     /// For a request, the program's arguments after its name.
     package internal(set) var arguments: [String] = []
     package let action: Action
+    /// What `EffectLog.circumstances` said when the program started.
+    package internal(set) var circumstances: [String] = []
     /// Whether a client outside has caused it, and no typed command.
     package internal(set) var isFromOutside = false
 
@@ -70,6 +72,8 @@ package struct Effect: Hashable, Sendable {
         package var body = ""
         /// The objects that were read or written, as `NAMESPACE/NAME` or `NAME`; for a watch, those that it began with.
         package var objects: [String] = []
+        /// `ADDRESS:PORT` of the API server that has answered, and of a load balancer before it.
+        package var servers: [String] = []
 
         package init() {}
     }

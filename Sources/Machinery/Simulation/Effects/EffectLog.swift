@@ -27,8 +27,13 @@ package final class EffectLog: Sendable {
     /// The commands that wait for a container to start, by the pod's uid and the container's name.
     private let awaited: Confined<[[String]: TypedWork]>
 
+    /// Describes the present moment as `FIELD=VALUE` lines, such as `leader=etcd1`. By the end of a command line, when
+    /// goals are checked, a later command of that line may have changed it.
+    package let circumstances: Confined<(@Sendable () -> [String])?>
+
     init(executor: SimulationExecutor) {
         (state, awaited) = (Confined(executor, State()), Confined(executor, [:]))
+        circumstances = Confined(executor, nil)
     }
 
     /// Runs `body`, in which the current command waits for a container that it has asked for, and shows its output.

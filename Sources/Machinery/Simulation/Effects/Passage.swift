@@ -16,6 +16,9 @@ package final class Passage: Sendable {
 
     @TaskLocal private static var current: Passage?
 
+    /// The servers of the passage that the current task serves.
+    static var servers: [String] { current?.state.value.servers ?? [] }
+
     private let client: TypedWork
     private let state: Confined<State>
 

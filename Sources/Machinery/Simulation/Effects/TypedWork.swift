@@ -21,10 +21,13 @@ package struct TypedWork: Sendable {
     private var host: String
     private var program = ""
     private var start: Effect.Run?
+    private var circumstances: [String] = []
     /// Tells this start of a program from all others.
     package private(set) var run = 0
     /// The host of the proxy that has passed the work on.
     package private(set) var proxy: String?
+    /// The servers that a whole message has passed; nil for a request that has come over a connection.
+    private var messageRoute: [String]?
     /// Whether the API server is carrying it out. The calls that the server makes are its own.
     package private(set) var isInServer = false
     /// Whether a proxy carries it on: its connection is in the trail, but is no effect of the command.
@@ -57,6 +60,7 @@ package struct TypedWork: Sendable {
         (command, host, terminal) = (visit, Visit.host, "")
         (self.log, self.trail, self.program) = (log, trail, program)
         (run, looksAround, isFromOutside) = (log.nextRun(), true, true)
+        circumstances = log.circumstances.value?() ?? []
     }
 
     // MARK: - Effects
@@ -82,15 +86,18 @@ package struct TypedWork: Sendable {
 
     private func effect(_ action: Effect.Action) -> Effect {
         var effect = Effect(command: command, host: host, program: program, action)
-        effect.isFromOutside = isFromOutside
+        (effect.isFromOutside, effect.circumstances) = (isFromOutside, circumstances)
         effect.subcommand = knowledge.subcommand.withLock { $0 }
         if case .request = action { effect.arguments = Array(start?.arguments.dropFirst() ?? []) }
         return effect
     }
 
     /// Says which of its commands the current program carries out, such as `["rollout", "undo"]`.
+    /// The first note counts, because a program may use another one's code, as helm uses kubectl's.
     package static func noteSubcommand(_ words: some Sequence<String>) {
-        guard let work = current, !work.isInServer, let start = work.start else { return }
+        guard let work = current, !work.isInServer, let start = work.start,
+            work.knowledge.subcommand.withLock({ $0.isEmpty })
+        else { return }
         let before = work.effect(.run(start))
         work.knowledge.subcommand.withLock { $0 = words.joined(separator: "/") }
         work.log.replace(before, with: work.effect(.run(start)), by: work.run)
@@ -186,8 +193,9 @@ package struct TypedWork: Sendable {
     ) async rethrows -> Result {
         guard var work = current else { return try await body() }
         (work.host, work.program, work.run) = (host, name, work.log.nextRun())
-        (work.proxy, work.isInServer) = (nil, false)
+        (work.proxy, work.isInServer, work.messageRoute) = (nil, false, nil)
         work.looksAround = kind == .looks || kind == .acts
+        if work.looksAround { work.circumstances = work.log.circumstances.value?() ?? [] }
         var origin = work.known
         // In `kubectl logs $(kubectl get ...)`, the inner command only tells the outer one where to look.
         if kind == .looks { origin = Origin(isInvented: origin.isInvented) }
@@ -221,6 +229,18 @@ package struct TypedWork: Sendable {
         work?.isRelayed = true
         return await $current.withValue(work) { await body() }
     }
+
+    /// Runs `body`, in which the last of `servers` answers a whole message, for which no connection was opened.
+    package static func delivering<Result>(
+        through servers: @autoclosure () -> [String], _ body: () async -> Result
+    ) async -> Result {
+        guard var work = own else { return await body() }
+        work.messageRoute = servers()
+        return await $current.withValue(work) { await body() }
+    }
+
+    /// `ADDRESS:PORT` of each server that the request which is being answered has passed.
+    package var servers: [String] { messageRoute ?? Passage.servers }
 
     /// Runs the API server's part of the work.
     package func inServer<Result>(_ body: () async -> Result) async -> Result {

@@ -27,17 +27,17 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
                     [
                         .user, .method, .path, .verb, .resource, .namespace, .name, .status,
                         .refusedBy, .via, .verified, .dryRun, .query, .body, .arguments, .object,
-                        .sends,
+                        .sends, .server, .raft,
                     ]
                 case .http:
                     [
                         .method, .scheme, .host, .path, .query, .header, .body, .status, .server,
                         .verified,
                     ]
-                case .etcd: [.method, .key, .value, .endpoint, .outcome]
+                case .etcd: [.method, .key, .value, .endpoint, .outcome, .raft]
                 case .connect: [.to, .outcome]
                 case .lookup: [.name, .outcome]
-                case .run: [.arguments, .outcome]
+                case .run: [.arguments, .outcome, .raft]
                 case .read, .write: [.path]
                 case .variable: [.name, .value]
                 case .change: [.verb, .kind, .namespace, .name, .user, .sets]
@@ -60,7 +60,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
     enum Field: String {
         case from, program, user, method, path, verb, resource, namespace, name, status, via
         case verified, key, value, endpoint, outcome, to, arguments, body, command, query, running,
-            kind, sets, object, scheme, host, header, server, output, sends
+            kind, sets, object, scheme, host, header, server, output, sends, raft
         case refusedBy = "refused-by"
         case dryRun = "dry-run"
 
@@ -76,7 +76,9 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
         }
 
         /// Whether an effect has several values, one on each line. A condition asks whether any of them fits.
-        var isList: Bool { [.sets, .sends, .object, .header, .server, .output].contains(self) }
+        var isList: Bool {
+            [.sets, .sends, .raft, .object, .header, .server, .output].contains(self)
+        }
     }
 
     struct Condition: Hashable {
@@ -87,9 +89,9 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
         /// Whether it asks the cluster or reads a long text, and so is checked only if an effect fits in all else.
         var isCostly: Bool { value.contains("${") || [.output, .sends].contains(field) }
 
-        /// What an effect has in its place. Of the many fields that a request sends, only those that it names are of interest.
+        /// What an effect has in its place. Of many `PATH=VALUE` lines, only those that it names are of interest.
         func missed(by found: String) -> Condition {
-            guard field == .sends else {
+            guard [.sends, .raft].contains(field) else {
                 return Condition(field: field, isNegated: false, value: found)
             }
             let paths = value.parts(between: "|").map { String($0.prefix { $0 != "=" }) }
@@ -155,7 +157,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
     var needsSimulation: Bool {
         ![.request, .run].contains(kind)
             || conditions.contains {
-                [.from, .user, .refusedBy, .verified, .object].contains($0.field)
+                [.from, .user, .refusedBy, .verified, .object, .server, .raft].contains($0.field)
             }
     }
 
@@ -239,6 +241,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
                     .query: request.query, .body: request.body,
                     .arguments: effect.arguments.joined(separator: " "),
                     .object: request.objects.joined(separator: "\n"),
+                    .server: request.servers.joined(separator: "\n"),
                 ]
             case .http(let request): fields(of: request)
             case .etcd(let method, let key, let value, let endpoint, let outcome):
@@ -273,6 +276,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
         return own.merging([
             .from: effect.host, .program: effect.program, .command: effect.subcommand,
             .running: String(record.isRunning(effect)),
+            .raft: effect.circumstances.joined(separator: "\n"),
         ]) { $1 }
     }
 

@@ -90,6 +90,7 @@ extension Texts {
         case .kind: pick("kind", "类型")
         case .sets: pick("new value", "新的值")
         case .sends: pick("field in the request", "请求中的字段")
+        case .raft: pick("etcd's members at that time", "当时的 etcd 成员")
         case .object: pick("object in the response", "响应中的对象")
         case .scheme: pick("protocol", "协议")
         case .host: pick("host name", "主机名")
