@@ -104,11 +104,26 @@ struct GoalMeaningTests {
         #expect(open.window.labSession.progress.understanding?.understood == 1)
     }
 
-    @Test("check names the source from which an effect must come")
+    @Test("check names the source of an effect once the effect has come from somewhere else")
     func source() throws {
         let open = try OpenLab(
             "goal: did http status=200\nfrom: did lookup name=teapot\nname: Visit")
+        #expect(!open.window.type("check").contains("teapot"))
+        open.window.type("curl -k https://192.168.2.204:6443/livez")
         #expect(open.window.type("check").contains("teapot"))
+    }
+
+    @Test("check names an excluded value only after a command has had it")
+    func excluded() throws {
+        let open = try OpenLab(
+            "goal: did run program=kubectl arguments=*tea*|*TEA* arguments!=*-o* outcome!=failed\nname: Look"
+        )
+        open.window.labSession.columns = { 200 }
+        let wanted = "a run of a program (program: kubectl; arguments: contains tea or similar"
+        #expect(open.window.type("check").contains(wanted + ")"))
+        let shown = open.window.type("kubectl get cm tea -o name", "check")
+        #expect(shown.contains(wanted + ", and any, unless it contains -o)"), "\(shown)")
+        #expect(shown.contains("differs in this point (arguments: get cm tea -o name)"))
     }
 
     @Test("states describe the members of etcd, also while it has no quorum")
@@ -130,7 +145,8 @@ struct GoalMeaningTests {
         open.window.type("crash etcd2", "sleep 10")
         try expect(
             "cluster has {.leader} = none", "cluster has {.down} = etcd2",
-            "cluster has {.running} = 2", "etcd2 has {.running} = false")
+            "cluster has {.running} = 2", "cluster has {.quorum} = false",
+            "etcd2 has {.running} = false")
     }
 
     @Test(

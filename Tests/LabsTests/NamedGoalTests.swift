@@ -307,7 +307,7 @@ struct NamedGoalTests {
                 ## [ ] Read tea
                 ##   expected: a request to the API server (verb: get; resource: configmaps; name: tea; status: 200;
                 ##             user: begins with kube)
-                ##   found:    one that differs in one point (status: 404)
+                ##   found:    one that differs in this point (status: 404)
 
                 """)
     }

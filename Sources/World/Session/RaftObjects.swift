@@ -53,6 +53,7 @@ struct RaftObjects {
             "members": .string(Self.list(voters)),
             "down": .string(Self.list(sides.down)),
             "running": .string(String(voters.count - sides.down.count)),
+            "quorum": .bool(sides.sides.contains { $0.count >= sides.quorum }),
             "groups": .string(sides.sides.map(Self.list).joined(separator: " ")),
             "partitioned": .bool(!isWhole),
         ]

@@ -171,12 +171,18 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             }
     }
 
+    /// How an effect differs that nearly fits: in one field, or only by having values that the pattern excludes.
+    struct NearMiss {
+        let wanted: Condition
+        let found: Condition
+    }
+
     /// What a search among a command's effects has found.
     struct Match {
         /// Of the effects that fit, in the record's `sequence`.
         var places: [Int] = []
-        /// The field in which the last effect that nearly fits differs.
-        var nearMiss: Condition?
+        /// Of the last effect that nearly fits.
+        var nearMiss: NearMiss?
     }
 
     /// Looks at the effects of `record` that are `within` these places. References take the values that `view` has now.
@@ -212,9 +218,15 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
                 }
                 wrong = conditions.filter { $0.isCostly && !fits($0, values) }
             }
-            if wrong.isEmpty { match.places.append(place) }
-            if wrong.count == 1, conditions.count > 1, !kind.subject.contains(wrong[0].field) {
-                match.nearMiss = wrong[0].missed(by: values[wrong[0].field] ?? "")
+            guard let first = wrong.first else {
+                match.places.append(place)
+                continue
+            }
+            if wrong.allSatisfy(\.isNegated)
+                || wrong.count == 1 && conditions.count > 1 && !kind.subject.contains(first.field)
+            {
+                match.nearMiss = NearMiss(
+                    wanted: first, found: first.missed(by: values[first.field] ?? ""))
             }
         }
         return match

@@ -50,8 +50,11 @@ package struct Fact: Hashable, Sendable {
         }
     }
 
+    /// The first sign, if it is an effect.
+    var effect: EffectPattern? { if case .did(let pattern) = signs[0] { pattern } else { nil } }
+
     /// Whether the first sign is an effect.
-    package var isEffect: Bool { if case .did = signs[0] { true } else { false } }
+    package var isEffect: Bool { effect != nil }
 
     /// The values with which `answer` reaches it.
     var values: [String] { signs.compactMap { if case .find(let text) = $0 { text } else { nil } } }

@@ -17,8 +17,8 @@ struct FactSheet {
     private var saved: [Fact: Set<Int>] = [:]
     /// For an effect with sources, the runs that have had it.
     private var doers: [Fact: Set<Int>] = [:]
-    /// For an open fact, the field in which the latest similar effect differed.
-    private var nearMisses: [Fact: EffectPattern.Condition] = [:]
+    /// For the effects and sources of open facts, how the latest similar effect differed.
+    private var nearMisses: [EffectPattern: EffectPattern.NearMiss] = [:]
     /// For a fact that is open again, the command that has ended it.
     private var lapses: [Fact: String] = [:]
 
@@ -111,33 +111,34 @@ struct FactSheet {
     func gap(of fact: Fact, held: [StateCondition], in view: any ClusterView, _ texts: Texts)
         -> Checklist.Gap
     {
-        let source = fact.sources.first.map { texts.effect($0, isExample: fact.sources.count > 1) }
-        let effect: String? =
-            if case .did(let did) = fact.signs[0] {
-                texts.effect(did, isExample: fact.signs.count > 1)
-            } else { nil }
+        func words(_ pattern: EffectPattern, among count: Int) -> String {
+            texts.effect(pattern, missing: nearMisses[pattern]?.wanted, isExample: count > 1)
+        }
+        func difference(_ pattern: EffectPattern?) -> String? {
+            pattern.flatMap { nearMisses[$0] }.map(texts.nearMiss)
+        }
+        let source = fact.sources.first.map { words($0, among: fact.sources.count) }
+        let effect = fact.effect.map { words($0, among: fact.signs.count) }
         if let field = fact.references.first(where: { view.value(of: $0) == nil }) {
             return .init(expected: effect ?? texts.shownOutput, found: texts.noValue(field))
         }
         if !isDue(fact, holds: held.contains) {
             return .init(expected: texts.goalsAboveFirst, found: texts.goalAboveIsOpen)
         }
-        let caused = effect.map { effect in
-            source.map { texts.effect(effect, causedBy: $0) } ?? effect
-        }
-        let expected = caused ?? source.map(texts.shownOutput(of:)) ?? texts.shownOutput
+        let expected = effect ?? source.map(texts.shownOutput(of:)) ?? texts.shownOutput
         if let command = lapses[fact] {
             return .init(expected: expected, found: texts.lapsed(by: command))
         }
-        if doers[fact] != nil {
+        // The source of an effect is of interest only once the effect has come from another one.
+        if doers[fact] != nil, let source {
             return .init(
-                expected: expected,
-                found: nearMisses[fact].map(texts.nearMiss) ?? texts.otherCause)
+                expected: texts.effect(expected, causedBy: source),
+                found: difference(fact.sources.first) ?? texts.otherCause)
         }
         if effect != nil || source != nil && asked[fact] == nil {
             return .init(
                 expected: expected,
-                found: nearMisses[fact].map(texts.nearMiss)
+                found: difference(fact.effect ?? fact.sources.first)
                     ?? texts.noSuchEffect(isOrdered: fact.isOrdered))
         }
         return .init(
@@ -153,7 +154,9 @@ struct FactSheet {
     mutating func forgetNearMisses() { nearMisses = [:] }
 
     /// Whether a command came near to `fact`.
-    func hasNearMiss(of fact: Fact) -> Bool { nearMisses[fact] != nil }
+    func hasNearMiss(of fact: Fact) -> Bool {
+        [fact.effect, fact.sources.first].contains { $0.flatMap { nearMisses[$0] } != nil }
+    }
 
     private func isDue(_ fact: Fact, holds: (StateCondition) -> Bool) -> Bool {
         guard fact.isOrdered, let step else { return true }
@@ -172,7 +175,7 @@ struct FactSheet {
         noteQuestions(of: turn, for: fact, within: within, in: view)
         for sign in fact.signs {
             if case .did(let pattern) = sign {
-                let places = places(of: pattern, for: fact, in: turn, within, view)
+                let places = places(of: pattern, in: turn, within, view)
                 guard fact.isEffect, !fact.sources.isEmpty else {
                     if let place = places.first { return place }
                     continue
@@ -198,15 +201,10 @@ struct FactSheet {
     }
 
     private mutating func places(
-        of pattern: EffectPattern, for fact: Fact, in turn: Turn, _ within: Range<Int>,
-        _ view: any ClusterView
+        of pattern: EffectPattern, in turn: Turn, _ within: Range<Int>, _ view: any ClusterView
     ) -> [Int] {
         let match = pattern.match(turn.record, within: within, in: view)
-        if match.places.isEmpty, let difference = match.nearMiss,
-            fact.signs[0] == .did(pattern) || fact.sources.first == pattern
-        {
-            nearMisses[fact] = difference
-        }
+        if match.places.isEmpty, let nearMiss = match.nearMiss { nearMisses[pattern] = nearMiss }
         return match.places
     }
 
@@ -220,7 +218,7 @@ struct FactSheet {
         }
         for source in fact.sources {
             runs.formUnion(
-                turn.answers(at: places(of: source, for: fact, in: turn, within, view), to: source))
+                turn.answers(at: places(of: source, in: turn, within, view), to: source))
         }
         if !runs.isEmpty { asked[fact, default: []].formUnion(runs) }
         guard asked[fact] != nil, !fact.values.isEmpty, !received.contains(fact) else { return }

@@ -8,23 +8,28 @@ extension Texts {
     private static let longestValue = 100
 
     /// What a goal expects. It `isExample` if the goal can be reached in other ways, too.
-    func effect(_ pattern: EffectPattern, isExample: Bool) -> String {
+    ///
+    /// The values that it excludes concern few learners, so it names only those of `missing`, which a command has had.
+    func effect(_ pattern: EffectPattern, missing: EffectPattern.Condition?, isExample: Bool)
+        -> String
+    {
         words(for: pattern.kind)
-            + listed(pattern.conditions.map { field($0.field, alternatives(of: $0)) })
+            + listed(pattern.conditions.filter { !$0.isNegated || $0 == missing })
             + (isExample ? pick(", or an equivalent", "，或等效的做法") : "")
     }
 
     /// What a guard expects.
     func noEffect(_ pattern: EffectPattern) -> String {
-        pick("no command that causes ", "没有命令引起") + effect(pattern, isExample: false)
+        pick("no command that causes ", "没有命令引起") + words(for: pattern.kind)
+            + listed(pattern.conditions)
     }
 
-    /// What was found in place of an effect: one that has only `difference` wrong.
-    func nearMiss(_ difference: EffectPattern.Condition) -> String {
+    /// What was found in place of an effect.
+    func nearMiss(_ nearMiss: EffectPattern.NearMiss) -> String {
         let value = spelled(
-            String(difference.value.prefix(Self.longestValue)).replacing("\n", with: ", "))
-        return pick("one that differs in one point", "只有一处不同")
-            + listed([field(difference.field, value)])
+            String(nearMiss.found.value.prefix(Self.longestValue)).replacing("\n", with: ", "))
+        return pick("one that differs in this point", "有，但这一点不同")
+            + inBrackets([field(nearMiss.found.field, value)])
     }
 
     /// A pattern, in which `*` stands for any text, as a reader would write it.
@@ -40,7 +45,17 @@ extension Texts {
         }
     }
 
-    private func listed(_ fields: [String]) -> String {
+    /// Names each field once, with all its conditions.
+    private func listed(_ conditions: [EffectPattern.Condition]) -> String {
+        let fields = conditions.map(\.field)
+        return inBrackets(
+            fields.enumerated().filter { fields.firstIndex(of: $1) == $0 }.map { _, name in
+                let values = conditions.filter { $0.field == name }.map(alternatives)
+                return field(name, values.joined(separator: pick(", and ", "，并且")))
+            })
+    }
+
+    private func inBrackets(_ fields: [String]) -> String {
         fields.isEmpty
             ? ""
             : pick(" (\(fields.joined(separator: "; ")))", "（\(fields.joined(separator: "；"))）")
@@ -53,13 +68,14 @@ extension Texts {
     private func alternatives(of condition: EffectPattern.Condition) -> String {
         var all = condition.value.parts(between: "|", omittingEmpty: true).map(wildcard)
         if condition.value.parts(between: "|").contains("") { all.append(pick("empty", "空")) }
-        if all.count > Self.mostAlternatives {
-            all = all.prefix(Self.mostAlternatives - 1) + [pick("similar", "类似的值")]
+        // Several patterns are usually spellings of the first one. A learner needs to see all that are excluded.
+        let isPattern = condition.value.contains("*")
+        if all.count > (isPattern ? 1 : Self.mostAlternatives), !condition.isNegated {
+            all = all.prefix(isPattern ? 1 : Self.mostAlternatives - 1) + [pick("similar", "类似的值")]
         }
         let last = all.popLast() ?? ""
         let list =
             all.isEmpty ? last : all.joined(separator: pick(", ", "、")) + pick(" or ", " 或 ") + last
-        let isPattern = condition.value.contains("*")
         return condition.isNegated
             ? pick(isPattern ? "any, unless it " : "not ", isPattern ? "任意，除非它" : "不是 ") + list
             : list
