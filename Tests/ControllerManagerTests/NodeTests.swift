@@ -95,6 +95,28 @@ struct NodeTests {
         #expect(cluster.refusals == [])
     }
 
+    @Test("a terminating pod on a node that does not answer stays until the node is out of service")
+    func outOfService() throws {
+        let cluster = try TestCluster()
+        try cluster.run { cluster in
+            try await cluster.simulation.sleep(for: .seconds(1))
+            var pod = Pod(namespace: "default", name: "web")
+            pod.value["spec"] = TestCluster.template("web")["spec"]
+            pod.spec.nodeName = "node-3"
+            try await cluster.admin.create(pod)
+            cluster.living.value = ["node-1", "node-2"]
+            try await cluster.simulation.sleep(for: .minutes(10))
+            #expect(try await cluster.pods().map(\.metadata.isBeingDeleted) == [true])
+
+            var node: Node = try await cluster.admin.get(name: "node-3")
+            node.spec.taints.append(
+                Taint(key: "node.kubernetes.io/out-of-service", effect: "NoExecute"))
+            try await cluster.admin.update(node)
+            #expect(try await cluster.eventually { try await cluster.pods().isEmpty })
+        }
+        #expect(cluster.refusals == [])
+    }
+
     @Test("in a zone of which most is gone, nodes lose their pods slowly or not at all")
     func zones() {
         #expect(ZoneEvictions.state(ready: 1, notReady: 2) == .normal)

@@ -3,7 +3,7 @@ import Client
 import Simulation
 
 /// The pod garbage collector: deletes pods whose node is gone, terminating pods that never got a
-/// node, and the oldest finished pods when there are too many.
+/// node or whose node is out of service, and the oldest finished pods when there are too many.
 ///
 /// Upstream: kubernetes pkg/controller/podgc/gc_controller.go.
 struct PodGarbageCollector: Sendable {
@@ -31,9 +31,16 @@ struct PodGarbageCollector: Sendable {
                     if pod.metadata.isBeingDeleted { await remove(pod) }
                     continue
                 }
-                guard informers.nodes.get(name: node) == nil else { continue }
+                if let node = informers.nodes.get(name: node) {
+                    if pod.metadata.isBeingDeleted, Self.isOutOfService(node) {
+                        await remove(await fail(pod, with: [:]))
+                    }
+                    continue
+                }
                 missing.insert(node)
-                if suspects.contains(node) { await remove(await fail(pod)) }
+                guard suspects.contains(node) else { continue }
+                let condition = Disruption.collection.patch(of: pod, at: client.simulation.now)
+                await remove(await fail(pod, with: condition))
             }
             suspects = missing
         }
@@ -51,10 +58,16 @@ struct PodGarbageCollector: Sendable {
         return Array(ended.sorted { rank($0) < rank($1) }.prefix(ended.count - threshold))
     }
 
+    /// With this taint, an administrator promises that a node which does not answer has stopped its pods.
+    private static func isOutOfService(_ node: Node) -> Bool {
+        node.status[condition: "Ready"]?.status != "True"
+            && node.spec.taints.contains { $0.key == "node.kubernetes.io/out-of-service" }
+    }
+
     /// Marks the pod Failed for clients that wait for it to end, since no kubelet will do so.
-    private func fail(_ pod: Pod) async -> Pod {
+    private func fail(_ pod: Pod, with changes: Value) async -> Pod {
         if pod.isTerminal { return pod }
-        var patch = Disruption.collection.patch(of: pod, at: client.simulation.now)
+        var patch = changes
         patch["status"]["phase"] = "Failed"
         let name = pod.namespacedName
         do {
