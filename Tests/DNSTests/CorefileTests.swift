@@ -52,11 +52,19 @@ struct CorefileTests {
             ),
             (".:53 {\n    errors\n", ":2 - Error during parsing: Unexpected EOF"),
             (".:53 {\n    forward . nowhere\n}", "not an IP address or file: \"nowhere\""),
+            (".:53 {\n    forward . tls://9.9.9.9\n}", "tls:// is not supported by Kubarium"),
             (".:53 {\n    template IN A\n}", "plugin/template: is not supported by Kubarium"),
         ])
     func mistakes(_ text: String, _ problem: String) {
         let error = #expect(throws: CorefileError.self) { try blocks(text) }
         #expect(error?.description.hasSuffix(problem) == true)
+    }
+
+    @Test("a server of forward may have the scheme dns://")
+    func scheme() throws {
+        let block = try blocks(".:53 {\n forward . dns://10.0.0.9 10.0.0.9:53\n}").first
+        let server = Endpoint(IPv4Address("10.0.0.9")!, 53)
+        #expect(block?.forwards.map(\.servers) == [[server, server]])
     }
 
     @Test("a table of hosts knows its names, and passes on others if told to")

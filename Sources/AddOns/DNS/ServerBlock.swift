@@ -193,8 +193,10 @@ struct ServerBlock: Sendable {
         }
         var forward = Forward(zone: DNSName(directive.arguments[0]).lowercased, servers: [])
         for target in directive.arguments.dropFirst() {
-            if let server = Endpoint(nameServer: target) {
+            if let server = Endpoint(nameServer: String(target.trimmingPrefix("dns://"))) {
                 forward.servers.append(server)
+            } else if target.hasPrefix("tls://") {
+                throw CorefileError(plugin: directive.name, "tls:// is not supported by Kubarium")
             } else if let text = read(target) {
                 forward.servers += text.split(separator: "\n").compactMap { line in
                     let words = line.split(separator: " ")
