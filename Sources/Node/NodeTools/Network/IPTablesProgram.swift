@@ -31,6 +31,8 @@ struct IPTablesProgram: Applet {
             while let word = rest.popFirst() {
                 if word == "-t" || word == "--table" {
                     table = rest.popFirst() ?? ""
+                } else if let option = ["-t", "--table="].first(where: word.hasPrefix) {
+                    table = String(word.dropFirst(option.count))
                 } else if word.hasPrefix("--line") {
                     isNumbered = true
                 } else if let letter = Self.long[word] {
@@ -57,6 +59,9 @@ struct IPTablesProgram: Applet {
         let chains = line.words.first.map { [$0] } ?? text.chains
         guard command == "N" || table.chains[chains[0]] != nil else {
             throw AppletFailure("No chain/target/match by that name.")
+        }
+        if "FNX".contains(command), line.words.count > 1 {
+            throw AppletFailure.unsupported("the argument \(line.words[1])")
         }
         switch command {
         case "L":

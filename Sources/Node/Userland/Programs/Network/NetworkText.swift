@@ -1,6 +1,7 @@
 import Encoding
 import Machine
 package import PodNetwork
+import Simulation
 
 /// The interfaces and routes of a network namespace, as `ip`, `bridge`, `route` and `ifconfig` print them.
 ///
@@ -11,7 +12,12 @@ package struct NetworkText {
     /// The texts for `namespace`.
     package init(_ namespace: NetworkNamespace) { self.namespace = namespace }
 
+    /// Runs a program that only prints `lines`, as the real one does with the options `-a` and `-n`.
     static func show(_ lines: (NetworkText) -> [String], _ call: Call) async throws -> Int32 {
+        let others = call.arguments.filter { !["-a", "-n"].contains($0) }
+        if !others.isEmpty {
+            call.simulation.gaps.note(.setting(others.joined(separator: " "), owner: call.name))
+        }
         try await call.print(lines(NetworkText(call.process.network)))
         return 0
     }
