@@ -94,4 +94,12 @@ struct ProfileTests {
     func refusals(_ text: String, _ message: String) {
         #expect { try window(text) } throws: { "\($0)".contains(message) }
     }
+
+    @Test("etcdctl does not wait for an endpoint whose machine is off")
+    func silentEndpoint() throws {
+        let open = try OpenLab(head: "profile: ha", "goal: pod/web is there\nname: A")
+        open.window.type("power off cp1; sleep 15")
+        let shown = open.window.type("timeout 5 etcdctl member list | wc -l")
+        #expect(shown.hasPrefix("3\n"), "\(shown)")
+    }
 }

@@ -45,11 +45,16 @@ struct EtcdDialer: Sendable {
     /// DER of the CAs that it trusts; nil if it takes any server.
     var authorities: [[UInt8]]? = []
 
+    /// How gRPC begins its message about a connection that could not be opened.
+    static func dialing(_ hostAndPort: String) -> String {
+        "transport: Error while dialing: dial tcp \(hostAndPort): "
+    }
+
     /// The etcd at `HOST:PORT`, and what it calls this client. **Throws** gRPC's words.
     func dial(_ hostAndPort: String, usesTLS: Bool) throws(ClusterError) -> (
         port: EtcdPort, caller: String?
     ) {
-        let dialing = "transport: Error while dialing: dial tcp \(hostAndPort): "
+        let dialing = Self.dialing(hostAndPort)
         guard let address = ServerAddress("https://" + hostAndPort),
             let remote = address.endpoint(in: process.files)
         else { throw ClusterError(dialing + "lookup failed: no such host") }

@@ -50,6 +50,10 @@ package struct EtcdctlProgram: Program {
         dialer.authorities = takesAny ? nil : try pem(endpoint.cacert, process)
         dialer.chain = try pem(endpoint.cert, process)
         if let remote = ServerAddress(endpoint.hostAndPort)?.endpoint(in: process.files) {
+            // The real client dials all endpoints at once, so a machine that does not answer holds up no other.
+            if !cluster.isOfRelease3.value, Self.isSilent(remote, for: process) {
+                throw .unreachable(EtcdDialer.dialing(endpoint.hostAndPort) + "i/o timeout")
+            }
             // The connection takes its time; `dial` says what has become of it.
             try? await process.network.connect(to: remote).close()
         }
@@ -59,6 +63,11 @@ package struct EtcdctlProgram: Program {
             return caller.map { port.service.acting(as: EtcdCaller(commonName: $0)) }
                 ?? port.service
         } catch { throw .unreachable(error.description) }
+    }
+
+    private static func isSilent(_ remote: PodNetwork.Endpoint, for process: Process) -> Bool {
+        do { _ = try process.network.offer(at: remote) } catch { return error == .timedOut }
+        return false
     }
 
     /// The endpoint's scheme decides; without one, whether there are files for TLS.
