@@ -24,7 +24,7 @@ package struct KubectlEnvironment: Sendable {
     package var host: (any KubectlHost)?
     /// Shared by the commands of one cluster.
     package var memory: KubectlMemory
-    /// Whether it replays work of releases 1 to 3, whose kubectl took a workload's first running pod, even if that was not ready.
+    /// Whether it replays work of releases 1 to 3, whose outputs must stay as they were.
     package var isOfRelease3 = false
 
     package init(

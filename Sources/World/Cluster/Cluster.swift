@@ -56,7 +56,7 @@ package final class Cluster: Sendable {
     let kubectlMemory: KubectlMemory
     /// The Internet, as far as there is one.
     let outside: OutsideWorld
-    /// Whether it replays work of releases 1 to 3, with their charts and with their kubectl's choice of a workload's pod.
+    /// Whether it replays work of releases 1 to 3, with their charts and their kubectl.
     package let isOfRelease3: Confined<Bool>
     /// Woken when the control plane's etcd has started.
     let etcdStarts: WaitQueue

@@ -72,7 +72,7 @@ enum KubectlRollout {
             defer { stream.stop() }
             while true {
                 try requireRevision(object, invocation)
-                let progress = try RolloutProgress(info, object)
+                let progress = try RolloutProgress(info, object, invocation.environment)
                 try await invocation.print(progress.message + "\n")
                 if progress.isDone || !invocation.flags.bool("watch", default: true) { return }
                 let event: WatchEvent?
@@ -158,15 +158,23 @@ private struct RolloutProgress {
     var message: String
     var isDone = false
 
-    init(_ info: ResourceInfo, _ object: Value) throws(KubectlError) {
+    init(_ info: ResourceInfo, _ object: Value, _ environment: KubectlEnvironment)
+        throws(KubectlError)
+    {
         let (spec, status) = (object["spec"], object["status"])
         func count(_ name: String) -> Int { status[name].int ?? 0 }
         let kind = info.mapping.kind
+        // Releases 1 to 3 did not look at the strategy, and had another name for a StatefulSet.
+        let strategy = environment.isOfRelease3 ? nil : spec["updateStrategy"]
+        let set = environment.isOfRelease3 ? "stateful set" : "statefulset"
+        guard strategy["type"] != "OnDelete" else {
+            throw .message("rollout status is only available for RollingUpdate strategy type")
+        }
         guard (object["metadata"]["generation"].int ?? 0) <= count("observedGeneration") else {
             message =
                 kind == "Deployment"
                 ? "Waiting for deployment spec update to be observed..."
-                : "Waiting for \(kind == "DaemonSet" ? "daemon" : "stateful") set spec update to be observed..."
+                : "Waiting for \(kind == "DaemonSet" ? "daemon set" : set) spec update to be observed..."
             return
         }
         switch kind {
@@ -213,6 +221,15 @@ private struct RolloutProgress {
             let wanted = spec["replicas"].int ?? 1
             if count("readyReplicas") < wanted {
                 message = "Waiting for \(wanted - count("readyReplicas")) pods to be ready..."
+            } else if let rolling = strategy["rollingUpdate"] {
+                let (updated, due) = (
+                    count("updatedReplicas"), wanted - (rolling["partition"].int ?? wanted)
+                )
+                isDone = updated >= due
+                message =
+                    isDone
+                    ? "partitioned roll out complete: \(updated) new pods have been updated..."
+                    : "Waiting for partitioned roll out to finish: \(updated) out of \(due) new pods have been updated..."
             } else if status["updateRevision"] != status["currentRevision"] {
                 message =
                     "waiting for statefulset rolling update to complete \(count("updatedReplicas")) pods at revision \(status["updateRevision"].string ?? "")..."
