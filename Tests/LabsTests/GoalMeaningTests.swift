@@ -66,6 +66,36 @@ struct GoalMeaningTests {
         #expect((open.step == nil) == counts)
     }
 
+    @Test("a job in the background can make the change that a goal asks for")
+    func changeByJob() throws {
+        let open = try OpenLab("goal: did change verb=created kind=ConfigMap\nname: Create one")
+        open.window.type("(sleep 3; \(Self.tea)) &", "sleep 10")
+        #expect(open.step == nil && open.points == 1)
+    }
+
+    @Test(
+        "check says how the nearest effect differs, and shows a value for each reference",
+        arguments: [
+            ("request verb=create sends=data.stock=5", "(field in the request: no data.stock)"),
+            ("change kind=ConfigMap sets=data.price=12", "(new value: data.price=10)"),
+            ("request resource=configmaps verb=create body!=*price*", "this point (body: {"),
+            ("connect to=${endpoints/kubernetes .subsets[0].addresses[*].ip}:1", "192.168.2.204:1"),
+        ])
+    func difference(_ effect: String, _ said: String) throws {
+        let open = try OpenLab("goal: did \(effect)\nname: Do it")
+        open.window.labSession.columns = { 300 }
+        open.window.type(Self.tea, "kubectl get configmap tea")
+        let shown = open.window.type("check")
+        #expect(shown.contains(said), "\(shown)")
+    }
+
+    @Test("a number in a word is an answer for a value that has quotes")
+    func quotedNumber() throws {
+        let open = try OpenLab("goal: find \"0\"\nname: Find it")
+        open.window.type("kubectl get ns -o name", "answer zero")
+        #expect(open.step == nil)
+    }
+
     @Test("a value without a line end counts although the next output joins it")
     func joined() throws {
         let open = try OpenLab("goal: find Active\nname: Find the phase")

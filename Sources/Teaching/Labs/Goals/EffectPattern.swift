@@ -90,16 +90,18 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
         var isCostly: Bool { value.contains("${") || [.output, .sends].contains(field) }
 
         /// What an effect has in its place. Of many `PATH=VALUE` lines, only those that it names are of interest.
+        /// If there is no such line, the result is the negated path.
         func missed(by found: String) -> Condition {
-            guard [.sends, .raft].contains(field) else {
+            guard [.sends, .sets, .raft].contains(field) else {
                 return Condition(field: field, isNegated: false, value: found)
             }
             let paths = value.parts(between: "|").map { String($0.prefix { $0 != "=" }) }
             let named = found.parts(between: "\n").filter { line in
                 paths.contains { line.fits(wildcard: $0 + "=*") }
             }
-            let shown = named.isEmpty ? paths.prefix(1).map { $0 + "=" } : named
-            return Condition(field: field, isNegated: false, value: shown.joined(separator: "\n"))
+            let shown = named.isEmpty ? Array(paths.prefix(1)) : named
+            return Condition(
+                field: field, isNegated: named.isEmpty, value: shown.joined(separator: "\n"))
         }
 
         /// Its alternatives with the values of their references; none while an object is missing.
@@ -175,13 +177,18 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
     struct NearMiss {
         let wanted: Condition
         let found: Condition
+
+        /// The later of two, unless only the earlier one has fitted in all that is not excluded.
+        func after(_ earlier: NearMiss?) -> NearMiss {
+            if let earlier, earlier.wanted.isNegated, !wanted.isNegated { earlier } else { self }
+        }
     }
 
     /// What a search among a command's effects has found.
     struct Match {
         /// Of the effects that fit, in the record's `sequence`.
         var places: [Int] = []
-        /// Of the last effect that nearly fits.
+        /// Of the effect that has come nearest to fitting.
         var nearMiss: NearMiss?
     }
 
@@ -226,7 +233,8 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
                 || wrong.count == 1 && conditions.count > 1 && !kind.subject.contains(first.field)
             {
                 match.nearMiss = NearMiss(
-                    wanted: first, found: first.missed(by: values[first.field] ?? ""))
+                    wanted: first, found: first.missed(by: values[first.field] ?? "")
+                ).after(match.nearMiss)
             }
         }
         return match

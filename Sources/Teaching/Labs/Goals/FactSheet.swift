@@ -204,7 +204,9 @@ struct FactSheet {
         of pattern: EffectPattern, in turn: Turn, _ within: Range<Int>, _ view: any ClusterView
     ) -> [Int] {
         let match = pattern.match(turn.record, within: within, in: view)
-        if match.places.isEmpty, let nearMiss = match.nearMiss { nearMisses[pattern] = nearMiss }
+        if match.places.isEmpty, let nearMiss = match.nearMiss {
+            nearMisses[pattern] = nearMiss.after(nearMisses[pattern])
+        }
         return match.places
     }
 

@@ -28,8 +28,9 @@ extension Texts {
     func nearMiss(_ nearMiss: EffectPattern.NearMiss) -> String {
         let value = spelled(
             String(nearMiss.found.value.prefix(Self.longestValue)).replacing("\n", with: ", "))
+        let found = nearMiss.found.isNegated ? pick("no \(value)", "没有 \(value)") : value
         return pick("one that differs in this point", "有，但这一点不同")
-            + inBrackets([field(nearMiss.found.field, value)])
+            + inBrackets([field(nearMiss.found.field, found)])
     }
 
     /// A pattern, in which `*` stands for any text, as a reader would write it.
@@ -66,10 +67,12 @@ extension Texts {
     }
 
     private func alternatives(of condition: EffectPattern.Condition) -> String {
-        var all = condition.value.parts(between: "|", omittingEmpty: true).map(wildcard)
-        if condition.value.parts(between: "|").contains("") { all.append(pick("empty", "空")) }
+        // The first of a reference's values serves as an example. Its `*` is no pattern.
+        let value = condition.value.replacing("[*]", with: "[0]")
+        var all = value.parts(between: "|", omittingEmpty: true).map(wildcard)
+        if value.parts(between: "|").contains("") { all.append(pick("empty", "空")) }
         // Several patterns are usually spellings of the first one. A learner needs to see all that are excluded.
-        let isPattern = condition.value.contains("*")
+        let isPattern = value.contains("*")
         if all.count > (isPattern ? 1 : Self.mostAlternatives), !condition.isNegated {
             all = all.prefix(isPattern ? 1 : Self.mostAlternatives - 1) + [pick("similar", "类似的值")]
         }

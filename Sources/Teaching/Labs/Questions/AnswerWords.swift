@@ -108,7 +108,7 @@ struct AnswerWords {
         }
         // "Not one" is no number but 0.
         let isNone =
-            (words.contains(where: Self.nothing.contains) || text.contains("都不"))
+            (words.contains(where: Self.nothing.contains) || text.contains(/[都也]不/))
             && amounts.allSatisfy { Amount("1").map($0.equals) == true }
         guard let amount = isNone ? Amount("0") : amounts.count == 1 ? amounts[0] : nil else {
             return nil
@@ -128,7 +128,10 @@ struct AnswerWords {
     /// Whether it states `value` as `means` does, or is that number in a word, such as `zero`.
     func states(_ value: String) -> Bool {
         means(AnswerWords(value), among: [])
-            || isOneValue && Amount(value).map { amount?.equals($0) == true } == true
+            || isOneValue
+                && Amount(AnswerWords(value).words.joined(separator: " ")).map {
+                    amount?.equals($0) == true
+                } == true
     }
 
     /// Whether it states `value`, in whichever sentence: without a doubt, a second name, or one of `rivals`.
