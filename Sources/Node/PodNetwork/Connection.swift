@@ -40,7 +40,12 @@ package final class Connection: ByteSource, ByteSink, PassageCarrier {
     /// The next bytes; nil at the end of the stream or after a reset.
     package func read(upTo limit: Int = .max) async throws(CancellationError) -> [UInt8]? {
         while let segment = try await inbound.next(upTo: limit) {
-            if case .bytes(let bytes) = segment { return bytes }
+            switch segment {
+            case .bytes(let bytes): return bytes
+            // A server without TLS gets the start of a TLS record, and refuses it like any other malformed line.
+            case .handshake(.clientHello): return Array("\u{16}\u{3}\u{1}\n".utf8.prefix(limit))
+            case .handshake: continue
+            }
         }
         return nil
     }
