@@ -323,6 +323,7 @@ struct NamedGoalTests {
         let said = open.window.type(look)
         #expect(said.contains("/no/report") && !said.contains("##"), "\(said)")
         #expect(open.window.type("cat notes; " + look).contains("## there is no file notes"))
+        #expect(open.window.type("cd /notes").contains("## there is no file /notes "))
     }
 
     @Test("at a terminal, the stamp comes first, and empty lines separate verdict, lesson and task")

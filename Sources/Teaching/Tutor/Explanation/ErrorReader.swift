@@ -126,10 +126,11 @@ struct ErrorReader {
         }
         let missing = ": No such file or directory"
         guard line.hasSuffix(missing) else { return nil }
-        // Most programs quote the name; sed puts it behind its words, and bash behind its own name.
+        // Most programs quote the name; sed puts it behind its words, and bash behind its own name and a builtin's.
         let name =
             between(line, " '", "'") ?? between(line, "can't read ", missing)
-            ?? between(line, "can't cd to ", missing) ?? between(line, ": ", missing)
+            ?? between(line, "can't cd to ", missing)
+            ?? between(line, ": ", missing)?.parts(between: ": ").last
         guard let name, !isQuoted(name) else { return nil }
         return .noSuchFile(name, near: nearest(name, Array(attempt.labFiles.keys)))
     }
