@@ -51,7 +51,7 @@ package struct EtcdctlProgram: Program {
         dialer.chain = try pem(endpoint.cert, process)
         if let remote = ServerAddress(endpoint.hostAndPort)?.endpoint(in: process.files) {
             // The real client dials all endpoints at once, so a machine that does not answer holds up no other.
-            if !cluster.isOfRelease3.value, Self.isSilent(remote, for: process) {
+            if Self.isSilent(remote, for: process) {
                 throw .unreachable(EtcdDialer.dialing(endpoint.hostAndPort) + "i/o timeout")
             }
             // The connection takes its time; `dial` says what has become of it.
