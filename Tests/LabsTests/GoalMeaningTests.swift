@@ -92,7 +92,10 @@ struct GoalMeaningTests {
     @Test("a number in a word is an answer for a value that has quotes")
     func quotedNumber() throws {
         let open = try OpenLab("goal: find \"0\"\nname: Find it")
-        open.window.type("kubectl get ns -o name", "answer zero")
+        open.window.type(
+            "kubectl create cm a --from-literal=n=0; kubectl get cm a -o json | wc -l")
+        #expect(open.step != nil)
+        open.window.type("answer zero")
         #expect(open.step == nil)
     }
 
@@ -207,7 +210,7 @@ struct GoalMeaningTests {
         ])
     func apiServer(_ line: String, counts: Bool) throws {
         let open = try OpenLab(
-            head: "profile: ha",
+            head: OpenLab.highlyAvailable,
             "goal: did request resource=namespaces server=192.168.2.206:6443\nname: Ask cp3")
         open.window.type(line)
         #expect((open.step == nil) == counts)

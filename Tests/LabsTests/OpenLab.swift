@@ -10,6 +10,9 @@ import Tutor
 
 /// A lab of format 4 that is open in a window. Each of `steps` has the lines of one step, called `s1`, `s2` and so on.
 struct OpenLab {
+    /// The head of a lab with three control-plane nodes.
+    static let highlyAvailable = "profile: ha"
+
     let desk: Desk
     let lab: Lab
     let window: Desk.Window
@@ -23,6 +26,12 @@ struct OpenLab {
             "title: T\nformat: \(format)\nseed: 3\npoints: \(steps.count)\n\(head)\n\n"
                 + blocks.joined(),
             "labs/03-goals/lab.md")
+        if head == Self.highlyAvailable {
+            let profile = URL(
+                fileURLWithPath: "../../labs/profiles/ha.yaml",
+                relativeTo: URL(fileURLWithPath: #filePath))
+            try desk.write(String(contentsOf: profile, encoding: .utf8), "labs/profiles/ha.yaml")
+        }
         try desk.write("", "transcripts/03-goals.txt")
         lab = try desk.library.lab("3")
         window = try desk.window(lab: lab, hasWorkspace: false)

@@ -97,7 +97,7 @@ struct ProfileTests {
 
     @Test("etcdctl does not wait for an endpoint whose machine is off")
     func silentEndpoint() throws {
-        let open = try OpenLab(head: "profile: ha", "goal: pod/web is there\nname: A")
+        let open = try OpenLab(head: OpenLab.highlyAvailable, "goal: pod/web is there\nname: A")
         open.window.type("power off cp1; sleep 15")
         let shown = open.window.type("timeout 5 etcdctl member list | wc -l")
         #expect(shown.hasPrefix("3\n"), "\(shown)")

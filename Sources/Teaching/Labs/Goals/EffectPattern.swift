@@ -178,9 +178,10 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
         let wanted: Condition
         let found: Condition
 
-        /// The later of two, unless only the earlier one has fitted in all that is not excluded.
+        /// The later of two, unless only the earlier one has fitted in all plain fields, such as the verb.
         func after(_ earlier: NearMiss?) -> NearMiss {
-            if let earlier, earlier.wanted.isNegated, !wanted.isNegated { earlier } else { self }
+            func isClose(_ miss: NearMiss) -> Bool { miss.wanted.isNegated || miss.wanted.isCostly }
+            return if let earlier, isClose(earlier), !isClose(self) { earlier } else { self }
         }
     }
 
