@@ -95,7 +95,10 @@ struct QuizTests {
                 ["a new shell"],
                 ["restarting the shell", "anything but restarting", "no"]
             ),
-            ("answer: 0\nwrong 1: x", ["neither", "都不能", "一行也不会有"], ["one side"], ["不知道"]),
+            (
+                "answer: 0\nwrong 1: x", ["neither", "都不能", "一行也不会有"], ["one side"],
+                ["不知道", "我也不知道"]
+            ),
             (
                 "option: you\noption: a user without a name\nanswer: b | anonymous | 匿名\nwrong a: x",
                 ["b", "匿名用户", "an anonymous user"], ["you"], ["not anonymous"]

@@ -108,7 +108,7 @@ struct AnswerWords {
         }
         // "Not one" is no number but 0.
         let isNone =
-            (words.contains(where: Self.nothing.contains) || text.contains(/[都也]不/))
+            (words.contains(where: Self.nothing.contains) || text.contains(/都不|一.也不/))
             && amounts.allSatisfy { Amount("1").map($0.equals) == true }
         guard let amount = isNone ? Amount("0") : amounts.count == 1 ? amounts[0] : nil else {
             return nil
