@@ -189,17 +189,7 @@ package final class Call: Sendable {
 
     /// Everything that `source` has, as far as it fits the memory.
     func all(of source: any ByteSource) async throws -> [UInt8] {
-        guard let all = try await allThatFits(of: source) else { throw AppletFailure.outOfMemory() }
-        return all
-    }
-
-    /// The same; nil if there is more.
-    func allThatFits(of source: any ByteSource) async throws -> [UInt8]? {
-        var all: [UInt8] = []
-        while let bytes = try await source.read(upTo: .max) {
-            all += bytes
-            guard all.count <= ShellLimits.inputBytes else { return nil }
-        }
+        guard let all = try await source.allThatFits() else { throw AppletFailure.outOfMemory() }
         return all
     }
 

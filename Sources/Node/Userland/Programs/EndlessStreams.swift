@@ -25,7 +25,7 @@ extension Call {
     func contentToSumUp(_ path: String) async throws -> [UInt8] {
         guard process.machine.programs.countsEndlessLoad else { return try await content(path) }
         let source = try open(path)
-        if !(source is EndlessSource), let all = try await allThatFits(of: source) { return all }
+        if !(source is EndlessSource), let all = try await source.allThatFits() { return all }
         if source.isEndless {
             try await flush()
             try await process.work.spinInVain(until: source.waitWhileEndless)

@@ -91,6 +91,8 @@ struct ClosedFile: ByteSource, ByteSink {
 }
 
 /// An open file; writes append to it.
+///
+/// Differs: a redirection writes to its path. If a job's file is renamed or removed, the job creates it again.
 struct FileSink: ByteSink {
     let files: FileSystem
     let path: String
@@ -125,6 +127,18 @@ struct EndlessSource: ByteSource {
     }
 }
 
+extension ByteSource {
+    /// Everything up to the end; nil if that is more than fits the memory.
+    func allThatFits() async throws -> [UInt8]? {
+        var all: [UInt8] = []
+        while let bytes = try await read(upTo: .max) {
+            all += bytes
+            guard all.count <= ShellLimits.inputBytes else { return nil }
+        }
+        return all
+    }
+}
+
 extension Process {
     private static let inputPaths = ["/dev/stdin", "/proc/self/fd/0"]
 
@@ -154,12 +168,10 @@ extension Process {
     /// The same for a path that may also be `/dev/stdin`. An interrupted read gives nothing.
     func readFileOrInput(_ path: String) async throws(FileError) -> [UInt8] {
         guard Self.inputPaths.contains(resolve(path)) else { return try readFile(path) }
-        var all: [UInt8] = []
-        while let bytes = try? await input.read(upTo: .max) {
-            all += bytes
-            guard all.count <= ShellLimits.inputBytes else { throw .noSpace }
-        }
-        return Task.isCancelled ? [] : all
+        let all: [UInt8]?
+        do { all = try await input.allThatFits() } catch { return [] }
+        guard let all else { throw .noSpace }
+        return all
     }
 
     /// Opens a file for writing, made if need be; emptied unless `appends`.

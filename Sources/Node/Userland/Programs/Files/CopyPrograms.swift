@@ -182,12 +182,10 @@ struct CopyProgram: Applet {
             try await FilePrograms.makeDirectories(folder, call, isVerbose: false)
         }
         return try await call.forEachTarget(options) { source, target in
-            let bytes =
-                source == "/dev/stdin"
-                ? try await call.content("-")
-                : try call.attempt("\(call.cannot) stat '\(source)'") { () throws(FileError) in
-                    try call.process.readFile(source)
-                }
+            let bytes: [UInt8]
+            do throws(FileError) { bytes = try await call.process.readFileOrInput(source) } catch {
+                throw AppletFailure("\(call.cannot) stat '\(source)': \(error.text)")
+            }
             try call.replace(target, with: bytes)
             try finish(target)
             if options.has("v") { try await call.print("'\(source)' -> '\(target)'") }
