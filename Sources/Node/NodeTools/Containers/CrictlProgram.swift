@@ -14,7 +14,7 @@ struct CrictlProgram: Applet {
         COMMAND
           ps [-a] [-q] [--name TEXT] [--pod ID] [--namespace NAME] [--state STATE] [-o json|yaml]
           pods [-q] [--name TEXT] [--namespace NAME] | stopp ID | rmp ID
-          logs [-f] [--tail N] ID | exec [-it] ID COMMAND | inspect ID | stop ID | rm ID
+          logs [-f] [-p] [--tail N] ID | exec [-it] ID COMMAND | inspect ID | stop ID | rm ID
           images [-q] | pull IMAGE | rmi IMAGE | rmi --prune | stats | info | version
         """
 
@@ -27,10 +27,12 @@ struct CrictlProgram: Applet {
         guard let verb = global.operands.first else {
             throw AppletFailure("", status: global.has("h") ? 0 : 1, showsUsage: true)
         }
+        let isLogs = verb == "logs"
         let options = try Options(
-            Array(global.operands.dropFirst()), "aqfitN:p:S:s:T:Po:",
+            Array(global.operands.dropFirst()), "aqfitN:S:s:T:Po:" + (isLogs ? "p" : "p:"),
             long: [
-                "all": "a", "quiet": "q", "follow": "f", "force": "f", "name": "N", "pod": "p",
+                "all": "a", "quiet": "q", "follow": "f", "force": "f", "name": "N",
+                (isLogs ? "previous" : "pod"): "p",
                 "namespace": "S", "state": "s", "tail": "T", "prune": "P", "output": "o",
             ],
             stopsAtOperand: verb == "exec")
@@ -97,7 +99,10 @@ struct CrictlProgram: Applet {
         async throws
     {
         switch verb {
-        case "logs": try await showLog(of: runtime.container(withPrefix: operand), options, call)
+        case "logs":
+            let container = try runtime.container(withPrefix: operand)
+            try await showLog(
+                of: options.has("p") ? predecessor(of: container) : container, options, call)
         case "inspect":
             try await print(description(of: runtime.container(withPrefix: operand)), options, call)
         case "stop", "rm":
@@ -138,6 +143,21 @@ struct CrictlProgram: Applet {
             runtime.removeImage(image.image)
             try await call.print("Deleted: \(image.image)")
         }
+    }
+
+    /// The attempt before `container` in the same pod.
+    private func predecessor(of container: CRI.ContainerStatus) throws -> CRI.ContainerStatus {
+        var before = container
+        before.attempt -= 1
+        let path = runtime.logPath(of: before)
+        guard
+            let found = runtime.containers(ofPod: nil).first(where: {
+                runtime.logPath(of: $0) == path
+            })
+        else {
+            throw CRI.Failure(.unknown, "previous terminated container \(container.name) not found")
+        }
+        return found
     }
 
     private func showLog(of container: CRI.ContainerStatus, _ options: Options, _ call: Call)

@@ -6,7 +6,7 @@ import Userland
 /// `systemctl`: starts, stops and shows the services of a host.
 struct SystemctlProgram: Applet {
     static let usage = """
-        status|start|stop|restart|reload|enable|disable|cat|is-active|is-enabled UNIT...
+        status|start|stop|restart|reload|reload-or-restart|enable|disable|cat|is-active|is-enabled UNIT...
                systemctl daemon-reload|list-units|reboot|poweroff
         """
 
@@ -32,8 +32,7 @@ struct SystemctlProgram: Applet {
             try await call.printTable(["UNIT\tLOAD\tACTIVE\tSUB\tDESCRIPTION"] + rows, padding: 1)
         case "reboot", "poweroff": return try await call.process.launch([verb]).wait()
         case "status", "start", "stop", "restart", "reload", "enable", "disable", "cat",
-            "is-active",
-            "is-enabled":
+            "is-active", "is-enabled", "reload-or-restart":
             guard options.operands.count > 1 else {
                 throw AppletFailure("name a unit, such as kubelet", showsUsage: true)
             }
@@ -87,6 +86,8 @@ struct SystemctlProgram: Applet {
                 return try await run(verb == "enable" ? "start" : "stop", name, options, call)
             }
         case "reload": return try await reload(name, service, call)
+        case "reload-or-restart" where Self.checks[name] != nil && service.phase == .running:
+            return try await reload(name, service, call)
         default:
             if verb != "start" { await services.stop(name) }
             if verb != "stop" { services.start(name) }

@@ -7,7 +7,7 @@ enum CreateAccess {
     static let specs: [CommandSpec] = [
         CreateGenerators.generator(
             "namespace", aliases: ["ns"], summary: "Create a namespace with the specified name",
-            resource: "namespaces", flags: [], failure: nil
+            resource: "namespaces", isNamespaced: false, flags: [], failure: nil
         ) { (name, _) async throws(KubectlError) in
             var object = CreateGenerators.object("v1", "Namespace", name)
             object["spec"] = [:]
@@ -82,6 +82,7 @@ enum CreateAccess {
         CreateGenerators.generator(
             name, summary: "Create a \(kind == "Role" ? "role with single rule" : "cluster role")",
             resource: "\(name)s.\(group)",
+            isNamespaced: kind == "Role",
             flags: kind == "ClusterRole" ? ruleFlags + clusterRuleFlags : ruleFlags,
             failure: nil
         ) { (given, invocation) async throws(KubectlError) in
@@ -165,6 +166,7 @@ enum CreateAccess {
             summary:
                 "Create a \(kind == "RoleBinding" ? "role binding" : "cluster role binding") for a particular role",
             resource: "\(name)s.\(group)",
+            isNamespaced: kind == "RoleBinding",
             flags: kind == "RoleBinding" ? subjectFlags + [.string("role")] : subjectFlags,
             failure: "failed to create \(name): "
         ) { (given, invocation) async throws(KubectlError) in

@@ -12,7 +12,8 @@ enum CreateGenerators {
     ///
     /// `failure` is put before the server's words; nil passes its answer on as it is.
     static func generator(
-        _ name: String, aliases: [String] = [], summary: String, resource: String, flags: [Flag],
+        _ name: String, aliases: [String] = [], summary: String, resource: String,
+        isNamespaced: Bool = true, flags: [Flag],
         required: [String] = [], failure: String?,
         make: @escaping @Sendable (String, Invocation) async throws(KubectlError) -> Value
     ) -> CommandSpec {
@@ -31,14 +32,23 @@ enum CreateGenerators {
             }
             var object = try await make(given[given.startIndex], invocation)
             if invocation.flags.bool("append-hash") { object = DataHash.appended(to: object) }
-            try await send(object, resource, failure, invocation)
+            let mapping: ResourceMapping
+            do throws(KubectlError) {
+                mapping = try await invocation.mapper().resource(named: resource)
+            } catch {
+                // A dry run of the client works while the API server is down.
+                guard try invocation.dryRun() == .client else { throw error }
+                let kind = GroupVersionKind(
+                    apiVersion: object.text("apiVersion"), kind: object.text("kind"))
+                mapping = ResourceMapping(withoutServer: kind, isNamespaced: isNamespaced)
+            }
+            try await send(object, mapping, failure, invocation)
         }
     }
 
     private static func send(
-        _ made: Value, _ resource: String, _ failure: String?, _ invocation: Invocation
+        _ made: Value, _ mapping: ResourceMapping, _ failure: String?, _ invocation: Invocation
     ) async throws(KubectlError) {
-        let mapping = try await invocation.mapper().resource(named: resource)
         var object = made
         if mapping.isNamespaced, invocation.flags.string("namespace") != nil {
             object["metadata"]["namespace"] = .string(try invocation.namespace())

@@ -92,7 +92,7 @@ enum CreatePolicies {
         CreateGenerators.generator(
             "priorityclass", aliases: ["pc"],
             summary: "Create a priority class with the specified name",
-            resource: "priorityclasses.scheduling.k8s.io",
+            resource: "priorityclasses.scheduling.k8s.io", isNamespaced: false,
             flags: [
                 .int("value"), .bool("global-default"), .string("description"),
                 .string("preemption-policy"),

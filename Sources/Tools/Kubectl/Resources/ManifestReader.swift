@@ -190,12 +190,7 @@ struct ManifestReader {
         let given = metadata["namespace"].string ?? ""
         // With `--local` no server is asked, so any kind will do, and the object gets no namespace.
         if invocation.flags.bool("local") {
-            let mapping = ResourceMapping(
-                resource: GroupVersionResource(
-                    group: kind.group, version: kind.version, resource: kind.kind.lowercased() + "s"
-                ), kind: kind.kind, singular: kind.kind.lowercased(),
-                isNamespaced: !given.isEmpty, shortNames: [], categories: [], verbs: [],
-                subresources: [])
+            let mapping = ResourceMapping(withoutServer: kind, isNamespaced: !given.isEmpty)
             return ResourceInfo(
                 mapping: mapping, namespace: given, name: name, object: value, source: source)
         }

@@ -36,3 +36,16 @@ struct ResourceMapping: Hashable, Sendable {
             || word.utf8.count == kind.utf8.count && word == kind.lowercased()
     }
 }
+
+extension ResourceMapping {
+    /// Enough to print an object of `kind`, but not to send it.
+    init(withoutServer kind: GroupVersionKind, isNamespaced: Bool) {
+        let singular = kind.kind.lowercased()
+        self.init(
+            resource: GroupVersionResource(
+                group: kind.group, version: kind.version, resource: singular + "s"),
+            kind: kind.kind, singular: singular, isNamespaced: isNamespaced, shortNames: [],
+            categories: [], verbs: [],
+            subresources: [])
+    }
+}
