@@ -138,8 +138,8 @@ struct ExplanationTests {
                 "The connection to the server 192.168.2.204:6443 was refused - did you specify the right host or port?"
             ],
             says: [
-                "the API server does not answer; if you changed /etc/kubernetes/manifests, wait a "
-                    + "minute, then look for a typo there or type undo"
+                "the API server does not answer; if you did not expect that, wait a minute, then "
+                    + "check that etcd runs, look for a typo in /etc/kubernetes/manifests, or type undo"
             ]),
         // Tables.
         Try(

@@ -124,6 +124,28 @@ struct GoalMeaningTests {
         #expect((open.step == nil) == counts)
     }
 
+    @Test("a new value counts for a variable that is exported already, and only for such a one")
+    func reassigned() throws {
+        let open = try OpenLab("goal: did variable name=CURL_CA_BUNDLE value=/ca.crt")
+        #expect(open.window.type("CURL_CA_BUNDLE=/ca.crt").contains("only if it is exported"))
+        #expect(
+            !open.window.type("export CURL_CA_BUNDLE=a", "CURL_CA_BUNDLE=b").contains("only if"))
+        #expect(open.step == "s1")
+        open.window.type("CURL_CA_BUNDLE=/ca.crt")
+        #expect(open.step == nil)
+    }
+
+    @Test("check names the fields that a request must not send by their paths")
+    func excludedField() throws {
+        let open = try OpenLab(
+            "goal: did request verb=create sends=data.stock=5 sends!=data.price=*\nname: Send the stock"
+        )
+        let said = open.window.type(
+            "kubectl create configmap a --from-literal=stock=5 --from-literal=price=1", "check")
+        #expect(
+            said.filter { !$0.isWhitespace && $0 != "#" }.contains("data.stock=5,andnodata.price)"))
+    }
+
     @Test("a variable or a command in an answer does not use up the first try")
     func unexpanded() throws {
         let open = try OpenLab(

@@ -89,7 +89,12 @@ struct ConditionChecker: Sendable {
         case .runs(let image):
             let spec = object["spec"]["template"]["spec"] ?? object["spec"] ?? [:]
             let images = spec.list("containers").map { $0.text("image") }
-            return images.contains { ImageReference($0) == ImageReference(image) }
+            // A goal without a tag or digest leaves the version to the learner.
+            let namesVersion = image.parts(between: "/").last?.hasPart(":") == true
+            let wanted = ImageReference(image)
+            return images.compactMap(ImageReference.init).contains {
+                namesVersion ? $0 == wanted : $0.repository == wanted?.repository
+            }
                 ? .holds
                 : .differs(
                     "\(name) runs \(images.joined(separator: ", "))",

@@ -58,6 +58,7 @@ struct MasterHost {
         (catalog["ssh"], catalog["scp"]) = (SSHProgram(login: login), SCPProgram(login: login))
         catalog.declare(.looks, ["draw", "etcdctl", "timeline", "trace", "why"])
         catalog.declare(.launches, ["ssh"])
+        catalog.declare(.waits, ["clock"])
         if cluster.real != nil { SimulatedOnly.replacePrograms(in: &catalog, control: control) }
         let node = cluster.terminalMachine
         do throws(FileError) {

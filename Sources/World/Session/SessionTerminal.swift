@@ -40,11 +40,7 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
     }
 
     private struct State {
-        var output: [UInt8] = []
-        /// The parts of `output` that were computed from typed text alone.
-        var invented: [Range<Int>] = []
-        /// Where in `output` each origin begins.
-        var origins: [(start: Int, origin: Origin)] = []
+        var output = TerminalOutput()
         /// The files of the machine on which the first shell runs.
         var masterFiles: FileSystem?
         var isAtLineStart = true
@@ -82,19 +78,10 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
     package func show(_ bytes: [UInt8]) {
         guard let last = bytes.last, !simulation.isShutDown else { return }
         state.value.isAtLineStart = last == 10
-        let start = state.value.output.count
-        if start < Defaults.terminalOutputBytes {
-            state.value.output += bytes
+        if outputSize < Defaults.terminalOutputBytes {
             TypedWork.noteOutput(bytes)
-            let origin = TypedWork.origin
-            if state.value.origins.last?.origin != origin {
-                state.value.origins.append((start, origin))
-            }
-            if origin.isInvented {
-                let goesOn = state.value.invented.last?.upperBound == start
-                let from = goesOn ? state.value.invented.removeLast().lowerBound : start
-                state.value.invented.append(from..<start + bytes.count)
-            }
+            state.value.output.reach(position: simulation.effects.position)
+            state.value.output.add(bytes, from: TypedWork.origin)
         }
         state.value.onShown?(.output(bytes))
     }
@@ -244,38 +231,21 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
 
     /// What programs have written since the last call, without echoes.
     package func takeOutput() -> [UInt8] {
-        defer { (state.value.output, state.value.invented, state.value.origins) = ([], [], []) }
-        return state.value.output
+        exchange(&state.value.output, with: TerminalOutput()).bytes
     }
 
     /// The same, with the record of what has happened since the last one was taken.
     package func takeOutputAndRecord() -> (output: [UInt8], record: CommandRecord) {
-        var record = simulation.effects.take()
-        let output = state.value.output
-        record.inventedLines = state.value.invented.flatMap { range in
-            // A line to which an informed program has added is not invented.
-            var part = output[range]
-            if range.lowerBound > 0, output[range.lowerBound - 1] != 10 {
-                part = part.drop { $0 != 10 }.dropFirst()
-            }
-            if range.upperBound < output.count, output[range.upperBound] != 10 {
-                part = part.prefix(upTo: part.lastIndex(of: 10) ?? part.startIndex)
-            }
-            return SessionConsole.lines(Array(part))
-        }
-        let origins = state.value.origins
-        record.parts = zip(origins, origins.dropFirst().map(\.start) + [output.count]).map {
-            part, end in
-            .init(lines: SessionConsole.lines(Array(output[part.start..<end])), origin: part.origin)
-        }
+        state.value.output.reach(position: simulation.effects.position)
+        let record = state.value.output.completing(simulation.effects.take())
         return (takeOutput(), record)
     }
 
     /// How much `takeOutput` would give. **Unit**: bytes.
-    var outputSize: Int { state.value.output.count }
+    var outputSize: Int { state.value.output.bytes.count }
 
     /// How many lines that is.
-    var outputLines: Int { state.value.output.count { $0 == 10 } }
+    var outputLines: Int { state.value.output.bytes.count { $0 == 10 } }
 
     /// Sets who sees everything as it is shown.
     package func onShown(_ listener: (@Sendable (Shown) -> Void)?) {

@@ -25,6 +25,27 @@ package struct CommandRecord: Hashable, Sendable {
     /// The output, cut where its origin changes.
     package var parts: [OutputPart] = []
 
+    /// If the line had several commands, as `a; b && c` has, what each of them has shown and done. Otherwise empty.
+    package var pieces: [Piece] = []
+
+    /// One command of a line that had several.
+    package struct Piece: Hashable, Sendable {
+        package let output: [String]
+        package let record: CommandRecord
+
+        package init(output: [String], record: CommandRecord) {
+            (self.output, self.record) = (output, record)
+        }
+    }
+
+    /// The record with only the effects of the line's command at `position`.
+    package func keepingEffects(at position: Int) -> CommandRecord {
+        var record = self
+        record.effects = effects.filter { $0.position == position }
+        record.sequence = sequence.filter { $0.position == position }
+        return record
+    }
+
     /// Lines of the output with one origin.
     package struct OutputPart: Hashable, Sendable {
         package let lines: [String]
@@ -77,6 +98,10 @@ package struct CommandRecord: Hashable, Sendable {
 
     /// False if the command has only looked.
     package var mayHaveChanged: Bool {
+        hasActed || runs.contains { $0.kind == .waits }
+    }
+
+    private var hasActed: Bool {
         !isComplete || hasStored || hasWrittenEvents || runs.contains { $0.kind == .acts }
     }
 
@@ -89,11 +114,11 @@ package struct CommandRecord: Hashable, Sendable {
         }
     }
 
-    /// The same, but a change of the shell's own variables or directory does not count.
+    /// The same, but neither waiting nor a change of the shell's own variables or directory counts.
     package var mayHaveChangedCluster: Bool {
         var record = self
         record.effects.removeAll { $0.action == .change(.shell) }
-        return record.mayHaveChanged
+        return record.hasActed
     }
 
     /// Whether the command has left its machine.

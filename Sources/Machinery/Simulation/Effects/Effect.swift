@@ -13,6 +13,8 @@ package struct Effect: Hashable, Sendable {
     package let action: Action
     /// What `EffectLog.circumstances` said when the program started.
     package internal(set) var circumstances: [String] = []
+    /// Which command of the typed line was running, counted from 0: in `a; b | c`, 1 for both `b` and `c`.
+    var position = 0
     /// Whether a client outside has caused it, and no typed command.
     package internal(set) var isFromOutside = false
 
@@ -143,6 +145,8 @@ package enum ProgramKind: Hashable, Sendable {
     case launches
     /// Reads the machine or the cluster, and changes nothing without reporting it.
     case looks
+    /// Only lets time pass: `sleep`.
+    case waits
     /// May read and change anything.
     case acts
 }

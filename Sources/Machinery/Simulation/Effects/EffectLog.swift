@@ -8,6 +8,8 @@ package final class EffectLog: Sendable {
         var isComplete = true
         /// The first command that was typed since the last `take`.
         var first: (command: Int, host: String)?
+        /// How many commands of typed lines have begun since then.
+        var commands = 0
         var runs = 0
         var liveRuns: Set<Int> = []
         var fileEffects = 0
@@ -69,6 +71,13 @@ package final class EffectLog: Sendable {
     func begin(command: Int, on host: String) {
         if state.value.first == nil { state.value.first = (command, host) }
     }
+
+    func beginNextCommand() { state.value.commands += 1 }
+
+    /// The `Effect.position` of what happens now. The last one stands for all later commands of a very long line.
+    package var position: Int { min(max(state.value.commands, 1), Self.mostPositions) - 1 }
+
+    private static let mostPositions = 20
 
     func note(passed bytes: [UInt8], from source: PassedText.Source) {
         state.value.passed.add(bytes, from: source)

@@ -22,6 +22,8 @@ package struct TypedWork: Sendable {
     private var program = ""
     private var start: Effect.Run?
     private var circumstances: [String] = []
+    /// The `Effect.position` of `start`.
+    private var position = 0
     /// Tells this start of a program from all others.
     package private(set) var run = 0
     /// The host of the proxy that has passed the work on.
@@ -74,10 +76,14 @@ package struct TypedWork: Sendable {
     /// Adds an effect of the current task, if that works for a typed command.
     package static func report(_ action: @autoclosure () -> Effect.Action) { own?.add(action()) }
 
+    /// Says that the shell begins one of the commands that `;`, `&`, `&&` or `||` separate on the typed line.
+    package static func noteNextCommand() { own?.log.beginNextCommand() }
+
     /// Says that the kernel of `host` has refused to start the file `name`, because it is no program for that machine.
     package static func noteRefusedStart(of name: String, arguments: [String], on host: String) {
         guard var work = own else { return }
         (work.host, work.program, work.run) = (host, name, work.log.nextRun())
+        work.position = work.log.position
         work.add(
             .run(Effect.Run(kind: .text, arguments: arguments, areTyped: true, isRefused: true)))
     }
@@ -88,6 +94,7 @@ package struct TypedWork: Sendable {
         var effect = Effect(command: command, host: host, program: program, action)
         (effect.isFromOutside, effect.circumstances) = (isFromOutside, circumstances)
         effect.subcommand = knowledge.subcommand.withLock { $0 }
+        effect.position = if case .run = action { position } else { log.position }
         if case .request = action { effect.arguments = Array(start?.arguments.dropFirst() ?? []) }
         return effect
     }
@@ -194,7 +201,8 @@ package struct TypedWork: Sendable {
         guard var work = current else { return try await body() }
         (work.host, work.program, work.run) = (host, name, work.log.nextRun())
         (work.proxy, work.isInServer, work.messageRoute) = (nil, false, nil)
-        work.looksAround = kind == .looks || kind == .acts
+        work.position = work.log.position
+        work.looksAround = [.looks, .waits, .acts].contains(kind)
         if work.looksAround { work.circumstances = work.log.circumstances.value?() ?? [] }
         var origin = work.known
         // In `kubectl logs $(kubectl get ...)`, the inner command only tells the outer one where to look.

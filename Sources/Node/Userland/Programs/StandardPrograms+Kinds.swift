@@ -11,6 +11,7 @@ extension StandardPrograms {
                 "[", "basename", "column", "cp", "dirname", "echo", "false", "printf", "test",
                 "true", "yes", "install", "join", "numfmt", "tput",
             ])
+        catalog.declare(.waits, ["sleep"])
         catalog.declare(.selects, ["grep", "egrep", "fgrep"])
         catalog.declare(.launches, ["sh", "ash", "bash", "xargs", "timeout", "sudo", "watch"])
         catalog.declare(

@@ -61,6 +61,7 @@ extension Builtins {
             if added.contains("x") || unexports {
                 shell.state.variables[name]?.isExported = !unexports
                 shell.noteRead(of: name)
+                if shell.state.isInteractive { TypedWork.report(.change(.shell)) }
             }
             if added.contains("r") { shell.state.variables[name]?.isReadOnly = true }
         }

@@ -169,7 +169,11 @@ extension Interpreter {
             let name = try await reference(assignment.name, assignment.index, io)
             try await TypedWork.running(
                 "=", .text, arguments: ["\(name)=\(value)"], on: process.machine.hostname
-            ) { try assign(name, value) }
+            ) {
+                try assign(name, value)
+                // The new value of a variable that is exported already goes into the environment.
+                noteRead(of: name)
+            }
         }
         return state.substitutionStatus
     }

@@ -44,30 +44,36 @@ final class Interpreter: Sendable {
 
     // MARK: - Lists
 
-    /// Runs all of a script. `isTail` says that nothing follows it in this process.
+    /// Runs all of a script. `isTail` says that nothing follows it in this process, and `isTyped` that it is the line at the prompt.
     @discardableResult
-    func run(_ script: Script, _ io: Descriptors, isTail: Bool = false) async throws -> Int32 {
+    func run(_ script: Script, _ io: Descriptors, isTail: Bool = false, isTyped: Bool = false)
+        async throws -> Int32
+    {
         for (index, item) in script.items.enumerated() {
             try await runTraps(io)
             if state.options.contains(.noexec), !state.isInteractive { break }
             state.currentText = item.text
+            if isTyped { TypedWork.noteNextCommand() }
             if item.isBackground {
                 try startJob(item, io)
                 state.lastStatus = 0
             } else {
                 let isLast = isTail && index == script.items.count - 1
-                try await run(item.list, io, isTail: isLast)
+                try await run(item.list, io, isTail: isLast, isTyped: isTyped)
             }
         }
         try await runTraps(io)
         return state.lastStatus
     }
 
-    private func run(_ list: AndOrList, _ io: Descriptors, isTail: Bool) async throws {
+    private func run(_ list: AndOrList, _ io: Descriptors, isTail: Bool, isTyped: Bool = false)
+        async throws
+    {
         var pipelines = [(isAnd: true, pipeline: list.first)]
         pipelines += list.rest
         for (index, entry) in pipelines.enumerated() {
             if index > 0, entry.isAnd != (state.lastStatus == 0) { continue }
+            if index > 0, isTyped { TypedWork.noteNextCommand() }
             let isLast = index == pipelines.count - 1
             let isCondition = !isLast || entry.pipeline.isNegated
             // Below `!`, bash keeps the trap for ERR unless `-e` is set.
@@ -323,7 +329,9 @@ final class Interpreter: Sendable {
 
     /// Runs text as the shell would: `eval`, a trap.
     @discardableResult
-    func runText(_ text: String, _ io: Descriptors, line: Int = 1) async throws -> Int32 {
+    func runText(_ text: String, _ io: Descriptors, line: Int = 1, isTyped: Bool = false)
+        async throws -> Int32
+    {
         var parser = Parser(text.bytes, state)
         parser.lexer.line = line
         state.callDepth += 1
@@ -333,7 +341,7 @@ final class Interpreter: Sendable {
         }
         var status: Int32 = 0
         while let script = try next(&parser) {
-            status = try await run(script, io)
+            status = try await run(script, io, isTyped: isTyped)
             parser.adopt(state)
         }
         return status

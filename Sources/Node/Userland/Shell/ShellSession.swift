@@ -118,14 +118,16 @@ package final class ShellSession: Sendable {
         }
         input.value.pending = ""
         interpreter.remember(text)
-        return await run(text: text)
+        return await run(text, isTyped: true)
     }
 
     /// Runs a whole text: a start-up file, or what is left at the end of input.
     @discardableResult
-    package func run(text: String) async -> Int32 {
+    package func run(text: String) async -> Int32 { await run(text, isTyped: false) }
+
+    private func run(_ text: String, isTyped: Bool) async -> Int32 {
         do {
-            interpreter.state.lastStatus = try await interpreter.runText(text, io)
+            interpreter.state.lastStatus = try await interpreter.runText(text, io, isTyped: isTyped)
         } catch let unwind as Unwind {
             switch unwind {
             case .exit(let status):

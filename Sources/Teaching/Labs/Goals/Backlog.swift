@@ -11,7 +11,13 @@ struct Backlog {
     mutating func clear() { turns = [] }
 
     /// Forgets the commands that have shown or changed the cluster as it was before a change.
-    mutating func outdate() { turns = turns.filter(\.isLasting) }
+    ///
+    /// Earlier changes of the line that `change` belongs to are kept, because the step may have been done before them.
+    mutating func outdate(by change: Turn? = nil) {
+        turns = turns.filter {
+            $0.isLasting || $0.input == change?.input && $0.record.mayHaveChangedCluster
+        }
+    }
 
     mutating func add(_ turn: Turn) {
         // A job that keeps writing to a file must not push the commands out.

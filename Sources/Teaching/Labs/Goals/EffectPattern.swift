@@ -75,6 +75,9 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             }
         }
 
+        /// Whether its values have the form `PATH=VALUE`.
+        var hasPaths: Bool { [.sends, .sets, .raft].contains(self) }
+
         /// Whether an effect has several values, one on each line. A condition asks whether any of them fits.
         var isList: Bool {
             [.sets, .sends, .raft, .object, .header, .server, .output].contains(self)
@@ -92,7 +95,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
         /// What an effect has in its place. Of many `PATH=VALUE` lines, only those that it names are of interest.
         /// If there is no such line, the result is the negated path.
         func missed(by found: String) -> Condition {
-            guard [.sends, .sets, .raft].contains(field) else {
+            guard field.hasPaths else {
                 return Condition(field: field, isNegated: false, value: found)
             }
             let paths = value.parts(between: "|").map { String($0.prefix { $0 != "=" }) }

@@ -94,17 +94,21 @@ struct FactSheet {
 
     /// Takes what follows the word `answer`. Returns whether it is the value of an open fact.
     mutating func take(answer: String, in view: any ClusterView) -> Bool {
-        let given = AnswerWords(answer)
-        let stated = open.firstIndex { fact in
-            isAnswerable(fact)
-                && fact.values.contains { text in
-                    Fact.words(of: text, in: view).map {
-                        given.states($0.joined(separator: " "))
-                    } ?? false
-                }
+        guard let stated = open(statedBy: answer, in: view).first(where: isAnswerable) else {
+            return false
         }
-        if let stated { open.remove(at: stated) }
-        return stated != nil
+        open.removeAll { $0 == stated }
+        return true
+    }
+
+    /// The open facts whose value `answer` states, whether the learner has asked for it or not.
+    func open(statedBy answer: String, in view: any ClusterView) -> [Fact] {
+        let given = AnswerWords(answer)
+        return open.filter { fact in
+            fact.values.compactMap { Fact.words(of: $0, in: view) }.contains {
+                given.states($0.joined(separator: " "))
+            }
+        }
     }
 
     /// Why `fact`, which is open, has not been reached. `held` are the step's states that hold.

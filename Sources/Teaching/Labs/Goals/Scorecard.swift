@@ -16,7 +16,8 @@ package import Transcript
 ///    not come from what the learner typed.
 /// 2. A command counts for one step. One that came while a step waited only for a state counts for
 ///    the next step: a learner need not wait for a pod before looking into it. From format 4 on, any
-///    command that was of no use to its step may count for a later one (`Backlog`).
+///    command that was of no use to its step may count for a later one (`Backlog`), and the commands
+///    of one line count as if each had a line of its own.
 /// 3. A step with a trial or a checker is judged only when the learner asks. Until then its states are not looked at.
 package struct Scorecard {
     package let lab: Lab
@@ -101,15 +102,29 @@ package struct Scorecard {
         defer { typed.add(turn.input, turn.record, written: written) }
         guard let step else { return .other }
         watch.see(turn, in: view)
+        var (counts, typedSoFar) = (false, typed)
+        for command in step.hasNamedGoals ? turn.commands : [turn] {
+            counts = take(command, for: step, typed: typedSoFar, in: view) || counts
+            if turn.record.pieces.count > 1, !command.record.runs.isEmpty {
+                typedSoFar.add(command.input, command.record, written: [])
+            }
+        }
+        if !counts { unused = turn }
+        return !counts ? .other : openFacts.isEmpty ? .stepTyped : .matched
+    }
+
+    /// Returns whether `turn` has reached a fact of the open step. Keeps what may count for later ones.
+    private mutating func take(
+        _ turn: Turn, for step: Lab.Step, typed: TypedText, in view: any ClusterView
+    ) -> Bool {
         let waitsForStates = openFacts.isEmpty
         let counts = sheet.see(turn, typed: typed, in: view)
-        if !counts { unused = turn }
         if step.hasNamedGoals {
             if turn.hasSaved {
                 savings = (savings + [turn]).suffix(Backlog.mostTurns)
             }
             let isWork = turn.record.mayHaveChangedCluster && (counts || step.hasStatesToReach)
-            if isWork { backlog.outdate() }
+            if isWork { backlog.outdate(by: turn) }
             if !counts, !isWork || waitsForStates || turn.isLasting { backlog.add(turn) }
             if counts, let settings = turn.settings { backlog.add(settings) }
         } else if waitsForStates {
@@ -117,12 +132,17 @@ package struct Scorecard {
             if lab.format > 2, !turn.record.writes.isEmpty { backlog.clear() }
             backlog.add(turn)
         }
-        return !counts ? .other : openFacts.isEmpty ? .stepTyped : .matched
+        return counts
     }
 
     /// Takes what follows the word `answer`. Returns whether it is the value of an open goal.
     package mutating func take(answer: String, in view: any ClusterView) -> Bool {
         sheet.take(answer: answer, in: view)
+    }
+
+    /// Whether `answer` is the value of an open goal, even if it does not count yet.
+    package func isValueOfGoal(_ answer: String, in view: any ClusterView) -> Bool {
+        !sheet.open(statedBy: answer, in: view).isEmpty
     }
 
     /// Whether an open goal is a value that `answer` can state.

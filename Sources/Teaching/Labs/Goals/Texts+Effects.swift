@@ -26,8 +26,9 @@ extension Texts {
 
     /// What was found in place of an effect.
     func nearMiss(_ nearMiss: EffectPattern.NearMiss) -> String {
+        let whole = nearMiss.found.value.replacing("\n", with: ", ")
         let value = spelled(
-            String(nearMiss.found.value.prefix(Self.longestValue)).replacing("\n", with: ", "))
+            whole.count > Self.longestValue ? whole.prefix(Self.longestValue) + " ..." : whole)
         let found = nearMiss.found.isNegated ? pick("no \(value)", "没有 \(value)") : value
         return pick("one that differs in this point", "有，但这一点不同")
             + inBrackets([field(nearMiss.found.field, found)])
@@ -69,7 +70,8 @@ extension Texts {
     private func alternatives(of condition: EffectPattern.Condition) -> String {
         // The first of a reference's values serves as an example. Its `*` is no pattern.
         let value = condition.value.replacing("[*]", with: "[0]")
-        var all = value.parts(between: "|", omittingEmpty: true).map(wildcard)
+        let namesPaths = condition.isNegated && condition.field.hasPaths
+        var all = value.parts(between: "|", omittingEmpty: true).map(namesPaths ? path : wildcard)
         if value.parts(between: "|").contains("") { all.append(pick("empty", "空")) }
         // Several patterns are usually spellings of the first one. A learner needs to see all that are excluded.
         let isPattern = value.contains("*")
@@ -79,9 +81,18 @@ extension Texts {
         let last = all.popLast() ?? ""
         let list =
             all.isEmpty ? last : all.joined(separator: pick(", ", "、")) + pick(" or ", " 或 ") + last
+        if namesPaths { return pick("no ", "没有 ") + list }
         return condition.isNegated
             ? pick(isPattern ? "any, unless it " : "not ", isPattern ? "任意，除非它" : "不是 ") + list
             : list
+    }
+
+    /// A pattern for `PATH=VALUE`, such as `data.price` for `data.price=*`.
+    private func path(_ pattern: String) -> String {
+        String(pattern.dropLast(pattern.hasSuffix("=*") ? 2 : 0)).parts(
+            between: "*", omittingEmpty: true
+        )
+        .joined(separator: " ... ")
     }
 
     private func words(for kind: EffectPattern.Kind) -> String {

@@ -7,8 +7,21 @@ struct Turn {
     let input: [String]
     let output: [String]
     let record: CommandRecord
+    /// For one of a line's commands, the record of the whole line. `record.passed` has the text of all of them.
+    private(set) var line: CommandRecord?
 
     private static let countable = 0..<100
+
+    /// The commands of its line, such as the two of `a; b | c`.
+    var commands: [Turn] {
+        if record.pieces.isEmpty { return [self] }
+        // Output that does not count for the line counts for none of its commands.
+        return record.pieces.map {
+            Turn(
+                input: input, output: output.isEmpty ? [] : $0.output.droppingEmptyEnd,
+                record: $0.record, line: record)
+        }
+    }
 
     /// Whether nothing has been shown or done, as when only time has passed.
     var isEmpty: Bool { output.isEmpty && record.effects.isEmpty }

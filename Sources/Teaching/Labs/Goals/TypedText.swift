@@ -85,15 +85,15 @@ package struct TypedText {
 
     /// The runs of text tools that got one of `values` from the keyboard, as in `sed 's/.*/8192/'` or `echo 8192`.
     static func runs(given values: [[String]], in turn: Turn) -> Set<Int> {
-        let typed = turn.input.joined(separator: "\n")
-        let given = turn.record.ownEffects.filter { effect in
+        let (typed, record) = (turn.input.joined(separator: "\n"), turn.line ?? turn.record)
+        let given = record.ownEffects.filter { effect in
             guard case .run(let run) = effect.action, run.kind == .text else { return false }
             return values.contains {
                 Fact.shows(run.arguments.joined(separator: " "), $0)
                     && Fact.shows(typedArguments(of: run, in: typed), $0)
             }
         }
-        return Set(given.flatMap(turn.record.runs(with:)))
+        return Set(given.flatMap(record.runs(with:)))
     }
 
     private static func typedArguments(of run: Effect.Run, upTo end: Int = .max, in typed: String)

@@ -58,6 +58,15 @@ package struct Quiz {
     /// Whether a plain `answer` is about a question: one is current, or a prediction waits for its step.
     package var expectsAnswer: Bool { current != nil || hasPrediction }
 
+    /// The number of the current question, if `value` would be taken as a wrong answer to it at once.
+    package func question(missedBy value: String, in view: any ClusterView) -> Int? {
+        guard let current, questions[current].kind != .prediction,
+            case .open(let asked, _) = standings[current],
+            case .wrong = AnswerKey(questions[current], in: view).joined(with: asked).judge(value)
+        else { return nil }
+        return current + 1
+    }
+
     /// Whether a prediction has been given, and waits for its step.
     package var hasPrediction: Bool {
         standings.contains { if case .predicted = $0 { true } else { false } }

@@ -169,6 +169,11 @@ package final class LabProgress: Sendable {
             if scorecard.takesAnswer, !state.value.quiz.expectsAnswer {
                 return .note(texts.notTheValue)
             }
+            if scorecard.isValueOfGoal(typed, in: view),
+                let number = state.value.quiz.question(missedBy: typed, in: view)
+            {
+                return .note(texts.valueNotAskedFor(besideQuestion: number))
+            }
         }
         let before = book.understood(in: lab)
         let lines = changeQuiz { $0.take(typed, texts, in: view) }

@@ -13,6 +13,8 @@ package struct Attempt {
     let runs: [[String]]
     /// The names that programs on the command's own machine could not resolve; nil without a record.
     let unresolved: [String]?
+    /// The variables of the environment that the command has read or changed.
+    let variables: [String]
     /// The first place where the outputs differ; nil if only an error or the state shows it.
     package var difference: OutputPattern.Difference?
     /// The lab's manifests by file name.
@@ -37,6 +39,9 @@ package struct Attempt {
                     nil
                 }
             }
+        }
+        variables = (record?.effects ?? []).compactMap {
+            if case .read(.variable(let name, _)) = $0.action { name } else { nil }
         }
         (self.difference, self.labFiles, self.file) = (difference, labFiles, file)
     }

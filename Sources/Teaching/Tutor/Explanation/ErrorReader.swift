@@ -75,12 +75,12 @@ struct ErrorReader {
     /// Variables that a program reads from its environment, and that no shell exports by itself.
     private static let variablesOfPrograms: Set<String> = ["CURL_CA_BUNDLE", "SSL_CERT_FILE"]
 
-    /// A line that only assigns such a variable.
+    /// A line that only assigns such a variable, while it is not exported.
     private var notExported: Reason? {
         guard let line = attempt.typed.input.first?.trimmed, !line.hasPart(" "),
             let (name, _) = line.splitOnce("="), Self.variablesOfPrograms.contains(name)
         else { return nil }
-        return .notExported(name)
+        return attempt.variables.contains(name) ? nil : .notExported(name)
     }
 
     private static let verbsWithFiles: Set<String> = [

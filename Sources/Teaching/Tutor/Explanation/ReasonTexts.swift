@@ -63,8 +63,8 @@ extension Texts {
         case .noKubeconfig:
             "kubectl finds no kubeconfig here; on another machine, exit returns to the master"
         case .unreachable:
-            "the API server does not answer; if you changed /etc/kubernetes/manifests, wait a "
-                + "minute, then look for a typo there or type undo"
+            "the API server does not answer; if you did not expect that, wait a minute, then "
+                + "check that etcd runs, look for a typo in /etc/kubernetes/manifests, or type undo"
         default: englishDifference(reason)
         }
     }
@@ -184,7 +184,8 @@ extension Texts {
         case .noSuchFile(let name, let near): "这里没有文件 \(name)；用 ls 查看有哪些文件" + meant(near)
         case .forbidden(let user, let action): "\(user) 没有权限：\(action)"
         case .noKubeconfig: "kubectl 在这里找不到 kubeconfig；如果在别的机器上，用 exit 回到主节点"
-        case .unreachable: "API 服务器没有响应；如果改过 /etc/kubernetes/manifests，先等一分钟，再检查是否写错，或输入 undo"
+        case .unreachable:
+            "API 服务器没有响应；如果这不在预料之中，请先等一分钟，再检查 etcd 是否在运行、/etc/kubernetes/manifests 中是否写错，或输入 undo"
         default: chineseDifference(reason)
         }
     }

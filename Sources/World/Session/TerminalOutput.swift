@@ -1,0 +1,68 @@
+import Simulation
+
+/// What programs have written to a terminal, and where each part of it has come from.
+struct TerminalOutput {
+    private(set) var bytes: [UInt8] = []
+    /// The parts that were computed from typed text alone.
+    private var invented: [Range<Int>] = []
+    /// Where each origin begins.
+    private var origins: [(start: Int, origin: Origin)] = []
+    /// Where the output of each command of the typed line begins.
+    private var commandStarts = [0]
+
+    /// Says that the command at `position` of the typed line has begun.
+    mutating func reach(position: Int) {
+        while commandStarts.count <= position { commandStarts.append(bytes.count) }
+    }
+
+    mutating func add(_ more: [UInt8], from origin: Origin) {
+        let start = bytes.count
+        bytes += more
+        if origins.last?.origin != origin { origins.append((start, origin)) }
+        if origin.isInvented {
+            let from = invented.last?.upperBound == start ? invented.removeLast().lowerBound : start
+            invented.append(from..<bytes.count)
+        }
+    }
+
+    /// `record` with what only the output tells.
+    func completing(_ record: CommandRecord) -> CommandRecord {
+        var whole = completing(record, within: bytes.indices)
+        guard commandStarts.count > 1 else { return whole }
+        whole.pieces = ranges(from: commandStarts).enumerated().map { position, range in
+            CommandRecord.Piece(
+                output: lines(range),
+                record: completing(record.keepingEffects(at: position), within: range))
+        }
+        return whole
+    }
+
+    private func completing(_ record: CommandRecord, within bounds: Range<Int>) -> CommandRecord {
+        var record = record
+        record.inventedLines = invented.filter(bounds.overlaps).flatMap { whole in
+            // A line to which an informed program has added is not invented.
+            let range = whole.clamped(to: bounds)
+            var part = bytes[range]
+            if range.lowerBound > bounds.lowerBound, bytes[range.lowerBound - 1] != 10 {
+                part = part.drop { $0 != 10 }.dropFirst()
+            }
+            if range.upperBound < bounds.upperBound, bytes[range.upperBound] != 10 {
+                part = part.prefix(upTo: part.lastIndex(of: 10) ?? part.startIndex)
+            }
+            return SessionConsole.lines(Array(part))
+        }
+        record.parts = zip(origins, ranges(from: origins.map(\.start))).compactMap { part, range in
+            range.overlaps(bounds)
+                ? .init(lines: lines(range.clamped(to: bounds)), origin: part.origin) : nil
+        }
+        return record
+    }
+
+    private func ranges(from starts: [Int]) -> [Range<Int>] {
+        zip(starts, starts.dropFirst() + [bytes.count]).map { $0..<$1 }
+    }
+
+    private func lines(_ range: Range<Int>) -> [String] {
+        SessionConsole.lines(Array(bytes[range]))
+    }
+}
