@@ -135,6 +135,32 @@ struct GoalMeaningTests {
         #expect(open.step == nil)
     }
 
+    @Test("check names the field that a write lacks, and not the read that came with the write")
+    func lackingField() throws {
+        let open = try OpenLab(
+            "goal: did request verb=update|patch resource=configmaps name=a sends=metadata.uid=* "
+                + "sends=metadata.resourceVersion=*\nname: Send the whole copy")
+        let said = open.window.type(
+            "kubectl create configmap a", "kubectl label configmap a b=c; kubectl get configmap a",
+            "check")
+        #expect(
+            said.filter { !$0.isWhitespace && $0 != "#" }.contains("request:nometadata.uid)"),
+            "\(said)")
+    }
+
+    @Test("until takes back a step's last effect while the step waits for a state")
+    func lastEffectLapses() throws {
+        let open = try OpenLab(
+            "goal: did run program=kubectl command=cordon\nuntil: did run program=kubectl command=uncordon\n"
+                + "goal: configmap/a is there")
+        open.window.type(
+            "kubectl cordon server5-node1", "kubectl uncordon server5-node1",
+            "kubectl create configmap a")
+        #expect(open.step == "s1")
+        open.window.type("kubectl cordon server5-node1")
+        #expect(open.step == nil)
+    }
+
     @Test("check names the fields that a request must not send by their paths")
     func excludedField() throws {
         let open = try OpenLab(

@@ -307,7 +307,7 @@ struct QuizTests {
             "kubectl exec downward -- env")
         learner.type("kubectl label pod downward a=b", "answer no", "undo")
         learner.type(
-            "kubectl get pod downward -o wide", "answer 10.244.244.211", "answer 192.168.2.206")
+            "kubectl get pod downward -o wide", "answer #2 10.244.244.211", "answer 192.168.2.206")
         learner.type(
             "kubectl exec -it downward -- sh", "env", "hint", "exit", "undo",
             "kubectl exec -it downward -- sh", "env", "exit")

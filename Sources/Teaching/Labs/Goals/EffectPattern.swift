@@ -220,21 +220,27 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             if !namesDryRun, values[.dryRun] == "true", values[.refusedBy] == Self.none {
                 wrong.append(Condition(field: .dryRun, isNegated: false, value: "false"))
             }
+            if wrong.count < 2, conditions.contains(where: { $0.field == .sends }) {
+                values[.sends] = FieldList.sent(in: values[.body] ?? "").joined(separator: "\n")
+            }
             if wrong.isEmpty {
                 if conditions.contains(where: { $0.field == .output }) {
                     values[.output] = record.output(with: record.sequence[place])
                 }
-                if conditions.contains(where: { $0.field == .sends }) {
-                    values[.sends] = FieldList.sent(in: values[.body] ?? "").joined(separator: "\n")
-                }
                 wrong = conditions.filter { $0.isCostly && !fits($0, values) }
+            } else if values[.sends] == "",
+                conditions.contains(where: { $0.field == .sends && !$0.isNegated })
+            {
+                // A request that sends nothing is far from one that must send a field.
+                continue
             }
             guard let first = wrong.first else {
                 match.places.append(place)
                 continue
             }
             if wrong.allSatisfy(\.isNegated)
-                || wrong.count == 1 && conditions.count > 1 && !kind.subject.contains(first.field)
+                || wrong.allSatisfy({ $0.field == first.field }) && conditions.count > wrong.count
+                    && !kind.subject.contains(first.field)
             {
                 match.nearMiss = NearMiss(
                     wanted: first, found: first.missed(by: values[first.field] ?? "")

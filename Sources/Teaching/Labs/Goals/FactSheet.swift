@@ -37,7 +37,9 @@ struct FactSheet {
             hasReached = hasReached || before.contains { !open.contains($0) }
             rest = nil
             for (fact, end) in ends
-            where facts.drop(while: { $0 != fact }).contains(where: open.contains) {
+            where fact == facts.last
+                || facts.drop(while: { $0 != fact }).contains(where: open.contains)
+            {
                 open = facts.filter { $0 == fact || open.contains($0) }
                 (lapses[fact], asked[fact]) = (turn.input.first ?? "", nil)
                 received.remove(fact)
