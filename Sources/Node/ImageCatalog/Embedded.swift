@@ -9,7 +9,7 @@ registry.k8s.io/ingress-nginx/controller:
   is: part of an add-on
   mb: 110
   tags: 'v1.[0-15].[0-9]'
-  bin: nginx-ingress-controller
+  bin: nginx-ingress-controller nginx
   entrypoint: /usr/bin/nginx-ingress-controller
 ghcr.io/nginx/nginx-gateway-fabric:
   is: part of an add-on

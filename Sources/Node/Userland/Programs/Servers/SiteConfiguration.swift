@@ -53,14 +53,18 @@ struct SiteConfiguration: Sendable {
     }
 
     /// Reads a file and those that it includes.
-    static func read(_ path: String, _ process: Process) throws -> SiteConfiguration {
+    static func read(_ path: String, _ process: Process) throws -> (
+        servers: [SiteConfiguration], files: [(path: String, text: String)]
+    ) {
         var filesLeft = 100
+        var files: [(path: String, text: String)] = []
         func file(_ path: String, depth: Int) throws -> [SiteConfiguration] {
             filesLeft -= 1
             guard filesLeft > 0, let text = process.files.text(path) else {
                 throw AppletFailure(
                     "[emerg] open() \"\(path)\" failed (2: No such file or directory)")
             }
+            if !files.contains(where: { $0.path == path }) { files.append((path, text)) }
             var cursor = TextCursor(text + "\n}")
             let found = try block(&cursor, of: path, depth: depth)
             guard cursor.isAtEnd else {
@@ -93,7 +97,8 @@ struct SiteConfiguration: Sendable {
                 }
             }
         }
-        return SiteConfiguration(block: try file(path, depth: 0))
+        let whole = SiteConfiguration(block: try file(path, depth: 0))
+        return (whole.servers, files)
     }
 
     private static func words(_ cursor: inout TextCursor) -> [String] {

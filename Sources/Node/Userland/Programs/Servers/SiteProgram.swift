@@ -5,7 +5,7 @@ package import Simulation
 
 /// A server of files with an access log and 404 pages: `nginx`, and Apache.
 package struct SiteProgram: Applet {
-    package static let usage = "[-v] [-t] [-s reload|stop|quit] [-c FILE] [-g DIRECTIVES]"
+    package static let usage = "[-v] [-t] [-T] [-s reload|stop|quit] [-c FILE] [-g DIRECTIVES]"
 
     static let nginx = SiteProgram(isNginx: true, root: "/usr/share/nginx/html")
     static let apache = SiteProgram(isNginx: false, root: "/usr/local/apache2/htdocs")
@@ -16,20 +16,21 @@ package struct SiteProgram: Applet {
 
     package func main(_ call: Call) async throws -> Int32 {
         let (process, options) = (
-            call.process, try Options(isNginx ? call.arguments : [], "vVts:c:g:")
+            call.process, try Options(isNginx ? call.arguments : [], "vVtTs:c:g:")
         )
         if options.has("v") || options.has("V") {
             return try await call.fail("nginx version: \(product(process))", status: 0)
         }
         let path = process.resolve(options["c"] ?? "/etc/nginx/nginx.conf")
         let isConfigured = isNginx && (options.has("c") || call.files.exists("/etc/nginx"))
-        let servers = Confined(
-            call.simulation,
-            isConfigured ? try SiteConfiguration.read(path, process).servers : [SiteConfiguration()]
-        )
-        if options.has("t") {
-            return try await call.fail(
-                "nginx: configuration file \(path) test is successful", status: 0)
+        let read = isConfigured ? try SiteConfiguration.read(path, process) : nil
+        let servers = Confined(call.simulation, read?.servers ?? [SiteConfiguration()])
+        if options.has("t") || options.has("T") {
+            try await process.error.write("nginx: configuration file \(path) test is successful\n")
+            for file in read?.files ?? [] where options.has("T") {
+                try await call.print("# configuration file \(file.path):\n\(file.text)")
+            }
+            return 0
         }
         if let signal = options["s"] {
             let processes = process.machine.processes
