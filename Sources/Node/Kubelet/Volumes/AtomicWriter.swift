@@ -29,7 +29,12 @@ struct AtomicWriter {
 
     /// Prepares one update of the volume at `directory`.
     init(_ payload: Payload, directory: String, _ simulation: Simulation) {
-        (self.payload, self.directory, time) = (payload, directory, simulation.now)
+        // `./a` and `a/` both name the file `a`.
+        let cleaned = payload.sorted { $0.key < $1.key }.map { path, file in
+            let names = path.parts(between: "/", omittingEmpty: true).filter { $0 != "." }
+            return (names.joined(separator: "/"), file)
+        }
+        (self.payload, self.directory, time) = (Payload(cleaned) { $1 }, directory, simulation.now)
         random = simulation.random("atomic writer").int(in: 100_000_000..<4_294_967_296)
     }
 
