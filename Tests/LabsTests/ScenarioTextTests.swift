@@ -73,4 +73,12 @@ struct ScenarioTextTests {
                 "", "    x", "      y",
             ])
     }
+
+    @Test("an item of a list becomes one line, without its code and its own list")
+    func listItems() {
+        #expect(
+            PlainMarkdown.lines("- one\n  two\n  three\n  - inner\n1. 一\n   二\n       code") == [
+                "- one two three", "  - inner", "1. 一二", "       code",
+            ])
+    }
 }

@@ -34,8 +34,8 @@ package enum OwnLines {
                 return [String(line)]
             }
             let text = line.dropFirst(mark.count)
-            // A detail below a goal continues in its own column.
-            let head = text.prefixMatch(of: /\s{2}(?:\S+[:：] +)?/)?.output ?? ""
+            // A detail below a goal, or an item of a list, continues in its own column.
+            let head = text.prefixMatch(of: /\s{2}(?:\S+[:：] +)?|-\s/)?.output ?? ""
             let indent = String(repeating: " ", count: TextWidth.columns(head))
             return TextWidth.wrapWords(
                 String(text.dropFirst(head.count)), to: columns - mark.count - indent.count,
