@@ -78,13 +78,14 @@ package final class History: Sendable {
 }
 
 extension Simulation {
-    /// Runs `body` as the command `line`, typed on `host`: the cause of all that it, and the tasks
+    /// Runs `body` as the command `line`, typed on `place`: the cause of all that it, and the tasks
     /// that it starts, write.
     package func command<Result>(
-        _ line: String, on host: String = "", at terminal: String = "", _ body: () async -> Result
+        _ line: String, on place: RunPlace = RunPlace(hostname: ""), at terminal: String = "",
+        _ body: () async -> Result
     ) async -> Result {
         let id = history.append(.command(line), because: nil, at: now)
-        let work = TypedWork(command: id, on: host, at: terminal, log: effects, trail: trail)
+        let work = TypedWork(command: id, on: place, at: terminal, log: effects, trail: trail)
         return await TypedWork.$current.withValue(work) {
             await Cause.$current.withValue(.command(id)) { await body() }
         }

@@ -5,7 +5,7 @@ package struct CommandRecord: Hashable, Sendable {
     /// The same with repetitions: an effect stands where it first happened, and again where it last did.
     package var sequence: [Effect] = []
     /// Effects of commands with a lower id are those of jobs.
-    var firstCommand = 0
+    package internal(set) var firstCommand = 0
     /// The machine or pod on which the command was typed.
     package var host = ""
     /// False if there were more effects than `Defaults.effectsPerCommand`.
@@ -38,11 +38,12 @@ package struct CommandRecord: Hashable, Sendable {
         }
     }
 
-    /// The record with only the effects of the line's command at `position`.
+    /// The record with only the effects and the text of the line's command at `position`.
     package func keepingEffects(at position: Int) -> CommandRecord {
         var record = self
         record.effects = effects.filter { $0.position == position }
         record.sequence = sequence.filter { $0.position == position }
+        record.passed.keep(position: position)
         return record
     }
 

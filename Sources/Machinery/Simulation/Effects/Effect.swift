@@ -4,6 +4,8 @@ package struct Effect: Hashable, Sendable {
     package let command: Int
     /// The host name of the machine or pod on which the program ran.
     package let host: String
+    /// The container in which it ran; nil on a host.
+    package internal(set) var container: RunPlace.Container?
     /// The program that did it: `kubectl`.
     package let program: String
     /// What the program was told to do, as it has understood its arguments: `rollout/undo`.

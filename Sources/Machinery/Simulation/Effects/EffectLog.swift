@@ -80,7 +80,8 @@ package final class EffectLog: Sendable {
     private static let mostPositions = 20
 
     func note(passed bytes: [UInt8], from source: PassedText.Source) {
-        state.value.passed.add(bytes, from: source)
+        let position = position
+        state.value.passed.add(bytes, from: source, at: position)
     }
 
     func nextRun() -> Int {

@@ -11,6 +11,8 @@ package struct PassedText: Hashable, Sendable {
 
     private struct Part: Hashable {
         let source: Source
+        /// The `Effect.position` at that time.
+        let position: Int
         var bytes: [UInt8]
     }
 
@@ -22,7 +24,7 @@ package struct PassedText: Hashable, Sendable {
     /// The origin of the text for which there was no room; nil if all is here.
     package private(set) var lost: Origin?
 
-    mutating func add(_ bytes: [UInt8], from source: Source) {
+    mutating func add(_ bytes: [UInt8], from source: Source, at position: Int) {
         if bytes.isEmpty || source.origin.isInvented { return }
         guard size + bytes.count <= Self.mostBytes, parts.count < Self.mostParts else {
             lost = lost ?? .nothing
@@ -30,12 +32,15 @@ package struct PassedText: Hashable, Sendable {
             return
         }
         size += bytes.count
-        if parts.last?.source == source {
+        if parts.last?.source == source, parts.last?.position == position {
             parts[parts.count - 1].bytes += bytes
         } else {
-            parts.append(Part(source: source, bytes: bytes))
+            parts.append(Part(source: source, position: position, bytes: bytes))
         }
     }
+
+    /// Leaves only the text of the line's command at `position`.
+    mutating func keep(position: Int) { parts.removeAll { $0.position != position } }
 
     /// The text whose source `fits`. What was computed from typed text alone is left out.
     package func text(where fits: (Source) -> Bool) -> String {

@@ -18,7 +18,7 @@ package struct TypedWork: Sendable {
     /// The command's id in the `History`; a later command has a larger one.
     package let command: Int
     private let terminal: String
-    private var host: String
+    private var place: RunPlace
     private var program = ""
     private var start: Effect.Run?
     private var circumstances: [String] = []
@@ -51,15 +51,15 @@ package struct TypedWork: Sendable {
         init(_ origin: Origin) { self.origin = Mutex(origin) }
     }
 
-    init(command: Int, on host: String, at terminal: String, log: EffectLog, trail: Trail) {
-        (self.command, self.host, self.terminal) = (command, host, terminal)
+    init(command: Int, on place: RunPlace, at terminal: String, log: EffectLog, trail: Trail) {
+        (self.command, self.place, self.terminal) = (command, place, terminal)
         (self.log, self.trail) = (log, trail)
-        log.begin(command: command, on: host)
+        log.begin(command: command, on: place.hostname)
     }
 
     /// The work of `program`, a client outside. It is no command of a terminal's.
     init(visit: Int, by program: String, log: EffectLog, trail: Trail) {
-        (command, host, terminal) = (visit, Visit.host, "")
+        (command, place, terminal) = (visit, RunPlace(hostname: Visit.host), "")
         (self.log, self.trail, self.program) = (log, trail, program)
         (run, looksAround, isFromOutside) = (log.nextRun(), true, true)
         circumstances = log.circumstances.value?() ?? []
@@ -79,10 +79,10 @@ package struct TypedWork: Sendable {
     /// Says that the shell begins one of the commands that `;`, `&`, `&&` or `||` separate on the typed line.
     package static func noteNextCommand() { own?.log.beginNextCommand() }
 
-    /// Says that the kernel of `host` has refused to start the file `name`, because it is no program for that machine.
-    package static func noteRefusedStart(of name: String, arguments: [String], on host: String) {
+    /// Says that the kernel of `place` has refused to start the file `name`, because it is no program for that machine.
+    package static func noteRefusedStart(of name: String, arguments: [String], on place: RunPlace) {
         guard var work = own else { return }
-        (work.host, work.program, work.run) = (host, name, work.log.nextRun())
+        (work.place, work.program, work.run) = (place, name, work.log.nextRun())
         work.position = work.log.position
         work.add(
             .run(Effect.Run(kind: .text, arguments: arguments, areTyped: true, isRefused: true)))
@@ -91,7 +91,8 @@ package struct TypedWork: Sendable {
     func add(_ action: Effect.Action) { log.add(effect(action), by: run) }
 
     private func effect(_ action: Effect.Action) -> Effect {
-        var effect = Effect(command: command, host: host, program: program, action)
+        var effect = Effect(command: command, host: place.hostname, program: program, action)
+        effect.container = place.container
         (effect.isFromOutside, effect.circumstances) = (isFromOutside, circumstances)
         effect.subcommand = knowledge.subcommand.withLock { $0 }
         effect.position = if case .run = action { position } else { log.position }
@@ -136,7 +137,8 @@ package struct TypedWork: Sendable {
         guard let work = current, !work.isInServer else { return }
         work.trail.add { mark in
             Trail.Entry(
-                command: work.command, run: work.run, terminal: work.terminal, host: work.host,
+                command: work.command, run: work.run, terminal: work.terminal,
+                host: work.place.hostname,
                 program: work.program, historyMark: mark, event: event())
         }
     }
@@ -195,11 +197,11 @@ package struct TypedWork: Sendable {
 
     /// Runs the program or builtin called `name`, and reports that. `hasFailed` reads its result.
     package static func running<Result>(
-        _ name: String, _ kind: ProgramKind, arguments: [String], on host: String,
+        _ name: String, _ kind: ProgramKind, arguments: [String], on place: RunPlace,
         hasFailed: (Result) -> Bool = { _ in false }, _ body: () async throws -> Result
     ) async rethrows -> Result {
         guard var work = current else { return try await body() }
-        (work.host, work.program, work.run) = (host, name, work.log.nextRun())
+        (work.place, work.program, work.run) = (place, name, work.log.nextRun())
         (work.proxy, work.isInServer, work.messageRoute) = (nil, false, nil)
         work.position = work.log.position
         work.looksAround = [.looks, .waits, .acts].contains(kind)

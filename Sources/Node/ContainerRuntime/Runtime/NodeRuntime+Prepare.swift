@@ -73,7 +73,10 @@ extension NodeRuntime {
             processes: sandbox.processes
                 ?? target?.machine?.processes
                 ?? ProcessTable(simulation, host: configuration.processes),
-            memory: memory, cpu: cpu)
+            memory: memory, cpu: cpu,
+            container: RunPlace.Container(
+                config.name, ofPod: sandbox.status.config.name, in: sandbox.status.config.namespace)
+        )
     }
 
     /// The host UID of the pod's root user; each user namespace has 65,536 IDs.

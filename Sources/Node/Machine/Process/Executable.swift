@@ -69,7 +69,7 @@ extension SimulatedMachine {
         } catch {
             if case .execFormat = error {
                 let file = found.parts(between: "/").last ?? name
-                TypedWork.noteRefusedStart(of: file, arguments: arguments, on: hostname)
+                TypedWork.noteRefusedStart(of: file, arguments: arguments, on: place)
             }
             throw error
         }

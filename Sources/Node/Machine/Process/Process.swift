@@ -226,7 +226,7 @@ private struct ReportingProgram: Program {
 
     func run(_ process: Process) async -> Int32 {
         await TypedWork.running(
-            name, kind, arguments: process.arguments, on: process.machine.hostname,
+            name, kind, arguments: process.arguments, on: process.machine.place,
             hasFailed: { $0 != 0 }, { await program.run(process) })
     }
 }

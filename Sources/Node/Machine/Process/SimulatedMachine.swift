@@ -9,7 +9,8 @@ package final class SimulatedMachine: Sendable {
     package let simulation: Simulation
     package let files: FileSystem
     package let network: NetworkNamespace
-    package let hostname: String
+    package let place: RunPlace
+    package var hostname: String { place.hostname }
     package let programs: ProgramCatalog
     package let processes: ProcessTable
     /// **Unit**: seconds east of UTC; containers run on UTC.
@@ -71,11 +72,13 @@ package final class SimulatedMachine: Sendable {
         simulation: Simulation, files: FileSystem, network: NetworkNamespace, hostname: String,
         programs: ProgramCatalog, secondsFromUTC: Int = 0, user: User = .root,
         hardware: Hardware = Hardware(), privileges: Privileges = Privileges(),
-        processes: ProcessTable? = nil, memory: MemoryGroup? = nil, cpu: CPUGroup? = nil
+        processes: ProcessTable? = nil, memory: MemoryGroup? = nil, cpu: CPUGroup? = nil,
+        container: RunPlace.Container? = nil
     ) {
         self.privileges = privileges
         (self.simulation, self.files, self.network) = (simulation, files, network)
-        (self.hostname, self.programs, self.user) = (hostname, programs, user)
+        place = RunPlace(hostname: hostname, container: container)
+        (self.programs, self.user) = (programs, user)
         (self.secondsFromUTC, self.hardware) = (secondsFromUTC, hardware)
         self.processes = processes ?? ProcessTable(simulation)
         (self.memory, self.cpu) = (memory, cpu)
@@ -91,7 +94,8 @@ package final class SimulatedMachine: Sendable {
             hostname: hostname,
             programs: programs ?? self.programs, secondsFromUTC: secondsFromUTC, user: user,
             hardware: hardware,
-            privileges: privileges, processes: processes, memory: memory, cpu: cpu)
+            privileges: privileges, processes: processes, memory: memory, cpu: cpu,
+            container: place.container)
     }
 
     /// Whether the machine is a container, not a host.

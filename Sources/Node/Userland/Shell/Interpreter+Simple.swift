@@ -93,7 +93,7 @@ extension Interpreter {
         } catch let failure as ShellFailure {
             // The message about a program that cannot be started repeats what was typed.
             let origin = await TypedWork.running(
-                name, .text, arguments: fields, on: process.machine.hostname,
+                name, .text, arguments: fields, on: process.machine.place,
                 hasFailed: { _ in true }
             ) { TypedWork.origin }
             TypedWork.current?.learn(from: origin)
@@ -109,7 +109,7 @@ extension Interpreter {
         do {
             return try await TypedWork.running(
                 fields[0], Builtins.kinds[fields[0]] ?? .acts, arguments: fields,
-                on: process.machine.hostname
+                on: process.machine.place
             ) { try await builtin(self, fields, io) }
         } catch var failure as ShellFailure {
             let prefix = "\(fields[0]): "
@@ -168,7 +168,7 @@ extension Interpreter {
             await trace([value], prefix: assignment.name + "=", io)
             let name = try await reference(assignment.name, assignment.index, io)
             try await TypedWork.running(
-                "=", .text, arguments: ["\(name)=\(value)"], on: process.machine.hostname
+                "=", .text, arguments: ["\(name)=\(value)"], on: process.machine.place
             ) {
                 try assign(name, value)
                 // The new value of a variable that is exported already goes into the environment.

@@ -185,7 +185,7 @@ package final class ShellSession: Sendable {
             // The first line stands for a command of several.
             let first = String((self.input.value.pending + line).prefix { $0 != "\n" })
             let seat = (terminal as? any ShellSeat)?.name ?? ""
-            _ = await simulation.command(first, on: self.process.machine.hostname, at: seat) {
+            _ = await simulation.command(first, on: self.process.machine.place, at: seat) {
                 await self.run(line: line)
             }
         }

@@ -51,6 +51,7 @@ struct LsProgram: Applet {
                 if item.status.kind == .directory, !options.has("d") {
                     directories.append(item)
                 } else {
+                    call.files.noteLookUp(of: item.path)
                     files.append(item)
                 }
             }

@@ -129,6 +129,7 @@ enum PathPrograms {
             ) { () throws(FileError) in
                 options.has("L") ? try call.files.stat(path) : try call.files.linkStat(path)
             }
+            call.files.noteLookUp(of: path)
             try await call.write(
                 (format.map { try statFormat(call, $0, name, status) }
                     ?? statText(call, name, path, status)).utf8)
@@ -338,5 +339,13 @@ extension Process {
                 (try? files.stat(resolve($0))).map { $0.kind != .directory && $0.mode & 0o111 != 0 }
                     ?? false
             }
+    }
+}
+
+extension FileSystem {
+    /// Reports that the current program shows the entry of `path`, which is a look at its directory.
+    func noteLookUp(of path: String) {
+        let directory = Path.parent(path)
+        TypedWork.noteRead(.file(path: (try? realPath(directory)) ?? directory))
     }
 }
