@@ -31,6 +31,19 @@ struct WorkAheadTests {
             ],
             [tea, "kubectl get configmap tea -o yaml > a", "grep price a"], "s3"
         ),
+        // A state that a later command ends has held, and a guard begins with its own step.
+        (
+            [
+                "goal: configmap/tea has {.data.price} = 12",
+                "goal: find ${configmap/tea .metadata.resourceVersion}\nkeep: ${configmap/tea .metadata.uid}\nnever: did change verb=deleted",
+                "goal: configmap/tea is gone",
+            ],
+            [tea, "kubectl get configmap tea -o yaml", "kubectl delete configmap tea"], nil
+        ),
+        (
+            ["goal: configmap/tea is there\nthen: did request resource=nodes", findsUID, findsUID],
+            ["kubectl get nodes", tea], "s1"
+        ),
         // One command counts for one step, and the same command typed twice for two.
         ([listsNodes, listsNodes, listsNodes], ["kubectl get nodes", "kubectl get nodes"], "s3"),
         ([listsNodes, listsNodes, listsNodes], ["kubectl get nodes", "true"], "s2"),

@@ -13,6 +13,8 @@ import Userland
 struct ConditionChecker: Sendable {
     let cluster: Cluster
     let machine: SimulatedMachine
+    /// The id of a write in the `History`. Objects are then judged as they were just before it.
+    var mark: Int?
 
     var client: KubeClient { cluster.admin }
 
@@ -26,6 +28,11 @@ struct ConditionChecker: Sendable {
         condition.test = test
         if condition.kind == RaftObjects.kind {
             return judge(RaftObjects(cluster)?.object(named: condition.name), condition)
+        }
+        if condition.isInHistory,
+            let write = firstWriteSinceMark(to: condition.kind, condition.namespace, condition.name)
+        {
+            return judge(write.old as? Value, condition)
         }
         guard let path = path(condition.kind, condition.namespace, condition.name) else {
             return .differs("there is no kind \(condition.kind)", "没有 \(condition.kind) 这种类型")
@@ -60,11 +67,29 @@ struct ConditionChecker: Sendable {
         if reference.kind == RaftObjects.kind {
             return RaftObjects(cluster)?.object(named: reference.name)
         }
+        if let write = firstWriteSinceMark(to: reference.kind, reference.namespace, reference.name)
+        {
+            return write.old as? Value
+        }
         guard
             let path = path(
                 reference.kind, reference.namespace, reference.name == "*" ? "" : reference.name)
         else { return nil }
         return try? await client.value("GET", path)
+    }
+
+    private func firstWriteSinceMark(to kind: String, _ namespace: String, _ name: String)
+        -> History.Write?
+    {
+        guard let mark, let resource = ResourceCatalog.shared.resource(called: kind) else {
+            return nil
+        }
+        let subject = History.Subject(
+            kind: resource.kind, namespace: resource.isNamespaced ? namespace : "", name: name)
+        let history = machine.simulation.history
+        return (mark..<history.nextID).lazy.compactMap { history[$0]?.write }.first {
+            $0.subject == subject
+        }
     }
 
     /// What an object has at a path; nil if there is no such object, or nothing there.
@@ -220,6 +245,13 @@ struct ConditionChecker: Sendable {
         }
         let rest = found.count > Self.quotedOutput ? " ..." : ""
         return .differs(condition.printing(found.prefix(Self.quotedOutput) + rest))
+    }
+}
+
+extension StateCondition {
+    /// Whether it is about one version of one built-in object, so that the `History` tells whether it has held earlier.
+    package var isInHistory: Bool {
+        command.isEmpty && !isRestriction && ResourceCatalog.shared.resource(called: kind) != nil
     }
 }
 

@@ -17,6 +17,10 @@ package protocol ClusterView {
     /// The write to an object that has this id in the cluster's `History`; nil once it is forgotten.
     func write(withID id: Int) -> History.Write?
 
+    /// The cluster as it was just before that write, for references and for states that are `isInHistory`.
+    /// Nil if this view cannot tell.
+    func before(write id: Int) -> (any ClusterView)?
+
     /// Runs a lab's script where the learner does not see it; returns why it has failed, if it has.
     func runHidden(_ script: String) -> String?
 
@@ -72,6 +76,8 @@ extension Console {
 
 extension ClusterView {
     package func write(withID id: Int) -> History.Write? { nil }
+
+    package func before(write id: Int) -> (any ClusterView)? { nil }
 
     package func runHidden(_ script: String) -> String? { "this console runs no scripts" }
 

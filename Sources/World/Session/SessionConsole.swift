@@ -12,6 +12,8 @@ package final class SessionConsole: Console {
     private let steps: Int
     private let output: Int
     private let isPeeking: Bool
+    /// See `ConditionChecker.mark`.
+    private var mark: Int?
     /// Called between two steps of the cluster while a command runs.
     package var onStep: () -> Void = {}
 
@@ -151,7 +153,8 @@ package final class SessionConsole: Console {
     package func run(checker: HostScript) -> HostScript.Outcome? { session.run(checker: checker) }
 
     package func value(of reference: FieldReference) -> String? {
-        let checker = ConditionChecker(cluster: session.cluster, machine: session.master)
+        let checker = ConditionChecker(
+            cluster: session.cluster, machine: session.master, mark: mark)
         let peek: Peek = isPeeking ? .unrecorded : .recorded
         let value = try? session.simulation.run(limit: Defaults.commandLimit) {
             await Peek.$current.withValue(peek) { await checker.value(of: reference) }
@@ -160,6 +163,13 @@ package final class SessionConsole: Console {
     }
 
     package func write(withID id: Int) -> History.Write? { session.simulation.history[id]?.write }
+
+    package func before(write id: Int) -> (any ClusterView)? {
+        guard write(withID: id) != nil else { return nil }
+        let earlier = SessionConsole(session, isPeeking: isPeeking)
+        earlier.mark = id
+        return earlier
+    }
 
     package func cachedValues(of reference: FieldReference) -> [String]? {
         guard let object = cachedObject(of: reference),
@@ -195,7 +205,8 @@ package final class SessionConsole: Console {
         until condition: StateCondition, within limit: Duration
     ) -> ConditionOutcome {
         let peek: Peek? = isPeeking ? .unrecorded : condition.isIndependent ? .recorded : nil
-        let checker = ConditionChecker(cluster: session.cluster, machine: session.master)
+        let checker = ConditionChecker(
+            cluster: session.cluster, machine: session.master, mark: mark)
         let simulation = session.simulation
         let end = simulation.now.advanced(by: limit)
         do {

@@ -15,7 +15,9 @@ struct Backlog {
     /// Earlier changes of the line that `change` belongs to are kept, because the step may have been done before them.
     mutating func outdate(by change: Turn? = nil) {
         turns = turns.filter {
-            $0.isLasting || $0.input == change?.input && $0.record.mayHaveChangedCluster
+            $0.isLasting
+                || $0.record.firstCommand == change?.record.firstCommand
+                    && $0.record.mayHaveChangedCluster
         }
     }
 

@@ -130,10 +130,13 @@ extension Texts {
     }
     var goalsAboveFirst: String { pick("this comes after the goals above it", "先达成上面的目标，再做这一项") }
     var goalAboveIsOpen: String { pick("a goal above it is still open", "上面还有目标没有达成") }
-    func lapsed(by command: String) -> String {
-        pick(
-            "`\(command)` took that back before the goals below it were reached",
-            "下面的目标还没有达成，`\(command)` 就撤销了这一项")
+    func lapsed(by lapse: FactSheet.Lapse) -> String {
+        guard case .command(let command) = lapse else {
+            return pick("the program that did that has ended", "这样做的程序已经结束")
+        }
+        return pick(
+            "`\(command)` took that back too early",
+            "`\(command)` 过早地撤销了这一项")
     }
     func forbidden(_ command: String) -> String {
         pick("`\(command)` did that", "`\(command)` 这样做了")
@@ -156,6 +159,11 @@ extension Texts {
         pick(
             "No question is open, and that does not finish a goal of this step. A value counts if it is right and was in a reply to one of your commands. `check` lists what is open.",
             "现在没有待回答的问题，这个回答也没有达成本步骤的目标。正确的值只有在你的某条命令的结果中出现过，才算数。`check` 会列出尚未达成的目标。")
+    }
+    package var notTheValueEither: String {
+        pick(
+            "That does not finish a goal of this step either. `check` lists what is open.",
+            "这个回答也没有达成本步骤的目标。`check` 会列出尚未达成的目标。")
     }
     package func valueNotAskedFor(besideQuestion number: Int) -> String {
         pick(

@@ -42,7 +42,9 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
                 case .variable: [.name, .value]
                 case .change: [.verb, .kind, .namespace, .name, .user, .sets]
                 }
-            return own + [.from, .program, .command, .running, .output]
+            return own + [
+                .from, .pod, .container, .program, .command, .running, .output, .filtered,
+            ]
         }
 
         /// An effect that differs in one of these is about something else, and so no near miss.
@@ -60,7 +62,8 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
     enum Field: String {
         case from, program, user, method, path, verb, resource, namespace, name, status, via
         case verified, key, value, endpoint, outcome, to, arguments, body, command, query, running,
-            kind, sets, object, scheme, host, header, server, output, sends, raft
+            kind, sets, object, scheme, host, header, server, output, sends, raft, pod, container,
+            filtered
         case refusedBy = "refused-by"
         case dryRun = "dry-run"
 
@@ -80,7 +83,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
 
         /// Whether an effect has several values, one on each line. A condition asks whether any of them fits.
         var isList: Bool {
-            [.sets, .sends, .raft, .object, .header, .server, .output].contains(self)
+            [.sets, .sends, .raft, .object, .header, .server, .output, .filtered].contains(self)
         }
     }
 
@@ -90,7 +93,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
         let value: String
 
         /// Whether it asks the cluster or reads a long text, and so is checked only if an effect fits in all else.
-        var isCostly: Bool { value.contains("${") || [.output, .sends].contains(field) }
+        var isCostly: Bool { value.contains("${") || [.output, .filtered, .sends].contains(field) }
 
         /// What an effect has in its place. Of many `PATH=VALUE` lines, only those that it names are of interest.
         /// If there is no such line, the result is the negated path.
@@ -162,8 +165,13 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
     var needsSimulation: Bool {
         ![.request, .run].contains(kind)
             || conditions.contains {
-                [.from, .user, .refusedBy, .verified, .object, .server, .raft].contains($0.field)
+                [.from, .pod, .container, .user, .refusedBy, .verified, .object, .server, .raft]
+                    .contains($0.field)
             }
+    }
+
+    var demandsRunning: Bool {
+        conditions.contains(Condition(field: .running, isNegated: false, value: "true"))
     }
 
     var namesProgram: Bool { conditions.contains { $0.field == .program && !$0.isNegated } }
@@ -226,6 +234,9 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             if wrong.isEmpty {
                 if conditions.contains(where: { $0.field == .output }) {
                     values[.output] = record.output(with: record.sequence[place])
+                }
+                if conditions.contains(where: { $0.field == .filtered }) {
+                    values[.filtered] = record.filteredOutput(with: record.sequence[place])
                 }
                 wrong = conditions.filter { $0.isCostly && !fits($0, values) }
             } else if values[.sends] == "",
@@ -305,6 +316,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             }
         return own.merging([
             .from: effect.host, .program: effect.program, .command: effect.subcommand,
+            .pod: effect.container?.pod ?? none, .container: effect.container?.name ?? none,
             .running: String(record.isRunning(effect)),
             .raft: effect.circumstances.joined(separator: "\n"),
         ]) { $1 }

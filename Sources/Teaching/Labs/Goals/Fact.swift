@@ -33,6 +33,8 @@ package struct Fact: Hashable, Sendable {
     /// Its value counts only once one of these has happened in the step; without any, once the learner has looked at anything.
     /// An effect with sources must come from a program that has had one of them.
     package var sources: [EffectPattern] = []
+    /// Its value counts only from a line of the reply that has the words of one of these (`ValueLines`).
+    package var lineMarks: [String] = []
     /// Whether it counts only after the goals above it are reached.
     package var isOrdered = false
     /// Each of these opens it again, unless all facts below it have been reached by then.

@@ -15,12 +15,21 @@ struct FactSheet {
     private var received: Set<Fact> = []
     /// The runs of earlier steps that have had a source of the fact. A file or variable may still hold their output.
     private var saved: [Fact: Set<Int>] = [:]
+    /// For a fact with `line:`, the lines of the replies that it is about.
+    private var valueLines: [Fact: ValueLines] = [:]
     /// For an effect with sources, the runs that have had it.
     private var doers: [Fact: Set<Int>] = [:]
     /// For the effects and sources of open facts, how the latest similar effect differed.
     private var nearMisses: [EffectPattern: EffectPattern.NearMiss] = [:]
-    /// For a fact that is open again, the command that has ended it.
-    private var lapses: [Fact: String] = [:]
+    /// For a reached fact with `running=true`, the runs of which one must go on.
+    private var jobs: [Fact: Set<Int>] = [:]
+    /// For a fact that is open again, what has ended it.
+    private var lapses: [Fact: Lapse] = [:]
+
+    enum Lapse {
+        case command(String)
+        case jobEnded
+    }
 
     init(_ facts: [Fact], of step: Lab.Step?) {
         (self.facts, open, self.step) = (facts, facts, step)
@@ -29,6 +38,9 @@ struct FactSheet {
     /// Returns whether `turn` has reached a fact.
     mutating func see(_ turn: Turn, typed: TypedText, in view: any ClusterView) -> Bool {
         if turn.isEmpty { return false }
+        for (fact, runs) in jobs where runs.isDisjoint(with: turn.record.liveRuns) {
+            reopen(fact, by: .jobEnded)
+        }
         let before = open
         var (rest, hasReached): (Int?, Bool) = (0, false)
         // What a command does behind the end of a fact is judged like a command of its own.
@@ -36,17 +48,22 @@ struct FactSheet {
             let ends = see(turn, from: start, typed, view)
             hasReached = hasReached || before.contains { !open.contains($0) }
             rest = nil
-            for (fact, end) in ends
+            for (fact, end) in ends.reversed()
             where fact == facts.last
                 || facts.drop(while: { $0 != fact }).contains(where: open.contains)
             {
-                open = facts.filter { $0 == fact || open.contains($0) }
-                (lapses[fact], asked[fact]) = (turn.input.first ?? "", nil)
-                received.remove(fact)
+                reopen(fact, by: .command(turn.input.first ?? ""))
                 rest = min(rest ?? .max, end + 1)
             }
         }
         return hasReached
+    }
+
+    private mutating func reopen(_ fact: Fact, by lapse: Lapse) {
+        open = facts.filter { $0 == fact || open.contains($0) }
+        (lapses[fact], asked[fact], doers[fact]) = (lapse, nil, nil)
+        (valueLines[fact], jobs[fact]) = (nil, nil)
+        received.remove(fact)
     }
 
     /// Takes the effects of `turn` from the place `start` on. Returns the reached facts that one of them ends, with its place.
@@ -84,23 +101,38 @@ struct FactSheet {
         for fact in open { noteSources(of: fact, in: turn, view) }
     }
 
-    /// A fact that must come after others needs a new look, or one that goes on, as `kubectl logs -f` does.
+    /// A fact that must come after others, or an effect, needs a new look, or one that goes on, as `kubectl logs -f` does.
     private mutating func noteSources(of fact: Fact, in turn: Turn, _ view: any ClusterView) {
-        guard !fact.isEffect, !fact.isOrdered || !turn.record.liveRuns.isEmpty else { return }
+        let needsLiveRun = fact.isOrdered || fact.isEffect
+        guard !needsLiveRun || !turn.record.liveRuns.isEmpty else { return }
         for source in fact.sources {
-            let runs = turn.answers(at: source.match(turn.record, in: view).places, to: source)
+            let runs = turn.answers(
+                at: source.match(turn.record, in: view).places, to: source,
+                isForValue: !fact.isEffect)
             saved[fact, default: []].formUnion(
-                runs.filter { !fact.isOrdered || turn.record.liveRuns.contains($0) })
+                runs.filter { !needsLiveRun || turn.record.liveRuns.contains($0) })
         }
+        noteLines(of: fact, in: turn, view)
+    }
+
+    private mutating func noteLines(of fact: Fact, in turn: Turn, _ view: any ClusterView) {
+        guard !fact.lineMarks.isEmpty else { return }
+        let reply = turn.replyLines(from: answers(to: fact))
+        valueLines[fact, default: ValueLines()].take(reply, for: fact, in: view)
     }
 
     /// Takes what follows the word `answer`. Returns whether it is the value of an open fact.
     mutating func take(answer: String, in view: any ClusterView) -> Bool {
-        guard let stated = open(statedBy: answer, in: view).first(where: isAnswerable) else {
-            return false
+        // `100 and 500` can state two values, but then each part must be right.
+        for parts in [answer.split(separator: /\sand\s|[,，、和]/).map(String.init), [answer]] {
+            let stated = parts.compactMap {
+                open(statedBy: $0, in: view).first(where: isAnswerable)
+            }
+            guard !stated.isEmpty, stated.count == parts.count else { continue }
+            open.removeAll(where: stated.contains)
+            return true
         }
-        open.removeAll { $0 == stated }
-        return true
+        return false
     }
 
     /// The open facts whose value `answer` states, whether the learner has asked for it or not.
@@ -132,8 +164,8 @@ struct FactSheet {
             return .init(expected: texts.goalsAboveFirst, found: texts.goalAboveIsOpen)
         }
         let expected = effect ?? source.map(texts.shownOutput(of:)) ?? texts.shownOutput
-        if let command = lapses[fact] {
-            return .init(expected: expected, found: texts.lapsed(by: command))
+        if let lapse = lapses[fact] {
+            return .init(expected: expected, found: texts.lapsed(by: lapse))
         }
         // The source of an effect is of interest only once the effect has come from another one.
         if doers[fact] != nil, let source {
@@ -183,22 +215,31 @@ struct FactSheet {
             if case .did(let pattern) = sign {
                 let places = places(of: pattern, in: turn, within, view)
                 guard fact.isEffect, !fact.sources.isEmpty else {
-                    if let place = places.first { return place }
-                    continue
+                    guard let place = places.first else { continue }
+                    if pattern.demandsRunning {
+                        jobs[fact] = Set(
+                            places.flatMap { turn.record.runs(with: turn.record.sequence[$0]) })
+                    }
+                    return place
                 }
                 for place in places {
                     doers[fact, default: []].formUnion(
                         turn.record.runs(with: turn.record.sequence[place]))
                 }
                 // A job may write its first lines before it has the effect of the source.
-                if doers[fact]?.isDisjoint(with: asked[fact] ?? []) == false {
-                    return places.first ?? within.lowerBound
+                let runs = answers(to: fact).intersection(doers[fact] ?? [])
+                if runs.isEmpty { continue }
+                if fact.sources.allSatisfy(\.demandsRunning) {
+                    if runs.isDisjoint(with: turn.record.liveRuns) { continue }
+                    jobs[fact] = runs
                 }
+                return places.first ?? within.lowerBound
             } else if let text = sign.shown,
                 fact.sources.isEmpty || !answers(to: fact).isEmpty
                     || !turn.record.inventedLines.isEmpty,
                 !turn.output.isEmpty, let words = Fact.words(of: text, in: view),
                 isShown(words, of: fact, by: turn, typed)
+                    || turn.hasAwaited(words, in: answers(to: fact))
             {
                 return within.lowerBound
             }
@@ -226,11 +267,15 @@ struct FactSheet {
         }
         for source in fact.sources {
             runs.formUnion(
-                turn.answers(at: places(of: source, in: turn, within, view), to: source))
+                turn.answers(
+                    at: places(of: source, in: turn, within, view), to: source,
+                    isForValue: !fact.isEffect))
         }
         if !runs.isEmpty { asked[fact, default: []].formUnion(runs) }
+        noteLines(of: fact, in: turn, view)
         guard asked[fact] != nil, !fact.values.isEmpty, !received.contains(fact) else { return }
         let values = fact.values.compactMap { Fact.words(of: $0, in: view) }
+        if let lines = valueLines[fact], !values.contains(where: lines.has) { return }
         if turn.mayHaveReceived(values, from: fact.sources.isEmpty ? nil : answers(to: fact)) {
             received.insert(fact)
         }
@@ -256,11 +301,20 @@ struct FactSheet {
         guard isInPart || shows(turn.record.observedLines(of: turn.output)),
             !(fact.sources.isEmpty && typed.explains(words, turn.input, turn.record))
         else {
-            wasTyped = true
+            // A short value may be in such an output by chance, as the 1 of `[1] 20004` is.
+            wasTyped = wasTyped || fact.sources.isEmpty || shows(turn.input)
             return false
         }
         if fact.sources.isEmpty { return true }
-        guard shows(turn.record.lines(from: answers(to: fact))) else { return false }
+        // A row of a table begins with its object's name, or with the namespace and the name.
+        let others = Set(fact.references.flatMap(turn.names(listedBeside:))).subtracting(
+            words.map { $0[...] })
+        let lines = turn.record.lines(from: answers(to: fact)).filter { line in
+            !line.split(separator: " ", maxSplits: 2).prefix(2).contains(where: others.contains)
+        }
+        guard shows(lines),
+            valueLines[fact]?.isShown(words, in: lines) != false
+        else { return false }
         let isFound =
             received.contains(fact) || TypedText.runs(given: [words], in: turn).isEmpty
             || turn.mayHaveReceived([words], from: answers(to: fact))

@@ -19,6 +19,8 @@ package import Transcript
 ///    command that was of no use to its step may count for a later one (`Backlog`), and the commands
 ///    of one line count as if each had a line of its own.
 /// 3. A step with a trial or a checker is judged only when the learner asks. Until then its states are not looked at.
+/// 4. A command of a line is judged with the objects as they were before the line's next write. If the step was done
+///    by then, the rest of the line waits for the next step.
 package struct Scorecard {
     package let lab: Lab
     /// The step that is to be done now; the number of steps once all are.
@@ -35,7 +37,9 @@ package struct Scorecard {
     private var commands: StepMatcher?
     private var typed: TypedText
     private var backlog = Backlog()
-    /// The latest commands that have written a file or set a variable.
+    /// Set if the open step was done in the middle of a line.
+    private var midLine: MidLine?
+    /// The latest commands that have written a file, set a variable or started a watch.
     private var savings: [Turn] = []
     /// Why the open step's last trial has failed.
     private var failedTrial: [String]?
@@ -45,6 +49,18 @@ package struct Scorecard {
     package private(set) var failedSetUp: String?
     /// The set-ups since somebody has taken them.
     private var openings: [Opening] = []
+
+    /// The commands of a line that have not been judged yet.
+    private struct MidLine {
+        var rest: ArraySlice<Turn>
+        /// What was typed before them.
+        var typed: TypedText
+
+        /// The cluster before their first write; nil if they have none.
+        func cluster(in view: any ClusterView) -> (any ClusterView)? {
+            rest.flatMap(\.record.writes).min().flatMap(view.before)
+        }
+    }
 
     package init(_ lab: Lab) {
         self.lab = lab
@@ -101,16 +117,39 @@ package struct Scorecard {
             record: result.record)
         defer { typed.add(turn.input, turn.record, written: written) }
         guard let step else { return .other }
-        watch.see(turn, in: view)
-        var (counts, typedSoFar) = (false, typed)
-        for command in step.hasNamedGoals ? turn.commands : [turn] {
-            counts = take(command, for: step, typed: typedSoFar, in: view) || counts
-            if turn.record.pieces.count > 1, !command.record.runs.isEmpty {
-                typedSoFar.add(command.input, command.record, written: [])
-            }
-        }
+        var line = midLine.take() ?? MidLine(rest: [], typed: typed)
+        line.rest += step.hasNamedGoals ? turn.commands : [turn]
+        let counts = take(line, for: step, in: view)
         if !counts { unused = turn }
         return !counts ? .other : openFacts.isEmpty ? .stepTyped : .matched
+    }
+
+    /// Returns whether one of the commands has reached a fact of the open step.
+    @discardableResult
+    private mutating func take(_ line: MidLine, for step: Lab.Step, in view: any ClusterView)
+        -> Bool
+    {
+        var (line, counts) = (line, false)
+        while !waitsForNextStep(line, in: view), let command = line.rest.popFirst() {
+            let then = line.cluster(in: view) ?? view
+            watch.see(command, in: then)
+            counts = take(command, for: step, typed: line.typed, in: then) || counts
+            if !line.rest.isEmpty, !command.record.runs.isEmpty {
+                line.typed.add(command.input, command.record, written: [])
+            }
+        }
+        if !line.rest.isEmpty { midLine = line }
+        return counts
+    }
+
+    /// Whether the open step was done before the next command of `line`, which writes an object.
+    private func waitsForNextStep(_ line: MidLine, in view: any ClusterView) -> Bool {
+        guard let step, step.hasNamedGoals, openFacts.isEmpty,
+            line.rest.first?.record.writes.isEmpty == false, step.states.allSatisfy(\.isInHistory),
+            // A set-up runs after the whole line.
+            lab.step(at: stepIndex + 1)?.setUp == nil, let then = line.cluster(in: view)
+        else { return false }
+        return openGoals(Texts(.english), in: then)?.isComplete == true
     }
 
     /// Returns whether `turn` has reached a fact of the open step. Keeps what may count for later ones.
@@ -120,7 +159,7 @@ package struct Scorecard {
         let waitsForStates = openFacts.isEmpty
         let counts = sheet.see(turn, typed: typed, in: view)
         if step.hasNamedGoals {
-            if turn.hasSaved {
+            if turn.hasSaved || turn.isLasting {
                 savings = (savings + [turn]).suffix(Backlog.mostTurns)
             }
             let isWork = turn.record.mayHaveChangedCluster && (counts || step.hasStatesToReach)
@@ -195,7 +234,8 @@ package struct Scorecard {
 
     /// How far the open step's goals are; nil once the lab is done.
     package func openGoals(_ texts: Texts, in view: any ClusterView) -> OpenGoals? {
-        step.map { step in
+        let view = midLine?.cluster(in: view) ?? view
+        return step.map { step in
             if let failedSetUp { return OpenGoals(waitingWith: [texts.failedSetUp(failedSetUp)]) }
             if step.isJudgedOnRequest {
                 return OpenGoals(
@@ -245,11 +285,16 @@ package struct Scorecard {
     /// Goes on to the next step, whether its goals are reached or not.
     package mutating func finishStep(in view: any ClusterView) {
         guard step != nil else { return }
+        let line = midLine.take()
+        openNextStep(typed: line?.typed ?? typed, in: line?.cluster(in: view) ?? view)
+        if let line, let step { take(line, for: step, in: view) }
+    }
+
+    private mutating func openNextStep(typed: TypedText, in view: any ClusterView) {
         stepIndex += 1
         commands?.finishStep()
         openStep()
         setUp(in: view)
-        let typed = typed
         var sheet = sheet
         if let step, step.hasNamedGoals {
             // A set-up changes the cluster, so earlier commands have shown another one.

@@ -113,6 +113,8 @@ extension Texts {
     private func words(for field: EffectPattern.Field) -> String {
         switch field {
         case .from: pick("machine or pod", "机器或 Pod")
+        case .pod: pick("inside the pod", "所在的 Pod")
+        case .container: pick("inside the container", "所在的容器")
         case .program: pick("program", "程序")
         case .command: pick("subcommand", "子命令")
         case .query: pick("parameters", "查询参数")
@@ -127,6 +129,7 @@ extension Texts {
         case .header: pick("header", "请求头")
         case .server: pick("server on its way", "途经的服务器")
         case .output: pick("a line of its output", "其输出的某一行")
+        case .filtered: pick("a line of its output after the filter", "其输出经过过滤后的某一行")
         case .user: pick("user", "用户")
         case .method: pick("method", "方法")
         case .path: pick("path", "路径")

@@ -1,14 +1,13 @@
 import Encoding
 import Session
 import Simulation
+import Transcript
 
 /// One command as the goals see it.
 struct Turn {
     let input: [String]
     let output: [String]
     let record: CommandRecord
-    /// For one of a line's commands, the record of the whole line. `record.passed` has the text of all of them.
-    private(set) var line: CommandRecord?
 
     private static let countable = 0..<100
 
@@ -19,7 +18,7 @@ struct Turn {
         return record.pieces.map {
             Turn(
                 input: input, output: output.isEmpty ? [] : $0.output.droppingEmptyEnd,
-                record: $0.record, line: record)
+                record: $0.record)
         }
     }
 
@@ -48,7 +47,7 @@ struct Turn {
     }
 
     /// The runs that have had the effects at `places` of the record's sequence, if their output is an answer to `source`.
-    func answers(at places: [Int], to source: EffectPattern) -> [Int] {
+    func answers(at places: [Int], to source: EffectPattern, isForValue: Bool) -> [Int] {
         places.map { record.sequence[$0] }.filter { effect in
             switch effect.action {
             // kubectl has read the object only to find the container whose output it shows.
@@ -60,6 +59,12 @@ struct Turn {
                 source.namesProgram
                     || run.kind != .launches
                         && !(run.areTyped && ["echo", "printf"].contains(effect.program))
+            // The command has given the variable this value itself.
+            case .read(.variable(let name, let value)) where isForValue:
+                !record.runs.contains {
+                    ["env", "export", name + "=" + value].contains($0.arguments.first ?? "")
+                        && $0.arguments.contains(name + "=" + value)
+                }
             case .http, .etcd, .connection, .lookup, .read, .write, .change: true
             }
         }.flatMap(record.runs(with:))
@@ -86,6 +91,40 @@ struct Turn {
         // A Secret has its values in base64, which a learner may decode elsewhere.
         let encoded = values.map { [Base64.encode(Array($0.joined(separator: " ").utf8))] }
         return (values + encoded).contains { $0.allSatisfy { text.contains($0.lowercased().utf8) } }
+    }
+
+    /// What `runs` have printed before any filter, and what they have read from files.
+    /// If that was too long to keep, the output stands in for the rest.
+    func replyLines(from runs: Set<Int>) -> [String] {
+        let kept = record.passed.text { source in
+            // Of the runs that a text has passed through, the latest one has read it.
+            (source.writer ?? source.origin.runs.max()).map(runs.contains) == true
+        }
+        return kept.parts(between: "\n", omittingEmpty: true)
+            + (record.passed.lost == nil ? [] : record.lines(from: runs))
+    }
+
+    /// The names of the other objects in the lists that have had the object of `reference`.
+    func names(listedBeside reference: FieldReference) -> [Substring] {
+        record.effects.flatMap { effect -> [Substring] in
+            guard case .request(let request) = effect.action,
+                request.objects.contains(reference.namespace + "/" + reference.name)
+            else { return [] }
+            return request.objects.compactMap { $0.split(separator: "/").last }
+        }.filter { $0 != reference.name && $0 != reference.namespace }
+    }
+
+    /// Whether one of `runs` is a `kubectl wait` that has ended because a field has `value`. It does not print the value.
+    func hasAwaited(_ value: [String], in runs: Set<Int>) -> Bool {
+        record.ownEffects.contains { effect in
+            guard case .run(let run) = effect.action, effect.subcommand == "wait",
+                !record.failedRuns.contains(effect), !record.isRunning(effect),
+                !record.runs(with: effect).isDisjoint(with: runs)
+            else { return false }
+            return run.arguments.contains {
+                $0.contains("jsonpath=") && $0.hasSuffix("=" + value.joined(separator: " "))
+            }
+        }
     }
 
     /// The values of the variables that `runs` have read, each behind a line end.
@@ -132,6 +171,16 @@ extension CommandRecord {
     func output(with effect: Effect) -> String {
         let runs = runs(with: effect)
         return passed.text { $0.writer.map(runs.contains) == true }
+    }
+
+    /// What the programs that have got that output directly have printed; the output itself if they have printed nothing.
+    func filteredOutput(with effect: Effect) -> String {
+        let runs = runs(with: effect)
+        let filtered = passed.text { source in
+            guard let writer = source.writer, !runs.contains(writer) else { return false }
+            return source.origin.runs.filter { $0 != writer }.max().map(runs.contains) == true
+        }
+        return filtered.isEmpty ? output(with: effect) : filtered
     }
 
     /// Whether a program that has had `effect` was still running when the command was over.

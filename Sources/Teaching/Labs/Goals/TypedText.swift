@@ -85,7 +85,7 @@ package struct TypedText {
 
     /// The runs of text tools that got one of `values` from the keyboard, as in `sed 's/.*/8192/'` or `echo 8192`.
     static func runs(given values: [[String]], in turn: Turn) -> Set<Int> {
-        let (typed, record) = (turn.input.joined(separator: "\n"), turn.line ?? turn.record)
+        let (typed, record) = (turn.input.joined(separator: "\n"), turn.record)
         let given = record.ownEffects.filter { effect in
             guard case .run(let run) = effect.action, run.kind == .text else { return false }
             return values.contains {

@@ -81,6 +81,7 @@ extension Lab.Step {
         step.guards.removeAll { fallbacks[$0.text] != nil }
         for index in step.facts.indices {
             step.facts[index].sources.removeAll(where: \.needsSimulation)
+            if step.facts[index].sources.isEmpty { step.facts[index].lineMarks = [] }
         }
         for goal in facts.map(\.text) + checks.map(\.description) + guards.map(\.text) {
             switch fallbacks[goal] {

@@ -44,7 +44,7 @@ package struct StepParser {
     }
 
     private static let lines =
-        "do:, points:, scene:, wait until, goal:, then:, or:, from:, until:, keep:, never:, name:, missing:, blocked when, blocked unless, harmless:, check:, hint:, hint when, hint unless, solution:, trial:, live:, clue:, needs:, real:"
+        "do:, points:, scene:, wait until, goal:, then:, or:, from:, line:, until:, keep:, never:, name:, missing:, blocked when, blocked unless, harmless:, check:, hint:, hint when, hint unless, solution:, trial:, live:, clue:, needs:, real:"
 
     package mutating func take(_ line: String, _ number: Int) throws(LabError) {
         if let open, line.hasPrefix("  ") {
@@ -120,7 +120,7 @@ package struct StepParser {
     }
 
     private static let namedGoalLines = [
-        "then:", "from:", "until:", "keep:", "never:", "name:", "harmless:", "guessed:",
+        "then:", "from:", "line:", "until:", "keep:", "never:", "name:", "harmless:", "guessed:",
         "blocked when ", "blocked unless ",
     ]
 
@@ -153,6 +153,14 @@ package struct StepParser {
                     number, "from: follows a goal with find, seen or did, and begins with did")
             }
             step.facts[step.facts.count - 1].sources.append(pattern)
+        case "line:":
+            guard let fact = step.facts.last, lastGoal == fact.text, !fact.isEffect,
+                !fact.sources.isEmpty, step.fallbacks[fact.text] == nil
+            else {
+                throw error(number, "line: follows the from: lines of a goal with find or seen")
+            }
+            do { _ = try LinePattern(rest) } catch { throw self.error(number, error.description) }
+            step.facts[step.facts.count - 1].lineMarks.append(rest)
         case "until:":
             guard lastGoal != nil, lastGoal == step.facts.last?.text,
                 case .did(let pattern)? = try sign(rest, number)

@@ -8,7 +8,7 @@ struct AnswerWords {
         "a an the it its s ll is are will be gets get on in at to of i think option answer called named about roughly around 约 应 该 是 在 的 个 选 我 觉 得 它 上 叫 都 也 还"
             .split(separator: " ").map(String.init))
     private static let yes: Set = [
-        "y", "yes", "yeah", "yep", "true", "是", "会", "能", "对", "有", "可", "要",
+        "y", "yes", "yeah", "yep", "true", "是", "会", "能", "对", "有", "可", "要", "需",
     ]
     private static let no: Set = [
         "n", "no", "nope", "not", "never", "neither", "false", "不", "否", "没", "无",
@@ -125,9 +125,12 @@ struct AnswerWords {
 
     func contains(_ value: AnswerWords) -> Bool { range(of: value) != nil }
 
-    /// Whether it states `value` as `means` does, or is that number in a word, such as `zero`.
+    /// Whether it states `value` as `means` does, is that number in a word, such as `zero`, or quotes a message with that phrase.
     func states(_ value: String) -> Bool {
         means(AnswerWords(value), among: [])
+            || value.contains(/^[A-Za-z]+( [A-Za-z]+)+$/) && contains(AnswerWords(value))
+                && !words.contains("or")
+                && words.first != "not"
             || isOneValue
                 && Amount(AnswerWords(value).words.joined(separator: " ")).map {
                     amount?.equals($0) == true

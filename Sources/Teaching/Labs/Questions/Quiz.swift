@@ -61,10 +61,17 @@ package struct Quiz {
     /// The number of the current question, if `value` would be taken as a wrong answer to it at once.
     package func question(missedBy value: String, in view: any ClusterView) -> Int? {
         guard let current, questions[current].kind != .prediction,
-            case .open(let asked, _) = standings[current],
-            case .wrong = AnswerKey(questions[current], in: view).joined(with: asked).judge(value)
+            case .wrong = judgement(of: value, in: view)
         else { return nil }
         return current + 1
+    }
+
+    /// What `value` would be worth as an answer to the current question; nil if it would go to no question or to another.
+    package func judgement(of value: String, in view: any ClusterView) -> AnswerKey.Judgement? {
+        guard let current, case .open(let asked, _) = standings[current],
+            earlierQuestion(for: value) == nil
+        else { return nil }
+        return AnswerKey(questions[current], in: view).joined(with: asked).judge(value)
     }
 
     /// Whether a prediction has been given, and waits for its step.

@@ -161,6 +161,7 @@ package final class LabProgress: Sendable {
     /// Takes what follows the word `answer`.
     func answer(_ typed: String, _ texts: Texts, in view: any ClusterView) -> [TutorEvent] {
         guard let lab else { return .note(texts.noLab) }
+        var remarks: [String] = []
         if !typed.isEmpty, !typed.hasPrefix("#"), var scorecard = active.state.value.scorecard {
             if scorecard.take(answer: typed, in: view) {
                 active.state.value.scorecard = scorecard
@@ -174,9 +175,12 @@ package final class LabProgress: Sendable {
             {
                 return .note(texts.valueNotAskedFor(besideQuestion: number))
             }
+            if scorecard.takesAnswer, state.value.quiz.judgement(of: typed, in: view) == .unclear {
+                remarks = [texts.notTheValueEither]
+            }
         }
         let before = book.understood(in: lab)
-        let lines = changeQuiz { $0.take(typed, texts, in: view) }
+        let lines = changeQuiz { $0.take(typed, texts, in: view) } + remarks
         let now = book.understood(in: lab)
         return .of(
             TutorEvent.question,

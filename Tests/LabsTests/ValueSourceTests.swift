@@ -1,0 +1,127 @@
+import Labs
+import TestSupport
+import Testing
+import Tutor
+
+@Suite("The line and the container from which a value must come", .contained)
+struct ValueSourceTests {
+    private static let phase = "goal: find Active\nfrom: did request resource=namespaces"
+
+    @Test(
+        "a value counts from the line that the goal names, through any filter",
+        arguments: [
+            ("kubectl get ns", true, true),
+            ("kubectl get ns | grep -n public", true, true),
+            ("kubectl get ns kube-public | awk '{print $2}'", true, true),
+            ("kubectl get ns | awk '/public/ {print $2}'", false, true),
+            (#"kubectl get ns | awk '/public/ {print $2, "is", $1}'"#, true, true),
+            ("kubectl get ns > f; grep public f", true, true),
+            ("x=$(kubectl get ns | awk '/public/ {print $1, $2}'); echo $x", true, true),
+            ("kubectl get ns | grep system", false, true),
+            ("kubectl get ns | grep -n system", false, true),
+            ("kubectl get ns > f; grep system f", false, true),
+            (#"x=$(kubectl get ns); echo "$x" | grep system"#, false, true),
+            ("kubectl get ns | grep system | sed s/system/other/ | grep -c .", false, true),
+            ("kubectl get ns kube-system", false, false),
+            ("kubectl get ns kube-system | sed s/system/public/", false, false),
+            ("kubectl get ns kube-system | awk '{print $2}'", false, false),
+        ])
+    func line(_ command: String, isShown: Bool, isAnswerable: Bool) throws {
+        let open = try OpenLab(Self.phase + "\nline: kube-public")
+        open.window.type(command)
+        #expect((open.step == nil) == isShown)
+        open.window.type("answer Active")
+        #expect(open.points == (isAnswerable ? 1 : 0))
+    }
+
+    @Test(
+        "line: is refused where it could have no effect",
+        arguments: ["goal: find Active", "goal: pod/a is there", "goal: did run\nfrom: did run"])
+    func misplacedLine(_ goal: String) {
+        #expect(throws: LabError.self) { try OpenLab(goal + "\nline: default") }
+    }
+
+    @Test(
+        "kubectl wait shows a value only if the field has it",
+        arguments: [
+            ("jsonpath={.status.phase}=Active", true), ("jsonpath={.status.phase}", false),
+            ("jsonpath={.metadata.name}=Active", false), ("create", false),
+        ])
+    func awaited(_ condition: String, counts: Bool) throws {
+        let open = try OpenLab(Self.phase)
+        open.window.type("kubectl wait ns/default --timeout=1s --for=\(condition)")
+        #expect((open.step == nil) == counts)
+    }
+
+    @Test(
+        "pod and container tell apart programs that run under one host name",
+        arguments: [
+            ("exec a -- printenv HOME", true), ("exec a -- sh -c 'echo $HOME'", true),
+            ("exec a -n kube-public -- printenv HOME", false),
+            ("debug a -it --image=busybox -- printenv HOME", false),
+        ])
+    func container(_ command: String, counts: Bool) throws {
+        let open = try OpenLab("goal: did variable name=HOME pod=default/a container=a")
+        open.window.type(
+            "for n in default kube-public; do kubectl run a -n $n --image=nginx; done; sleep 20",
+            "kubectl \(command)")
+        #expect((open.step == nil) == counts)
+    }
+
+    @Test(
+        "an object's value does not count in the row of another object",
+        arguments: [("cat", true), ("grep tea", true), ("cut -c7-", true), ("grep milk", false)])
+    func row(_ filter: String, counts: Bool) throws {
+        let open = try OpenLab(
+            "goal: find ${configmap/tea .data.price}\nfrom: did request verb=list resource=configmaps"
+        )
+        open.window.type(
+            "for n in tea milk; do kubectl create cm $n --from-literal=price=812; done",
+            "kubectl get cm -o custom-columns=N:.metadata.name,P:.data.price | \(filter)")
+        #expect((open.step == nil) == counts)
+    }
+
+    @Test(
+        "a variable is no source if the same command has given it the value",
+        arguments: [
+            ("printenv HOME", true), ("env | grep HOME=/root", true),
+            ("env A=b printenv HOME", true),
+            ("env HOME=/root printenv HOME", false), ("sh -c 'export HOME=/root; env'", false),
+        ])
+    func assigned(_ command: String, counts: Bool) throws {
+        let open = try OpenLab("goal: find /root\nfrom: did variable name=HOME")
+        open.window.type(command)
+        #expect((open.step == nil) == counts)
+    }
+
+    @Test(
+        "filtered fits what the next program of a pipeline prints",
+        arguments: [("", true), ("> f", true), ("| sed s/a/b/ | wc", true), ("| grep uid", false)])
+    func filtered(_ rest: String, counts: Bool) throws {
+        let open = try OpenLab("goal: did request resource=namespaces filtered=*Active*")
+        open.window.type("kubectl get ns default -o yaml \(rest)")
+        #expect((open.step == nil) == counts)
+    }
+
+    @Test(
+        "one answer can state two values if both are right",
+        arguments: [
+            ("Active and kube-public", true), ("kube-public，Active", true),
+            ("Active or kube-public", false), ("Active and kube-other", false),
+        ])
+    func twoValues(_ answer: String, counts: Bool) throws {
+        let open = try OpenLab(Self.phase + "\ngoal: find kube-public")
+        open.window.type("kubectl get ns | wc", "answer \(answer)")
+        #expect((open.step == nil) == counts)
+    }
+
+    @Test("a goal that demands a running program is open again when that program has ended")
+    func endedJob() throws {
+        let open = try OpenLab(
+            "goal: did request verb=watch running=true\nname: Watch\ngoal: configmap/tea is there")
+        open.window.type("kubectl get pods -w &", "sleep 1", "kill %1", "kubectl create cm tea")
+        #expect(open.window.type("check").contains("has ended"))
+        open.window.type("kubectl get pods -w &", "sleep 1")
+        #expect(open.points == 1)
+    }
+}
