@@ -53,8 +53,8 @@ struct QuizTests {
                     "no", "N", "No, it stays.", "不会", "否", "it will not", "it can't",
                     "I think it doesn't", "I don't think so", "no it stays",
                 ],
-                ["yes", "Y", "会", "是的", "I think it does"],
-                ["maybe", "3", "no problem", "no effect"]
+                ["yes", "Y", "会", "是的", "I think it does", "it would, as before", "需要", "可以，没问题"],
+                ["maybe", "3", "no problem", "no effect", "会被拒绝", "不会失败", "没问题"]
             ),
             (
                 "answer: server6-node2\nwrong server5-node1: x",
@@ -109,7 +109,10 @@ struct QuizTests {
             ),
             (
                 "option: the file\noption: only the variable\noption: both\nanswer: b\nwrong a: x",
-                ["b", "B)", "option b", "the variable", "b. the variable", "b, it stays", "选 b"],
+                [
+                    "b", "B)", "option b", "the variable", "b. the variable", "b, it stays",
+                    "b, a 404", "选 b",
+                ],
                 ["a", "file"], ["d", "a b", "a, b", "the", "2"]
             ),
         ])

@@ -106,7 +106,10 @@ package struct AnswerKey: Sendable {
         }
         switch form {
         case .option: if let letter = option(named: words) { return { $0 == letter } }
-        case .yesOrNo: if let isYes = words.isYes { return { $0 == (isYes ? "yes" : "no") } }
+        case .yesOrNo:
+            if let isYes = words.isYes(to: question.text) {
+                return { $0 == (isYes ? "yes" : "no") }
+            }
         case .number:
             if let amount = words.amount { return { Amount($0).map(amount.equals) ?? false } }
         case .words: break

@@ -40,7 +40,9 @@ struct AnswerWords {
         }
         // A remark in brackets after the answer is no second answer, and neither is a reason or a contrast.
         text = String(String.UnicodeScalarView(scalars)).replacing(/(\S)\s*\([^()]*\)\W*$/) { $0.1 }
-            .replacing(/([^\s,])(?:,?\s+because\s|,\s*(?:since|not)\s|,?因为|,(?:而不是|不是)).*/) { $0.1 }
+            .replacing(
+                /([^\s,])(?:,?\s+because\s|,\s*(?:since|not|although|though)\s|,?因为|,(?:而不是|不是)).*/
+            ) { $0.1 }
             .replacing(/^\s*(?:not\s.+?(?:,?\s+but|,\s*only)\s|不是.+?,?而是)/, with: "")
         words = text.matches(of: /[a-z0-9]+(?:[-._:@=]+[a-z0-9]+)*|\p{Ideographic}/).map {
             String($0.output).replacing(/^v(?=\d+\.\d)/, with: "")
@@ -57,7 +59,7 @@ struct AnswerWords {
 
     /// `b`, `option b`, or `b) the kubelet`.
     var letter: String? {
-        if let head = text.prefixMatch(of: /\W*([a-z])(?:[).:]|(?:,| -) *(?=\S\S))/) {
+        if let head = text.prefixMatch(of: /\W*([a-z])(?:[).:]|(?:,| -) *(?=\S ?\S))/) {
             return String(head.1)
         }
         let rest = words.filter { $0 == "a" || !Self.fillers.contains($0) }
@@ -66,10 +68,23 @@ struct AnswerWords {
     }
 
     /// Nil unless it begins with a yes or a no, or is a short answer such as "it does" or "it can't".
-    var isYes: Bool? {
+    ///
+    /// In Chinese, a yes or a no repeats the verb of the `question`. With another verb, as in 会被拒绝 ("it will be refused"), it can mean either.
+    func isYes(to question: String) -> Bool? {
+        let clause = AnswerWords(
+            String(text.drop { !$0.isLetter }.prefix { !",;.!。、".contains($0) })
+        ).words
+        let chinese = clause.prefix { !$0.allSatisfy(\.isASCII) }
+        let particles = Self.fillers.union(Self.yes).union(Self.no).union(
+            "以行用了啊吧呀法必被".map(String.init))
+        let verb = chinese.drop(while: particles.contains)
+        // The 不 of 不止 ("more than") is the question's own.
+        if let first = verb.first, !question.contains(first) || question.contains("不" + first) {
+            return nil
+        }
         let short =
             /(?:i think )?(?:it|they|he|she) (?:does|do|can|will|wo|would|is|are|has|have)(n? t| ?not)?/
-        if let match = words.joined(separator: " ").wholeMatch(of: short) { return match.1 == nil }
+        if let match = clause.joined(separator: " ").wholeMatch(of: short) { return match.1 == nil }
         if let match = words.joined(separator: " ").wholeMatch(of: /i (don t )?think so/) {
             return match.1 == nil
         }

@@ -143,10 +143,13 @@ package struct Quiz {
         let keys = standings.map { standing -> AnswerKey? in
             if case .open(let key, _) = standing { key } else { nil }
         }
-        guard let current, keys[current]?.judge(value) == .unclear, AnswerWords(value).isYes != nil
+        guard let current, keys[current]?.judge(value) == .unclear
         else { return nil }
         let fitting = open.filter { keys[$0]?.form == .yesOrNo }
-        return fitting.count == 1 ? fitting.first : nil
+        guard fitting.count == 1, AnswerWords(value).isYes(to: questions[fitting[0]].text) != nil,
+            keys[current]?.form != .number || !value.contains(where: \.isNumber)
+        else { return nil }
+        return fitting[0]
     }
 
     private mutating func take(
