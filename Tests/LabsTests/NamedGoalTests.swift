@@ -259,7 +259,7 @@ struct NamedGoalTests {
         for line in isOneLine ? [lines.joined(separator: "; ")] : lines { open.window.type(line) }
         #expect((open.step == nil) == order.counts && open.points == (order.counts ? 1 : 0))
         if !order.counts {
-            #expect(open.window.type("check").contains("took that back before the goals below"))
+            #expect(open.window.type("check").contains("took that back too early"))
         }
     }
 

@@ -124,4 +124,21 @@ struct ValueSourceTests {
         open.window.type("kubectl get pods -w &", "sleep 1")
         #expect(open.points == 1)
     }
+
+    @Test(
+        "a value does not count from a program that has only shared a pipe, a file or a line with the source",
+        arguments: ["{ A; B; } | tee f", "A > f\nB >> f\ncat f", "echo $(B) $(A)"],
+        [("-o yaml", true, true), ("-o yaml | grep uid", false, true), ("-o name", false, false)])
+    func bystander(_ lines: String, _ source: (rest: String, isShown: Bool, isAnswerable: Bool))
+        throws
+    {
+        let open = try OpenLab(Self.phase + " name=default")
+        let typed = lines.replacing("A", with: "kubectl get ns default " + source.rest)
+            .replacing(
+                "B", with: "kubectl get ns kube-system -o jsonpath='is {.status.phase}{\"\\n\"}'")
+        for line in typed.split(separator: "\n") { open.window.type(String(line)) }
+        #expect((open.step == nil) == source.isShown)
+        open.window.type("answer Active")
+        #expect(open.points == (source.isAnswerable ? 1 : 0))
+    }
 }

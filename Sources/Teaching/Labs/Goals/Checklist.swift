@@ -157,8 +157,8 @@ extension Texts {
     func spelled(_ value: String) -> String { value.isEmpty ? pick("no value", "没有值") : value }
     package var notTheValue: String {
         pick(
-            "No question is open, and that does not finish a goal of this step. A value counts if it is right and was in a reply to one of your commands. `check` lists what is open.",
-            "现在没有待回答的问题，这个回答也没有达成本步骤的目标。正确的值只有在你的某条命令的结果中出现过，才算数。`check` 会列出尚未达成的目标。")
+            "No question is open, and that does not finish a goal of this step. A value counts if it is right and was in a reply to a command of this step. `check` lists what is open.",
+            "现在没有待回答的问题，这个回答也没有达成本步骤的目标。正确的值只有在本步骤某条命令的结果中出现过，才算数。`check` 会列出尚未达成的目标。")
     }
     package var notTheValueEither: String {
         pick(
@@ -167,8 +167,8 @@ extension Texts {
     }
     package func valueNotAskedFor(besideQuestion number: Int) -> String {
         pick(
-            "A value finishes a goal only after it was in a reply to one of your commands. If you meant question \(number), type: answer #\(number) VALUE",
-            "一个值只有在你的某条命令的结果中出现过，才能达成目标。如果你要回答第 \(number) 个问题，请输入：answer #\(number) 值")
+            "That does not finish a goal now, and `check` says what does. If you meant question \(number), type: answer #\(number) VALUE",
+            "这个回答现在不能达成目标，`check` 会说明该怎么做。如果你要回答第 \(number) 个问题，请输入：answer #\(number) 值")
     }
     package var predictionTakenBack: String {
         pick(

@@ -15,8 +15,8 @@ struct FactSheet {
     private var received: Set<Fact> = []
     /// The runs of earlier steps that have had a source of the fact. A file or variable may still hold their output.
     private var saved: [Fact: Set<Int>] = [:]
-    /// For a fact with `line:`, the lines of the replies that it is about.
-    private var valueLines: [Fact: ValueLines] = [:]
+    /// The latest commands whose output a file or variable may hold.
+    private var savings: [Turn] = []
     /// For an effect with sources, the runs that have had it.
     private var doers: [Fact: Set<Int>] = [:]
     /// For the effects and sources of open facts, how the latest similar effect differed.
@@ -56,13 +56,16 @@ struct FactSheet {
                 rest = min(rest ?? .max, end + 1)
             }
         }
+        if turn.hasSaved || turn.hasWritten {
+            savings = (savings + [turn]).suffix(2 * Backlog.mostTurns)
+        }
         return hasReached
     }
 
     private mutating func reopen(_ fact: Fact, by lapse: Lapse) {
         open = facts.filter { $0 == fact || open.contains($0) }
         (lapses[fact], asked[fact], doers[fact]) = (lapse, nil, nil)
-        (valueLines[fact], jobs[fact]) = (nil, nil)
+        jobs[fact] = nil
         received.remove(fact)
     }
 
@@ -99,6 +102,7 @@ struct FactSheet {
     /// Takes a command of an earlier step that has saved its output, or has started a job.
     mutating func recall(_ turn: Turn, in view: any ClusterView) {
         for fact in open { noteSources(of: fact, in: turn, view) }
+        savings.append(turn)
     }
 
     /// A fact that must come after others, or an effect, needs a new look, or one that goes on, as `kubectl logs -f` does.
@@ -112,23 +116,17 @@ struct FactSheet {
             saved[fact, default: []].formUnion(
                 runs.filter { !needsLiveRun || turn.record.liveRuns.contains($0) })
         }
-        noteLines(of: fact, in: turn, view)
-    }
-
-    private mutating func noteLines(of fact: Fact, in turn: Turn, _ view: any ClusterView) {
-        guard !fact.lineMarks.isEmpty else { return }
-        let reply = turn.replyLines(from: answers(to: fact))
-        valueLines[fact, default: ValueLines()].take(reply, for: fact, in: view)
     }
 
     /// Takes what follows the word `answer`. Returns whether it is the value of an open fact.
     mutating func take(answer: String, in view: any ClusterView) -> Bool {
         // `100 and 500` can state two values, but then each part must be right.
-        for parts in [answer.split(separator: /\sand\s|[,，、和]/).map(String.init), [answer]] {
+        let lists = [answer.split(separator: /\sand\s|[,，、和]/), answer.split(separator: " ")]
+        for parts in lists.map({ $0.map(String.init) }).filter({ $0.count > 1 }) + [[answer]] {
             let stated = parts.compactMap {
                 open(statedBy: $0, in: view).first(where: isAnswerable)
             }
-            guard !stated.isEmpty, stated.count == parts.count else { continue }
+            guard stated.count == parts.count else { continue }
             open.removeAll(where: stated.contains)
             return true
         }
@@ -136,10 +134,13 @@ struct FactSheet {
     }
 
     /// The open facts whose value `answer` states, whether the learner has asked for it or not.
-    func open(statedBy answer: String, in view: any ClusterView) -> [Fact] {
+    /// With `orSeen`, the text of a `seen` goal counts as a value.
+    func open(statedBy answer: String, orSeen: Bool = false, in view: any ClusterView) -> [Fact] {
         let given = AnswerWords(answer)
         return open.filter { fact in
-            fact.values.compactMap { Fact.words(of: $0, in: view) }.contains {
+            (orSeen ? fact.signs.compactMap(\.shown) : fact.values).compactMap {
+                Fact.words(of: $0, in: view)
+            }.contains {
                 given.states($0.joined(separator: " "))
             }
         }
@@ -238,7 +239,7 @@ struct FactSheet {
                 fact.sources.isEmpty || !answers(to: fact).isEmpty
                     || !turn.record.inventedLines.isEmpty,
                 !turn.output.isEmpty, let words = Fact.words(of: text, in: view),
-                isShown(words, of: fact, by: turn, typed)
+                isShown(words, of: fact, by: turn, typed, view)
                     || turn.hasAwaited(words, in: answers(to: fact))
             {
                 return within.lowerBound
@@ -272,13 +273,19 @@ struct FactSheet {
                     isForValue: !fact.isEffect))
         }
         if !runs.isEmpty { asked[fact, default: []].formUnion(runs) }
-        noteLines(of: fact, in: turn, view)
         guard asked[fact] != nil, !fact.values.isEmpty, !received.contains(fact) else { return }
         let values = fact.values.compactMap { Fact.words(of: $0, in: view) }
-        if let lines = valueLines[fact], !values.contains(where: lines.has) { return }
-        if turn.mayHaveReceived(values, from: fact.sources.isEmpty ? nil : answers(to: fact)) {
+        if turn.mayHaveReceived(values, from: fact.sources.isEmpty ? nil : answers(to: fact)),
+            values.contains(where: { valueLines($0, of: fact, in: turn, view).mayBeInReply })
+        {
             received.insert(fact)
         }
+    }
+
+    private func valueLines(
+        _ value: [String], of fact: Fact, in turn: Turn, _ view: any ClusterView
+    ) -> ValueLines {
+        ValueLines(value, of: fact, from: answers(to: fact), in: turn, after: savings, view)
     }
 
     /// The runs whose output can show `fact`.
@@ -287,7 +294,7 @@ struct FactSheet {
     /// A fact with sources must be in the answer to one of them. It may have been typed, too, if that answer had it:
     /// the learner could then as well state it with `answer`.
     private mutating func isShown(
-        _ words: [String], of fact: Fact, by turn: Turn, _ typed: TypedText
+        _ words: [String], of fact: Fact, by turn: Turn, _ typed: TypedText, _ view: any ClusterView
     ) -> Bool {
         let isTolerant = step?.hasNamedGoals == true
         func shows(_ lines: [String]) -> Bool {
@@ -306,14 +313,8 @@ struct FactSheet {
             return false
         }
         if fact.sources.isEmpty { return true }
-        // A row of a table begins with its object's name, or with the namespace and the name.
-        let others = Set(fact.references.flatMap(turn.names(listedBeside:))).subtracting(
-            words.map { $0[...] })
-        let lines = turn.record.lines(from: answers(to: fact)).filter { line in
-            !line.split(separator: " ", maxSplits: 2).prefix(2).contains(where: others.contains)
-        }
-        guard shows(lines),
-            valueLines[fact]?.isShown(words, in: lines) != false
+        let lines = turn.record.lines(from: answers(to: fact))
+        guard shows(lines), shows(valueLines(words, of: fact, in: turn, view).counting(of: lines))
         else { return false }
         let isFound =
             received.contains(fact) || TypedText.runs(given: [words], in: turn).isEmpty

@@ -181,7 +181,7 @@ package struct Scorecard {
 
     /// Whether `answer` is the value of an open goal, even if it does not count yet.
     package func isValueOfGoal(_ answer: String, in view: any ClusterView) -> Bool {
-        !sheet.open(statedBy: answer, in: view).isEmpty
+        !sheet.open(statedBy: answer, orSeen: true, in: view).isEmpty
     }
 
     /// Whether an open goal is a value that `answer` can state.

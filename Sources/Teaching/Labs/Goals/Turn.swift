@@ -30,6 +30,11 @@ struct Turn {
         record.effects.contains { [.change(.file), .change(.shell)].contains($0.action) }
     }
 
+    /// Whether it, or a job in the background, has written to a file.
+    var hasWritten: Bool {
+        record.effects.contains { if case .write = $0.action { true } else { false } }
+    }
+
     /// Whether it has only changed the shell, as `export` does.
     private var isShellSetting: Bool {
         let changes = record.ownEffects.map(\.action)
@@ -93,24 +98,43 @@ struct Turn {
         return (values + encoded).contains { $0.allSatisfy { text.contains($0.lowercased().utf8) } }
     }
 
-    /// What `runs` have printed before any filter, and what they have read from files.
-    /// If that was too long to keep, the output stands in for the rest.
+    /// What `runs` have printed before any filter, and what they have read from files and variables.
     func replyLines(from runs: Set<Int>) -> [String] {
-        let kept = record.passed.text { source in
-            // Of the runs that a text has passed through, the latest one has read it.
-            (source.writer ?? source.origin.runs.max()).map(runs.contains) == true
+        // A source such as `grep WORD FILE` is a filter itself.
+        let filters = record.effects.filter {
+            if case .run(let run) = $0.action {
+                [.text, .selects].contains(run.kind)
+            } else {
+                false
+            }
         }
-        return kept.parts(between: "\n", omittingEmpty: true)
-            + (record.passed.lost == nil ? [] : record.lines(from: runs))
+        let printers = runs.subtracting(filters.flatMap(record.runs(with:)))
+        let kept = record.passed.text {
+            $0.latestRun.map(($0.writer == nil ? runs : printers).contains) == true
+        }
+        return (kept + variables(readBy: runs)).parts(between: "\n", omittingEmpty: true)
+    }
+
+    /// Whether one of `runs` has got its input or its arguments from `supplier`.
+    func hasPassedText(of supplier: Int, to runs: Set<Int>) -> Bool {
+        !record.passed.text {
+            $0.latestRun.map(runs.contains) == true && $0.origin.runs.contains(supplier)
+        }.isEmpty
+    }
+
+    /// What `writer` has printed that has not come from one of `runs`.
+    func lines(of writer: Int, without runs: Set<Int>) -> [String] {
+        record.passed.text { $0.writer == writer && $0.origin.runs.isDisjoint(with: runs) }
+            .parts(between: "\n", omittingEmpty: true)
     }
 
     /// The names of the other objects in the lists that have had the object of `reference`.
-    func names(listedBeside reference: FieldReference) -> [Substring] {
-        record.effects.flatMap { effect -> [Substring] in
+    func names(listedBeside reference: FieldReference) -> [String] {
+        record.effects.flatMap { effect -> [String] in
             guard case .request(let request) = effect.action,
                 request.objects.contains(reference.namespace + "/" + reference.name)
             else { return [] }
-            return request.objects.compactMap { $0.split(separator: "/").last }
+            return request.objects.compactMap { $0.parts(between: "/").last }
         }.filter { $0 != reference.name && $0 != reference.namespace }
     }
 
@@ -164,6 +188,11 @@ struct Turn {
 
     /// Whether it has read anything that the learner has not typed.
     var hasLooked: Bool { record.hasUsedNetwork || !record.observedLines(of: output).isEmpty }
+}
+
+extension PassedText.Source {
+    /// The run that has printed the text, or has read it from a file.
+    fileprivate var latestRun: Int? { writer ?? origin.runs.max() }
 }
 
 extension CommandRecord {
