@@ -48,19 +48,16 @@ package enum TextWidth {
             || ["  ", "- ", "* ", "|", "#", "```"].contains { line.hasPrefix($0) }
     }
 
-    /// The paragraphs of prose as one line each, and so the items of a list. Other lines that are indented stay.
+    /// The paragraphs of prose as one line each; lines that are indented or begin a list stay.
     package static func paragraphs(_ text: String) -> [String] {
         var lines: [String] = []
         var isOpen = false
         for line in text.split(separator: "\n", omittingEmptySubsequences: false) {
             let stays = isNoProse(line)
-            let words = line.drop { $0 == " " }
-            let marker = lines.last?.prefixMatch(of: /(?:[-*]|\d+\.)\s/)?.output
-            let continuesItem = marker?.count == line.count - words.count && !isNoProse(words)
-            if isOpen && !stays || continuesItem {
+            if isOpen, !stays {
                 // Chinese has no blanks between words.
                 let isWide = lines.last?.last.map { columns($0) == 2 } ?? false
-                lines[lines.count - 1] += (isWide ? "" : " ") + words
+                lines[lines.count - 1] += (isWide ? "" : " ") + line
             } else {
                 lines.append(String(line))
             }

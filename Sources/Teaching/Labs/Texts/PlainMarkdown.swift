@@ -29,6 +29,9 @@ package enum PlainMarkdown {
                 let inner = quote.map { inline($0.dropFirst()).trimmed }.joined(separator: "\n")
                 lines += TextWidth.paragraphs(inner).map { $0.isEmpty ? "" : "> " + $0 }
                 rest = rest.dropFirst(quote.count)
+            } else if let item = prose.last.flatMap({ joined(item: $0, with: line) }) {
+                prose[prose.count - 1] = item
+                rest.removeFirst()
             } else {
                 let (words, hashes) = (inline(rest.removeFirst()), line.prefix { $0 == "#" })
                 let isHeading = !hashes.isEmpty && line.dropFirst(hashes.count).hasPrefix(" ")
@@ -41,6 +44,16 @@ package enum PlainMarkdown {
         closeProse()
         return zip(lines, [""] + lines).filter { !$0.isEmpty || !$1.isEmpty }.map(
             \.0.withoutControlCharacters)
+    }
+
+    /// An item of a list together with `line`; nil if that does not continue its text.
+    private static func joined(item: String, with line: Substring) -> String? {
+        let words = line.drop { $0 == " " }
+        guard line.hasPrefix(" "), let marker = item.prefixMatch(of: /(?:[-*]|\d+\.)\s/)?.output,
+            marker.count == line.count - words.count
+        else { return nil }
+        let parts = TextWidth.paragraphs("\(item.dropFirst(marker.count))\n\(inline(words))")
+        return parts.count == 1 ? marker + parts[0] : nil
     }
 
     private static func table(_ lines: ArraySlice<Substring>) -> [String] {
