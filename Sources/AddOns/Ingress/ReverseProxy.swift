@@ -68,7 +68,9 @@ final class ReverseProxy: Sendable {
             ).certificate(from: container.simulation.now, lifetime: .hours(24 * 365))
         }
         var tls = TLSServerOptions(certificateChain: fake.map { [$0] } ?? [])
-        tls.chainForName = { [secret] in name($0).flatMap(secret)?.certificateChain }
+        tls.chainForName = { [secret] in
+            name($0).flatMap(secret).flatMap { $0.hasPrivateKey ? $0.certificateChain : nil }
+        }
         return tls
     }
 
@@ -256,6 +258,11 @@ extension ReverseProxy.Answer {
 }
 
 extension Secret {
+    /// Without a key in `tls.key`, a server cannot use the certificate.
+    var hasPrivateKey: Bool {
+        String(decoding: bytes("tls.key") ?? [], as: UTF8.self).hasPart("PRIVATE KEY")
+    }
+
     /// The certificates in `tls.crt`; nil if there is none.
     var certificateChain: [[UInt8]]? {
         let chain = PEM.decode(

@@ -298,10 +298,7 @@ struct GatewayPlan: Sendable {
                 throw Objection(
                     "InvalidCertificateRef", "the Secret \(name) has no certificate in tls.crt")
             }
-            guard
-                String(decoding: secret.bytes("tls.key") ?? [], as: UTF8.self).hasPart(
-                    "PRIVATE KEY")
-            else {
+            guard secret.hasPrivateKey else {
                 throw Objection("InvalidCertificateRef", "the Secret \(name) has no key in tls.key")
             }
             return name
