@@ -95,6 +95,13 @@ extension Texts {
             "this attempt began in an earlier release and gets no stamps; hand in the file that `kubarium submit \(lab.label)` writes",
             "这次尝试始于较早的版本，不会生成 stamp；请提交 `kubarium submit \(lab.label)` 生成的文件")
     }
+    package var kubectlCallsItself: String {
+        pick(
+            "A function called kubectl calls itself. `k` is already an alias for kubectl, so `k() { ...; }` defines such a function. To remove it, type: unset -f kubectl",
+            "名为 kubectl 的函数在调用它自己。`k` 已经是 kubectl 的别名，所以 `k() { ...; }` 定义的就是这样一个函数。要删除它，请输入：unset -f kubectl"
+        )
+    }
+
     package var kubectlInContainer: String {
         pick(
             "this shell runs in a container, which has no kubectl; exit leads back",

@@ -292,6 +292,9 @@ package final class TutorCore {
                 $0.contains(" kubectl: ") && $0.hasSuffix("not found")
             }
         var remarks = lacksKubectl ? [texts.kubectlInContainer] : []
+        if ended.result.output.last?.contains("kubectl: maximum function nesting") == true {
+            remarks.append(texts.kubectlCallsItself)
+        }
         for name in session.cluster.images.takeMissed().map(\.familiar)
         where missedImages.insert(name).inserted {
             let isBuilt = session.cluster.machines.contains { $0.hasDockerImage(name) }
