@@ -18,6 +18,7 @@ struct GoalMeaningTests {
             (#"--type=merge -p 'data: {price: "12", note: stock}'"#, true),
             (#"--type=json -p '[{"value":"12","op":"add","path":"/data/price"}]'"#, true),
             (#"--type=json -p '[{"op":"add","path":"/data","value":{"price":"12"}}]'"#, true),
+            (#"-p '{"data.price":"12"}'"#, false),
             (#"-p '{"data":{"price":"11","tax":"12"}}'"#, false),
             (#"-p '{"metadata":{"labels":{"price":"12"}}}'"#, false),
             (#"-p '{"data":{"price":"12","stock":null}}'"#, false),

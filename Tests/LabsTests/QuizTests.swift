@@ -72,7 +72,10 @@ struct QuizTests {
                     "蓝色", "还是蓝色的。", "not red but blue", "不是红色，而是蓝色",
                 ],
                 ["it is red now", "红色"],
-                ["blue or red", "blue red", "it isn't blue", "不是蓝色", "绿色", "蓝红"]
+                [
+                    "blue, as well as red", "blue or red", "blue red", "it isn't blue", "不是蓝色",
+                    "绿色", "蓝红",
+                ]
             ),
             (
                 "answer: 192.168.2.206\nwrong 10.244.1.3: x",

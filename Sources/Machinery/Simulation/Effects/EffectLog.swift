@@ -118,11 +118,11 @@ package final class EffectLog: Sendable {
 
     func add(_ effect: Effect, from origin: Origin) {
         switch effect.action {
-        case .run, .read, .change(.file), .change(.shell):
+        case .run, .change(.file), .change(.shell):
             // A job in the background would fill the log with these, and nobody asks about them.
             guard effect.isFromOutside || effect.command >= state.value.first?.command ?? .max
             else { return }
-        case .request, .http, .etcd, .connection, .lookup, .write, .change(.object): break
+        case .request, .http, .etcd, .connection, .lookup, .read, .write, .change(.object): break
         }
         if effect.action.isReadOrWrite, state.value.causes[effect] == nil {
             // A search of the whole disk must leave room for what the command does afterwards.

@@ -157,8 +157,8 @@ extension Texts {
     func spelled(_ value: String) -> String { value.isEmpty ? pick("no value", "没有值") : value }
     package var notTheValue: String {
         pick(
-            "No question is open, and that does not finish a goal of this step. A value counts if it is right and was in a reply to a command of this step. `check` lists what is open.",
-            "现在没有待回答的问题，这个回答也没有达成本步骤的目标。正确的值只有在本步骤某条命令的结果中出现过，才算数。`check` 会列出尚未达成的目标。")
+            "That does not finish a goal of this step. A value counts if it is right and was in a reply to a command of this step. `check` lists what is open.",
+            "这个回答没有达成本步骤的目标。正确的值只有在本步骤某条命令的结果中出现过，才算数。`check` 会列出尚未达成的目标。")
     }
     package var notTheValueEither: String {
         pick(

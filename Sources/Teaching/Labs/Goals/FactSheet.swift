@@ -275,8 +275,9 @@ struct FactSheet {
         if !runs.isEmpty { asked[fact, default: []].formUnion(runs) }
         guard asked[fact] != nil, !fact.values.isEmpty, !received.contains(fact) else { return }
         let values = fact.values.compactMap { Fact.words(of: $0, in: view) }
-        if turn.mayHaveReceived(values, from: fact.sources.isEmpty ? nil : answers(to: fact)),
-            values.contains(where: { valueLines($0, of: fact, in: turn, view).mayBeInReply })
+        for value in values
+        where turn.mayHaveReceived([value], from: fact.sources.isEmpty ? nil : answers(to: fact))
+            && valueLines(value, of: fact, in: turn, view).mayBeInReply
         {
             received.insert(fact)
         }

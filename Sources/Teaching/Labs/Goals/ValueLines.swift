@@ -34,15 +34,8 @@ struct ValueLines {
         let listed = turns.flatMap { fact.references.flatMap($0.names(listedBeside:)) }
         names = (Set(listed).subtracting(value), Set(fact.references.map(\.name)))
         let mixed = turn.record.parts.map(\.origin.runs).filter { !$0.isDisjoint(with: runs) }
-        for bystander in Set(mixed.joined()).subtracting(runs).sorted().suffix(Self.mostRuns) {
-            let lines = turns.flatMap { $0.lines(of: bystander, without: runs) }.filter {
-                Fact.shows($0, value)
-            }
-            if !lines.isEmpty, !turns.contains(where: { $0.hasPassedText(of: bystander, to: runs) })
-            {
-                others += lines
-            }
-        }
+        others = Self.bystanderLines(
+            with: value, among: Set(mixed.joined()), beside: runs, in: turns)
         guard hasMarks || !others.isEmpty else { return }
         let marks = fact.lineMarks.compactMap { Fact.words(of: $0, in: view) }
         var reply = turns.flatMap { $0.replyLines(from: runs) }
@@ -62,6 +55,33 @@ struct ValueLines {
                 others.append(line)
             }
         }
+    }
+
+    /// The lines with `value` from those of the `mixed` runs that have nothing to do with the sources `runs`.
+    /// There are none if the sources have brought the value into the mix, too, as in `echo $A $B` for two equal versions.
+    private static func bystanderLines(
+        with value: [String], among mixed: Set<Int>, beside runs: Set<Int>, in turns: [Turn]
+    ) -> [String] {
+        let latest = mixed.sorted(by: >).prefix(mostRuns)
+        var (bystanders, found) = (Set<Int>(), [String]())
+        for run in latest where !runs.contains(run) {
+            let lines = turns.flatMap { $0.lines(of: run, where: runs.isDisjoint) }.filter {
+                Fact.shows($0, value)
+            }
+            if lines.isEmpty || turns.contains(where: { $0.hasPassedText(of: run, to: runs) }) {
+                continue
+            }
+            bystanders.insert(run)
+            found += lines
+        }
+        if found.isEmpty { return [] }
+        // The last filter that has had only the sources' text tells what they have brought.
+        let brought = latest.lazy.map { [bystanders] run in
+            turns.flatMap {
+                $0.lines(of: run) { !$0.isDisjoint(with: runs) && $0.isDisjoint(with: bystanders) }
+            }
+        }.first { !$0.isEmpty }
+        return brought?.contains { Fact.shows($0, value) } == true ? [] : found
     }
 
     /// False if only other lines have had the value.

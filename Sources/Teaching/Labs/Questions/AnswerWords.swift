@@ -8,7 +8,7 @@ struct AnswerWords {
         "a an the it its s ll is are will be gets get on in at to of i think option answer called named about roughly around 约 应 该 是 在 的 个 选 我 觉 得 它 上 叫 都 也 还"
             .split(separator: " ").map(String.init))
     private static let yes: Set = [
-        "y", "yes", "yeah", "yep", "true", "是", "会", "能", "对", "有", "可", "要", "需",
+        "y", "yes", "yeah", "yep", "sure", "true", "是", "会", "能", "对", "有", "可", "要", "需",
     ]
     private static let no: Set = [
         "n", "no", "nope", "not", "never", "neither", "false", "不", "否", "没", "无",
@@ -41,7 +41,7 @@ struct AnswerWords {
         // A remark in brackets after the answer is no second answer, and neither is a reason or a contrast.
         text = String(String.UnicodeScalarView(scalars)).replacing(/(\S)\s*\([^()]*\)\W*$/) { $0.1 }
             .replacing(
-                /([^\s,])(?:,?\s+because\s|,\s*(?:since|not|although|though)\s|,?因为|,(?:而不是|不是)).*/
+                /([^\s,])(?:,?\s+because\s|,\s*(?:since|as(?! well)|not|although|though)\s|,?因为|,(?:而不是|不是|不会)).*/
             ) { $0.1 }
             .replacing(/^\s*(?:not\s.+?(?:,?\s+but|,\s*only)\s|不是.+?,?而是)/, with: "")
         words = text.matches(of: /[a-z0-9]+(?:[-._:@=]+[a-z0-9]+)*|\p{Ideographic}/).map {
@@ -76,7 +76,7 @@ struct AnswerWords {
         ).words
         let chinese = clause.prefix { !$0.allSatisfy(\.isASCII) }
         let particles = Self.fillers.union(Self.yes).union(Self.no).union(
-            "以行用了啊吧呀法必被".map(String.init))
+            "以行用了啊吧呀法必须被".map(String.init))
         let verb = chinese.drop(while: particles.contains)
         // The 不 of 不止 ("more than") is the question's own.
         if let first = verb.first, !question.contains(first) || question.contains("不" + first) {
@@ -146,7 +146,7 @@ struct AnswerWords {
             || value.contains(/^[A-Za-z]+( [A-Za-z]+)+$/) && contains(AnswerWords(value))
                 && !words.contains("or")
                 && words.first != "not"
-            || isOneValue
+            || (isOneValue || meant.count == 1)
                 && Amount(AnswerWords(value).words.joined(separator: " ")).map {
                     amount?.equals($0) == true
                 } == true
