@@ -75,13 +75,17 @@ struct ValueLines {
             found += lines
         }
         if found.isEmpty { return [] }
-        // The last filter that has had only the sources' text tells what they have brought.
-        let brought = latest.lazy.map { [bystanders] run in
-            turns.flatMap {
+        // The last filter before the mix tells whether the sources' text has still had the value.
+        for run in latest {
+            let all = turns.flatMap { $0.lines(of: run) { !$0.isDisjoint(with: runs) } }
+            if all.isEmpty { continue }
+            if !all.contains(where: { Fact.shows($0, value) }) { return found }
+            let unmixed = turns.flatMap {
                 $0.lines(of: run) { !$0.isDisjoint(with: runs) && $0.isDisjoint(with: bystanders) }
             }
-        }.first { !$0.isEmpty }
-        return brought?.contains { Fact.shows($0, value) } == true ? [] : found
+            if !unmixed.isEmpty { return unmixed.contains { Fact.shows($0, value) } ? [] : found }
+        }
+        return found
     }
 
     /// False if only other lines have had the value.
