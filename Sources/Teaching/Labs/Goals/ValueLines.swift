@@ -75,17 +75,17 @@ struct ValueLines {
             found += lines
         }
         if found.isEmpty { return [] }
-        // The last filter before the mix tells whether the sources' text has still had the value.
+        // The sources have brought the value if they have had it, and no filter has dropped it.
+        var isBrought = false
         for run in latest {
             let all = turns.flatMap { $0.lines(of: run) { !$0.isDisjoint(with: runs) } }
-            if all.isEmpty { continue }
-            if !all.contains(where: { Fact.shows($0, value) }) { return found }
+            if !all.isEmpty, !all.contains(where: { Fact.shows($0, value) }) { return found }
             let unmixed = turns.flatMap {
                 $0.lines(of: run) { !$0.isDisjoint(with: runs) && $0.isDisjoint(with: bystanders) }
             }
-            if !unmixed.isEmpty { return unmixed.contains { Fact.shows($0, value) } ? [] : found }
+            if unmixed.contains(where: { Fact.shows($0, value) }) { isBrought = true }
         }
-        return found
+        return isBrought ? [] : found
     }
 
     /// False if only other lines have had the value.
