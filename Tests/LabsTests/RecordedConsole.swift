@@ -27,7 +27,7 @@ final class RecordingConsole: Console {
     /// `pause` is what the learner takes before each command, besides typing.
     init(_ console: SessionConsole, for lab: Lab, pause: Duration = .zero) {
         let texts = lab.steps.flatMap(lab.facts).flatMap { fact in
-            fact.sources.map(\.description) + fact.signs.map { Fact($0).text }
+            fact.sources.map(\.description) + fact.signs.map { Fact($0).text } + fact.lineMarks
         }
         references = FieldReference.references(in: texts)
         (self.console, self.pause) = (console, pause)
