@@ -7,9 +7,23 @@ package enum Question {
         while true {
             Screen.show(text)
             // Nobody is there any more: what is kept stays as it is.
-            guard let line = readLine(strippingNewline: true) else { return byDefault }
+            guard let line = line(from: STDIN_FILENO) else { return byDefault }
             if line.allSatisfy(\.isWhitespace) { return byDefault }
             if let answer = answer(line) { return answer }
+        }
+    }
+
+    /// Reads byte by byte. `readLine` would keep the commands that were typed ahead in a buffer that the prompt never reads.
+    static func line(from descriptor: Int32) -> String? {
+        var (line, byte): ([UInt8], UInt8) = ([], 0)
+        while true {
+            let count = read(descriptor, &byte, 1)
+            if count < 0, errno == EINTR { continue }
+            if count < 1, line.isEmpty { return nil }
+            if count < 1 || "\r\n".utf8.contains(byte) {
+                return String(decoding: line, as: UTF8.self)
+            }
+            line.append(byte)
         }
     }
 
