@@ -1054,7 +1054,7 @@ nicolaka/netshoot:
   from: .toolbox
   mb: 200
   tags: 'v0.[1-14]'
-  lacks: ab conntrack drill ethtool grpcurl http iperf iperf3 ipset iptables ipvsadm mtr nft nmap socat strace tcpdump tshark
+  lacks: ab conntrack drill ethtool grpcurl host http iperf iperf3 ipset iptables ipvsadm mtr nft nmap socat strace tcpdump tshark
 tutum/curl: {from: .toolbox, tags: alpine trusty}
 tutum/dnsutils: {from: .toolbox}
 infoblox/dnstools: {from: .toolbox}

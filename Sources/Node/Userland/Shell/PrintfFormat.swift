@@ -134,7 +134,10 @@ struct PrintfFormat {
             let prefix = spec.isAlternate && value != 0 ? "0" : ""
             output += spec.number(prefix + String(value, radix: 8), isNegative: false)
         case UInt8(ascii: "x"), UInt8(ascii: "X"):
-            let value = UInt(bitPattern: integer(next() ?? ""))
+            let word = next() ?? ""
+            // The ID of an etcd member can be too large for a signed number.
+            let large = UInt(word).flatMap { $0 > Int.max ? $0 : nil }
+            let value = large ?? UInt(bitPattern: integer(word))
             let isUpper = kind == UInt8(ascii: "X")
             let prefix = spec.isAlternate && value != 0 ? (isUpper ? "0X" : "0x") : ""
             let digits = String(value, radix: 16, uppercase: isUpper)

@@ -24,6 +24,10 @@ struct NslookupProgram: Applet {
                 words.append(word)
                 continue
             }
+            if ["-debug", "-d2"].contains(word) {
+                throw AppletFailure(
+                    "the option \(word) is not supported by Kubarium; use dig +showsearch")
+            }
             let name = word.split(separator: "=").last.map { $0.lowercased() } ?? ""
             let known: [String: DNSType] = [
                 "a": .a, "aaaa": .aaaa, "srv": .srv, "cname": .cname, "ptr": .ptr, "txt": .txt,

@@ -51,7 +51,7 @@ package enum MissingPrograms {
     private static let usual = Set(
         """
         arch b2sum base32 basenc cal chage chattr chcon chroot chrt cksum col colrm cpio crontab csplit diff3 dircolors dmesg ed ethtool factor fdisk file findmnt
-        firewall-cmd flock fmt fsck getconf getenforce getopt hostid hostnamectl iconv iostat ip6tables ipset last ldd link locale logger logname look losetup lsattr lsblk lscpu
+        firewall-cmd flock fmt fsck getconf getenforce getopt hostid hostnamectl iconv iostat ip6tables ipset iptables-restore last ldd link locale logger logname look losetup lsattr lsblk lscpu
         lsns mkfifo mkfs mknod mountpoint nice nmcli passwd patch pinky pr pstree ptx renice reset runc runuser script sdiff setenforce setsid sha224sum sha384sum shred
         socat ssh-copy-id ssh-keygen stdbuf strace stty su sum taskset timedatectl tsort ufw unexpand unlink unshare userdel usermod users vdir view vmstat w wall whereis who zgrep zless
         """.split(whereSeparator: \.isWhitespace))
