@@ -6,6 +6,7 @@ import shutil
 import time
 
 from selenium import webdriver
+from selenium.common.exceptions import StaleElementReferenceException
 from selenium.webdriver import ActionChains, Keys
 from selenium.webdriver.chrome.service import Service
 from selenium.webdriver.firefox.service import Service as FirefoxService
@@ -87,8 +88,12 @@ class Hands:
     def go_to(self, label: str):
         """Moves the focus with Shift+Tab alone."""
         for _ in range(120):
-            if self.switch_to.active_element.accessible_name == label:
-                return
+            try:
+                if self.switch_to.active_element.accessible_name == label:
+                    return
+            except StaleElementReferenceException:
+                # The page has drawn the focused element again.
+                continue
             ActionChains(self).key_down(Keys.SHIFT).send_keys(Keys.TAB).key_up(Keys.SHIFT).perform()
         raise AssertionError(f"the keyboard does not reach {label}")
 
