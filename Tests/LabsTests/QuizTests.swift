@@ -33,17 +33,28 @@ struct QuizTests {
         arguments: [
             (
                 "answer: 3\nwrong 2: x",
-                ["3", "three", "3 pods", "３", "三个", "It will be 3.", "3 (it was 2)"],
-                ["2", "two pods", "两个"], ["many", "2 or 3", "a"]
+                [
+                    "3", "three", "3 pods", "３", "三个", "It will be 3.", "3 (it was 2)", "1+2=3",
+                    "1 + 2 = 3", "一共三个", "a new one, 3", "1加2等于3个",
+                ],
+                ["2", "two pods", "两个"],
+                ["many", "2 or 3", "a", "一共", "一样", "not all three", "more than 3", "不到三个"]
             ),
             (
                 "answer: 0\nwrong 1: x", ["0", "none", "no pods", "一个也没有", "zero"],
                 ["one", "1 line"],
-                ["0 1 2", "no", "yes", "no new pods, still 1", "0 more", "no change"]
+                [
+                    "0 1 2", "no", "yes", "no new pods, still 1", "0 more", "no change",
+                    "it does not create a new one", "一个都不少", "还是原来那一个",
+                ]
             ),
             (
                 "answer: 300s\nwrong 50s: x", ["300", "5m", "5 minutes", "五分钟", "300 秒"],
                 ["50", "50 seconds"], ["soon"]
+            ),
+            (
+                "option: about 40 seconds\noption: about 300 seconds\nanswer: b\nwrong a: x",
+                ["300s", "roughly 5m"], ["40s"], ["50s"]
             ),
             ("answer: 8\nwrong 8388608: x", ["8"], ["8Mi"], ["big"]),
             ("answer: 5Gi\nwrong 2Gi: x", ["5Gi", "5 GB", "5120Mi", "5"], ["2gi"], ["big"]),
@@ -68,8 +79,9 @@ struct QuizTests {
             (
                 "answer: blue | 蓝\nwrong red | 红: x",
                 [
-                    "still blue", "the blue one", "blue, because red came later", "蓝色，因为红色没有写入",
-                    "蓝色", "还是蓝色的。", "not red but blue", "不是红色，而是蓝色",
+                    "still blue", "the blue one", "blue since red came later",
+                    "blue instead of red", "blue, because red came later", "蓝色，因为红色没有写入",
+                    "蓝色", "还是蓝色的。", "not red but blue", "不是红色，而是蓝色", "不是红色，是蓝色",
                 ],
                 ["it is red now", "红色"],
                 [
@@ -114,9 +126,9 @@ struct QuizTests {
                 "option: the file\noption: only the variable\noption: both\nanswer: b\nwrong a: x",
                 [
                     "b", "B)", "option b", "the variable", "b. the variable", "b, it stays",
-                    "b, a 404", "选 b",
+                    "b, a 404", "选 b", "just the variable", "only the variable, set at start",
                 ],
-                ["a", "file"], ["d", "a b", "a, b", "the", "2"]
+                ["a", "file"], ["the file, and the variable", "d", "a b", "a, b", "the", "2"]
             ),
         ])
     func spellings(_ lines: String, right: [String], mistaken: [String], unclear: [String]) throws {
@@ -127,6 +139,40 @@ struct QuizTests {
             (right, AnswerKey.Judgement.right), (mistaken, .wrong(mistake: 0)), (unclear, .unclear),
         ] {
             for answer in answers { #expect(key.judge(answer) == judgement, "\(answer)") }
+        }
+    }
+
+    @Test(
+        "a sentence that repeats the question's verb is a yes or a no",
+        arguments: [
+            (
+                "You remove it. Does the pod keep its network?", ["it keeps its network"],
+                ["the pod won't keep it"], ["it keeps failing", "the node keeps it"]
+            ),
+            (
+                "If it stops, will they stay Pending?", ["They remain Pending forever, sadly."],
+                ["they do not stay Pending"], ["it stops", "they stay Running"]
+            ),
+            (
+                "Is it restarted while the server is down?", ["it is restarted"],
+                ["it isn't restarted"], ["it is down"]
+            ),
+            (
+                "Does that prevent a pod from starting?", ["it prevents it"], [],
+                ["it will still start", "it is starting"]
+            ),
+            (
+                "Will the running containers stop?", ["they stop"], ["they never stop"],
+                ["they are still running"]
+            ),
+            ("它能看到这个文件吗？", ["看得到"], ["看不到"], ["找不到", "我不知道"]),
+        ] as [(String, [String], [String], [String])])
+    func statements(_ question: String, yes: [String], no: [String], neither: [String]) {
+        for (answers, meaning) in [(yes, true), (no, false), (neither, nil)] as [([String], Bool?)]
+        {
+            for answer in answers {
+                #expect(AnswerWords(answer).isYes(to: question) == meaning, "\(answer)")
+            }
         }
     }
 

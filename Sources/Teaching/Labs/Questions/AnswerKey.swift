@@ -111,7 +111,9 @@ package struct AnswerKey: Sendable {
                 return { $0 == (isYes ? "yes" : "no") }
             }
         case .number:
-            if let amount = words.amount { return { Amount($0).map(amount.equals) ?? false } }
+            if let amount = words.amount(for: question.text) {
+                return { Amount($0).map(amount.equals) ?? false }
+            }
         case .words: break
         }
         // In the other forms only synonyms are left, such as `forbidden` beside 403.
@@ -143,6 +145,15 @@ package struct AnswerKey: Sendable {
         let options = Array(zip(letters, question.options.map(AnswerWords.init)))
         let same = options.filter { $1.isSame(as: words) }
         let fitting = same.isEmpty ? options.filter { $1.hasAll(of: words) } : same
-        return fitting.count == 1 ? fitting[0].0 : nil
+        if fitting.count == 1 { return fitting[0].0 }
+        if words.isOneValue, let amount = words.amount(), amount.hasUnit {
+            let equal = options.filter { $1.amount().map(amount.equals) == true }
+            if equal.count == 1 { return equal[0].0 }
+        }
+        // A remark can turn "everything" into "everything but Secrets", so no other option may have these words.
+        guard let start = words.beforeRemark, options.count(where: { $1.hasAll(of: start) }) == 1,
+            options.count(where: { words.hasAll(of: $1) }) == 1
+        else { return nil }
+        return options.first { $1.isSame(as: start) }?.0
     }
 }

@@ -1,16 +1,13 @@
 /// A typed answer as words, without case, quotes or punctuation. Each Chinese character is a word.
 struct AnswerWords {
-    private let text: String
-    private var words: [String]
+    let text: String
+    private(set) var words: [String]
 
     /// Words that add nothing to an answer.
-    private static let fillers = Set(
-        "a an the it its s ll is are will be gets get on in at to of i think option answer called named about roughly around 约 应 该 是 在 的 个 选 我 觉 得 它 上 叫 都 也 还"
+    static let fillers = Set(
+        "a an the it its s ll is are will be gets get on in at to of i think option answer called named about roughly around just 约 应 该 是 在 的 个 选 我 觉 得 它 上 叫 都 也 还"
             .split(separator: " ").map(String.init))
-    private static let yes: Set = [
-        "y", "yes", "yeah", "yep", "sure", "true", "是", "会", "能", "对", "有", "可", "要", "需",
-    ]
-    private static let no: Set = [
+    static let no: Set = [
         "n", "no", "nope", "not", "never", "neither", "false", "不", "否", "没", "无",
     ]
     private static let nothing: Set = ["no", "none", "nothing", "nobody", "neither", "没", "无"]
@@ -18,19 +15,24 @@ struct AnswerWords {
     private static let doubts: Set = no.union([
         "or", "either", "maybe", "perhaps", "except", "than", "t", "或", "非", "除",
     ])
-    /// After one of these, a "no" is an answer. Before any other word, it may belong to that word, as in "no problem".
-    private static let clauseStarts = Set(
-        "it its they the a an i we you he she there that this these not never no only but because since"
-            .split(separator: " ").map(String.init))
     /// With one of these, a "no" or a 0 is the size of a change, and not the number itself.
     private static let changes: Set = [
         "new", "more", "change", "changes", "difference", "additional", "extra", "further", "新",
-        "变",
+        "变", "少", "fewer", "less",
     ]
     private static let numerals = [
         ["zero", "零"], ["one", "once", "一"], ["two", "twice", "both", "二", "两"], ["three", "三"],
         ["four", "四"],
         ["five", "五"], ["six", "六"], ["seven", "七"], ["eight", "八"], ["nine", "九"], ["ten", "十"],
+    ]
+    private static let bounds: Set = ["not", "t", "never", "than", "least", "不", "超"]
+    /// Behind one of these, "one" is a pronoun.
+    private static let pointers: Set = [
+        "that", "new", "old", "same", "existing", "original", "那", "这",
+    ]
+    /// These begin with a numeral, but are no number.
+    private static let idioms: Set = [
+        "一 共", "一 样", "一 直", "一 定", "一 般", "一 起", "一 些", "一 半", "one per",
     ]
 
     init(_ typed: String) {
@@ -41,9 +43,11 @@ struct AnswerWords {
         // A remark in brackets after the answer is no second answer, and neither is a reason or a contrast.
         text = String(String.UnicodeScalarView(scalars)).replacing(/(\S)\s*\([^()]*\)\W*$/) { $0.1 }
             .replacing(
-                /([^\s,])(?:,?\s+because\s|,\s*(?:since|as(?! well)|not|although|though)\s|,?因为|,(?:而不是|不是|不会)).*/
+                /([^\s,])(?:,?\s+(?:because|since|instead of)\s|,\s*(?:as(?! well)|not|although|though)\s|,?因为|,(?:而不是|不是|不会)).*/
             ) { $0.1 }
-            .replacing(/^\s*(?:not\s.+?(?:,?\s+but|,\s*only)\s|不是.+?,?而是)/, with: "")
+            .replacing(/^\s*(?:not\s.+?(?:,?\s+but|,\s*only)\s|不是.+?(?:,?而|,)是)/, with: "")
+            // Of a calculation, the result is the answer.
+            .replacing(/^\s*\d+(?:\s*[-+*\/x×÷加减]\s*\d+)+\s*(?:=|等于)\s*/, with: "")
         words = text.matches(of: /[a-z0-9]+(?:[-._:@=]+[a-z0-9]+)*|\p{Ideographic}/).map {
             String($0.output).replacing(/^v(?=\d+\.\d)/, with: "")
         }
@@ -67,39 +71,15 @@ struct AnswerWords {
             ? rest[0] : nil
     }
 
-    /// Nil unless it begins with a yes or a no, or is a short answer such as "it does" or "it can't".
-    ///
-    /// In Chinese, a yes or a no repeats the verb of the `question`. With another verb, as in 会被拒绝 ("it will be refused"), it can mean either.
-    func isYes(to question: String) -> Bool? {
-        let clause = AnswerWords(
-            String(text.drop { !$0.isLetter }.prefix { !",;.!。、".contains($0) })
-        ).words
-        let chinese = clause.prefix { !$0.allSatisfy(\.isASCII) }
-        let particles = Self.fillers.union(Self.yes).union(Self.no).union(
-            "以行用了啊吧呀法必须被".map(String.init))
-        let verb = chinese.drop(while: particles.contains)
-        // The 不 of 不止 ("more than") is the question's own.
-        if let first = verb.first, !question.contains(first) || question.contains("不" + first) {
-            return nil
-        }
-        let short =
-            /(?:i think )?(?:it|they|he|she) (?:does|do|can|will|wo|would|is|are|has|have)(n? t| ?not)?/
-        if let match = clause.joined(separator: " ").wholeMatch(of: short) { return match.1 == nil }
-        if let match = words.joined(separator: " ").wholeMatch(of: /i (don t )?think so/) {
-            return match.1 == nil
-        }
-        if let match = text.prefixMatch(of: /\W*no +([a-z]+)/),
-            !Self.clauseStarts.contains(String(match.1))
-        {
-            return nil
-        }
-        let first = words.first { Self.yes.contains($0) || !Self.fillers.contains($0) } ?? ""
-        return Self.yes.contains(first) ? true : Self.no.contains(first) ? false : nil
-    }
-
-    /// Whether it is a yes or a no, and nothing else.
-    var isOnlyYesOrNo: Bool {
-        ["yes", "no", "y", "n", "是", "否"].contains(words.joined())
+    /// What stands before a comma, if the rest is a remark that neither doubts it nor adds a second answer.
+    var beforeRemark: AnswerWords? {
+        guard let comma = text.firstIndex(of: ",") else { return nil }
+        let remark = AnswerWords(String(text[comma...]))
+        let joints = Self.doubts.union([
+            "and", "but", "also", "too", "then", "well", "plus", "和", "也", "但",
+        ])
+        return remark.meant.count > 1 && joints.isDisjoint(with: remark.words)
+            ? AnswerWords(String(text[..<comma])) : nil
     }
 
     /// Whether it only joins words of `own` with words of `others`, as "restarting the shell" joins two options.
@@ -111,9 +91,15 @@ struct AnswerWords {
             && foreign.allSatisfy { word in others.contains { $0.words.contains(word) } }
     }
 
-    /// The one number that it has, with its unit.
-    var amount: Amount? {
-        let amounts = words.indices.compactMap { index in
+    /// The one number that it states as an answer to `question`, with its unit.
+    func amount(for question: String = "") -> Amount? {
+        let amounts = words.indices.compactMap { index -> Amount? in
+            if Self.idioms.contains(words[index...].prefix(2).joined(separator: " ")) { return nil }
+            if ["one", "一"].contains(words[index]),
+                words[..<index].last.map(Self.pointers.contains) == true
+            {
+                return nil
+            }
             let word =
                 Self.numerals.firstIndex { $0.contains(words[index]) }.map(String.init)
                 ?? words[index]
@@ -128,8 +114,19 @@ struct AnswerWords {
         guard let amount = isNone ? Amount("0") : amounts.count == 1 ? amounts[0] : nil else {
             return nil
         }
+        if !isNone, hasBoundForNumber { return nil }
+        let changes = Self.changes.subtracting(AnswerWords(question).words)
         let isZero = Amount("0").map(amount.equals) == true
-        return isZero && words.contains(where: Self.changes.contains) ? nil : amount
+        return isZero && words.contains(where: changes.contains) ? nil : amount
+    }
+
+    /// Whether its number is denied or only a limit, as in "not all three" and "more than 7".
+    private var hasBoundForNumber: Bool {
+        text.split { ",;。".contains($0) }.contains { clause in
+            AnswerWords(String(clause)).words.drop { !Self.bounds.contains($0) }.contains {
+                Amount($0) != nil || Self.numerals.joined().contains($0)
+            }
+        }
     }
 
     func isSame(as other: AnswerWords) -> Bool { meant == other.meant }
@@ -148,7 +145,7 @@ struct AnswerWords {
                 && words.first != "not"
             || (isOneValue || meant.count == 1)
                 && Amount(AnswerWords(value).words.joined(separator: " ")).map {
-                    amount?.equals($0) == true
+                    amount()?.equals($0) == true
                 } == true
     }
 
@@ -184,39 +181,5 @@ struct AnswerWords {
             return index..<index + 1
         }
         return value.words.isEmpty ? nil : words.firstRange(of: value.words)
-    }
-}
-
-/// A number with the unit of a time or a size, or without one.
-struct Amount {
-    private let number: Double
-    /// How many seconds or bytes the unit is; nil without a unit.
-    private let factor: Double?
-
-    private static let units: [(names: [String], factor: Double)] = [
-        (["s", "sec", "secs", "second", "seconds", "秒"], 1),
-        (["m", "min", "mins", "minute", "minutes", "分"], 60),
-        (["h", "hour", "hours", "小"], 3600), (["k", "ki", "kb", "kib"], 0x1p10),
-        (["mi", "mb", "mib"], 0x1p20),
-        (["g", "gi", "gb", "gib"], 0x1p30),
-    ]
-
-    init?(_ text: String) {
-        guard let parts = text.lowercased().wholeMatch(of: /([0-9]+(?:\.[0-9]+)?)(\p{L}*)/),
-            let number = Double(parts.1)
-        else { return nil }
-        (self.number, factor) = (
-            number, Self.units.first { $0.names.contains(String(parts.2)) }?.factor
-        )
-        if factor == nil, !parts.2.isEmpty { return nil }
-    }
-
-    var hasUnit: Bool { factor != nil }
-
-    /// Without a unit of its own, it has that of the `expected` amount. A bare expected number is in seconds or bytes.
-    func equals(_ expected: Amount) -> Bool {
-        guard let factor else { return number == expected.number }
-        guard let other = expected.factor else { return number * factor == expected.number }
-        return number * factor == expected.number * other
     }
 }

@@ -168,6 +168,8 @@ package struct Quiz {
             ] + others(than: index, texts)
         }
         if question.kind == .prediction {
+            // The messages that quote it have their own full stop.
+            let value = value.replacing(/[.。]+$/, with: "")
             settle(index, .predicted(value))
             return [texts.predictionNoted(value)]
         }

@@ -33,8 +33,8 @@ extension Texts {
     }
     var noOpenQuestion: String {
         pick(
-            "no question is open; a prediction closes when its action begins",
-            "当前没有待回答的问题；预测在动手之后即告截止")
+            "no question is open; a prediction closes as soon as you change an object or reach a goal",
+            "当前没有待回答的问题；一旦修改了对象或达成了目标，预测即告截止")
     }
     func predictionNoted(_ value: String) -> String {
         pick(

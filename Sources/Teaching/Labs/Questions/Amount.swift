@@ -1,0 +1,33 @@
+/// A number with the unit of a time or a size, or without one.
+struct Amount {
+    private let number: Double
+    /// How many seconds or bytes the unit is; nil without a unit.
+    private let factor: Double?
+
+    private static let units: [(names: [String], factor: Double)] = [
+        (["s", "sec", "secs", "second", "seconds", "秒"], 1),
+        (["m", "min", "mins", "minute", "minutes", "分"], 60),
+        (["h", "hour", "hours", "小"], 3600), (["k", "ki", "kb", "kib"], 0x1p10),
+        (["mi", "mb", "mib"], 0x1p20),
+        (["g", "gi", "gb", "gib"], 0x1p30),
+    ]
+
+    init?(_ text: String) {
+        guard let parts = text.lowercased().wholeMatch(of: /([0-9]+(?:\.[0-9]+)?)(\p{L}*)/),
+            let number = Double(parts.1)
+        else { return nil }
+        (self.number, factor) = (
+            number, Self.units.first { $0.names.contains(String(parts.2)) }?.factor
+        )
+        if factor == nil, !parts.2.isEmpty { return nil }
+    }
+
+    var hasUnit: Bool { factor != nil }
+
+    /// Without a unit of its own, it has that of the `expected` amount. A bare expected number is in seconds or bytes.
+    func equals(_ expected: Amount) -> Bool {
+        guard let factor else { return number == expected.number }
+        guard let other = expected.factor else { return number * factor == expected.number }
+        return number * factor == expected.number * other
+    }
+}
