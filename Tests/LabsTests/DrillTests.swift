@@ -130,7 +130,7 @@ struct DrillTests {
         #expect(!window.labSession.proof.rendered.contains("selector"))
         window.type("reset")
         window.type("kubectl -n grocer label pods -l app=front run=front")
-        #expect(window.type("check").contains("not after the trial"))
+        #expect(window.type("check").contains("changed the cluster to test it"))
         window.type(
             "kubectl -n grocer patch deployment front -p 'spec: {template: {metadata: {labels: {run: front}}}}'"
         )

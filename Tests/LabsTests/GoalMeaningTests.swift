@@ -204,7 +204,7 @@ struct GoalMeaningTests {
         let wanted = "a run of a program (program: kubectl; arguments: contains tea or similar"
         #expect(open.window.type("check").contains(wanted + ")"))
         let shown = open.window.type("kubectl get cm tea -o name", "check")
-        #expect(shown.contains(wanted + ", and any, unless it contains -o)"), "\(shown)")
+        #expect(shown.contains(wanted + ", and no -o)"), "\(shown)")
         #expect(shown.contains("differs in this point (arguments: get cm tea -o name)"))
     }
 

@@ -108,7 +108,7 @@ struct SetUpTests {
         window.type("clock pace instant", "echo ErrImagePull", "kubectl get pods")
         #expect(window.type("why deployment/web").contains("why counts as a hint"))
         window.type("kubectl set image pod -l app=web ngimx=nginx")
-        #expect(window.type("check").contains("not after the trial: No pod runs."))
+        #expect(window.type("check").contains("changed the cluster to test it: No pod runs."))
         #expect(
             !window.type("kubectl set image deployment web ngimx=nginx", "sleep 30").contains(
                 "done"))

@@ -1,7 +1,9 @@
 import Labs
+import Session
 import TestSupport
 import Testing
 import Tutor
+import Userland
 
 @Suite("The line and the container from which a value must come", .contained)
 struct ValueSourceTests {
@@ -13,7 +15,12 @@ struct ValueSourceTests {
             ("kubectl get ns", true, true),
             ("kubectl get ns | grep -n public", true, true),
             ("kubectl get ns kube-public | awk '{print $2}'", true, true),
-            ("kubectl get ns | awk '/public/ {print $2}'", false, true),
+            ("kubectl get ns | awk '/public/ {print $2}'", true, true),
+            ("kubectl get ns | awk '/system/ {print $2}'", false, true),
+            ("kubectl get ns | awk 'NR == 2 {print $2}'", false, true),
+            ("kubectl get ns | awk '{print $2}'", true, true),
+            ("kubectl get ns | grep public | awk '{print $2}'", true, true),
+            ("kubectl get ns | grep -v public | awk '{print $2}' | xargs", false, true),
             (#"kubectl get ns | awk '/public/ {print $2, "is", $1}'"#, true, true),
             ("kubectl get ns > f; grep public f", true, true),
             ("x=$(kubectl get ns | awk '/public/ {print $1, $2}'); echo $x", true, true),
@@ -32,6 +39,15 @@ struct ValueSourceTests {
         #expect((open.step == nil) == isShown)
         open.window.type("answer Active")
         #expect(open.points == (isAnswerable ? 1 : 0))
+    }
+
+    @Test(
+        "line: without excludes the lines that have its words",
+        arguments: [("public", true), ("system", false)])
+    func excludedLine(_ word: String, counts: Bool) throws {
+        let open = try OpenLab(Self.phase + "\nline: without kube-system")
+        open.window.type("kubectl get ns | grep \(word)")
+        #expect((open.step == nil) == counts)
     }
 
     @Test(
@@ -70,7 +86,10 @@ struct ValueSourceTests {
 
     @Test(
         "an object's value does not count in the row of another object",
-        arguments: [("cat", true), ("grep tea", true), ("cut -c7-", true), ("grep milk", false)])
+        arguments: [
+            ("cat", true), ("grep tea", true), ("cut -c7-", true), ("grep milk", false),
+            ("grep milk | cut -c7-", false),
+        ])
     func row(_ filter: String, counts: Bool) throws {
         let open = try OpenLab(
             "goal: find ${configmap/tea .data.price}\nfrom: did request verb=list resource=configmaps"
@@ -113,6 +132,61 @@ struct ValueSourceTests {
         let open = try OpenLab(Self.phase + "\ngoal: find kube-public")
         open.window.type("kubectl get ns | wc", "answer \(answer)")
         #expect((open.step == nil) == counts)
+    }
+
+    @Test(
+        "a value counts in a hex dump wherever a row ends", arguments: ["hexdump -C", "xxd"],
+        [8, 11, 13, 15])
+    func dump(_ program: String, indentation: Int) throws {
+        let open = try OpenLab(Self.phase)
+        let get =
+            "kubectl get ns default -o jsonpath='" + String(repeating: ":", count: indentation)
+        open.window.type("\(get){.metadata.name}' | \(program)")
+        #expect(open.step != nil)
+        open.window.type("\(get){.status.phase}' | \(program)")
+        #expect(open.points == 1)
+    }
+
+    @Test(
+        "a number counts with a unit that the learner adds, but not as an age or as a line's number",
+        arguments: [
+            ("-o jsonpath={.data.delay}s", true),
+            (#"-o yaml | awk -F'"' '/delay/ {print $2 "s"}'"#, true),
+            ("-o jsonpath={.data.age}", false), ("-o yaml | cat -n | grep -v delay", false),
+            ("-o yaml | cat -n | grep delay", true), ("-o yaml | awk '{print NR, $1}'", false),
+            ("-o json | jq -r '.data.delay, .kind' | xargs", true),
+        ])
+    func number(_ format: String, counts: Bool) throws {
+        let open = try OpenLab("goal: find 5\nfrom: did request verb=get resource=configmaps")
+        open.window.type(
+            "kubectl create cm a --from-literal=delay=5 --from-literal=age=5s",
+            "kubectl get cm a \(format)")
+        #expect((open.step == nil) == counts)
+    }
+
+    @Test(
+        "a value counts in the text that an editor opens, but not in what the learner writes there",
+        arguments: [
+            ("kubectl edit ns default", true), ("kubectl get ns > f\nvi f", true),
+            ("kubectl get ns -o name > f\nvi f", false),
+        ])
+    func editor(_ lines: String, counts: Bool) throws {
+        let open = try OpenLab(Self.phase)
+        open.window.labSession.useEditor { ($0.contents ?? []) + "# Active\n".utf8 }
+        for line in lines.split(separator: "\n") { open.window.type(String(line)) }
+        #expect(open.points == (counts ? 1 : 0))
+    }
+
+    @Test(
+        "what a job prints between two commands counts with the next one",
+        arguments: ["check", "kubectl create cm a"], [("", true), ("-o name", false)])
+    func job(_ next: String, _ format: (option: String, counts: Bool)) throws {
+        let open = try OpenLab(Self.phase)
+        open.window.type("kubectl get ns \(format.option) | { sleep 20; cat; } &", "sleep 1")
+        open.window.labSession.session.advance(until: { false }, limit: .seconds(30))
+        open.window.type(next)
+        #expect((open.step == nil) == format.counts)
+        #expect(open.points == (format.counts ? 1 : 0))
     }
 
     @Test("a goal that demands a running program is open again when that program has ended")

@@ -163,10 +163,14 @@ struct ConditionChecker: Sendable {
 
     /// The object's versions since `path` last changed, as far as the history has them.
     private func versions(of object: Value, sinceChangeAt path: String) -> [Value] {
-        let (uid, now) = (object["metadata"]["uid"], Self.text(at: path, in: object))
+        let uid = object["metadata"]["uid"]
         let written = machine.simulation.history.entries.reversed().lazy
             .compactMap { $0.write?.new as? Value }.filter { $0["metadata"]["uid"] == uid }
-        return [object] + written.prefix { Self.text(at: path, in: $0) == now }
+        // `kubectl replace` drops an annotation until its controller sets it again. That is no change.
+        let all = ([object] + written).map { (version: $0, text: Self.text(at: path, in: $0)) }
+        let now = all.first { !$0.text.isEmpty }?.text ?? ""
+        let oldest = all.prefix { [now, ""].contains($0.text) }.lastIndex { $0.text == now } ?? 0
+        return all[...oldest].map(\.version)
     }
 
     /// Where the server has an object; nil for an unknown kind.

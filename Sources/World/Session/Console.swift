@@ -134,6 +134,8 @@ package struct ConsoleResult: Sendable, Hashable {
     package var start: SimulatedInstant
     /// What it has done.
     package var record: CommandRecord
+    /// What jobs in the background have shown at its terminal since the command before it.
+    package var outputOfJobs: [CommandRecord.OutputPart] = []
 
     package init(
         output: [String] = [], exitCode: Int? = 0, prompt: String = "",

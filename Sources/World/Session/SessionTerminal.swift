@@ -241,6 +241,11 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
         return (takeOutput(), record)
     }
 
+    /// What `takeOutput` would give, cut where its origin changes.
+    package var outputParts: [CommandRecord.OutputPart] {
+        state.value.output.completing(.empty).parts
+    }
+
     /// How much `takeOutput` would give. **Unit**: bytes.
     var outputSize: Int { state.value.output.bytes.count }
 

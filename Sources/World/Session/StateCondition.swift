@@ -152,7 +152,7 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
         let found = reason.text(in: language)
         guard case .prints(let pattern) = test else {
             return (
-                language == .chinese ? chinese : description,
+                language == .chinese ? chinese : english,
                 found.replacing(" still has ", with: " has ")
             )
         }
@@ -179,6 +179,11 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
             let lists = [verbs, resources].map { $0.joined(separator: ",") }
             return "\(object) may only \(lists.joined(separator: " "))"
         }
+    }
+
+    private var english: String {
+        guard case .kept(let path, let bound, let since) = test else { return description }
+        return "\(path) of \(kind)/\(name) has been \(bound) ever since the last change of \(since)"
     }
 
     private var chinese: String {

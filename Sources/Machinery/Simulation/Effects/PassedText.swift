@@ -9,17 +9,19 @@ package struct PassedText: Hashable, Sendable {
         package let writer: Int?
     }
 
-    private struct Part: Hashable {
-        let source: Source
+    /// Text with one source.
+    package struct Part: Hashable, Sendable {
+        package let source: Source
         /// The `Effect.position` at that time.
         let position: Int
-        var bytes: [UInt8]
+        package fileprivate(set) var bytes: [UInt8]
     }
 
     /// **Unit**: bytes, and parts, for one command.
     private static let (mostBytes, mostParts) = (1 << 20, 2000)
 
-    private var parts: [Part] = []
+    /// **Order**: as they were printed or read.
+    package private(set) var parts: [Part] = []
     private var size = 0
     /// The origin of the text for which there was no room; nil if all is here.
     package private(set) var lost: Origin?

@@ -95,7 +95,7 @@ extension Checklist.Gap {
             return output == StateCondition.nothing
                 ? "没有输出" : step.phrasebook?.chinese(output) ?? output
         }
-        let all = wanted.parts(between: " | ").map(spoken).map(texts.wildcard)
+        let all = texts.wildcards(wanted.parts(between: " | ").map(spoken))
         self.init(expected: all.joined(separator: texts.pick(", or ", "，或")), found: spoken(found))
     }
 }

@@ -238,7 +238,12 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
                 if conditions.contains(where: { $0.field == .filtered }) {
                     values[.filtered] = record.filteredOutput(with: record.sequence[place])
                 }
-                wrong = conditions.filter { $0.isCostly && !fits($0, values) }
+                // Kubarium does not see what a client outside prints.
+                let unknown: [Field] =
+                    record.sequence[place].isFromOutside ? [.output, .filtered] : []
+                wrong = conditions.filter {
+                    $0.isCostly && !unknown.contains($0.field) && !fits($0, values)
+                }
             } else if values[.sends] == "",
                 conditions.contains(where: { $0.field == .sends && !$0.isNegated })
             {
@@ -287,7 +292,9 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             case .http(let request): fields(of: request)
             case .etcd(let method, let key, let value, let endpoint, let outcome):
                 [
-                    .method: method, .key: key, .value: value, .endpoint: endpoint,
+                    // etcdctl sends a zero byte for the empty prefix.
+                    .method: method, .key: key == "\0" ? "" : key, .value: value,
+                    .endpoint: endpoint,
                     .outcome: outcome.rawValue,
                 ]
             case .connection(let to, let outcome): [.to: to, .outcome: outcome.rawValue]

@@ -35,6 +35,8 @@ package struct Fact: Hashable, Sendable {
     package var sources: [EffectPattern] = []
     /// Its value counts only from a line of the reply that has the words of one of these (`ValueLines`).
     package var lineMarks: [String] = []
+    /// It does not count from a line that has the words of one of these.
+    package var excludedLineMarks: [String] = []
     /// Whether it counts only after the goals above it are reached.
     package var isOrdered = false
     /// Each of these opens it again, unless all facts below it have been reached by then.

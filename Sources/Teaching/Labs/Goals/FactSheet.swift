@@ -56,7 +56,8 @@ struct FactSheet {
                 rest = min(rest ?? .max, end + 1)
             }
         }
-        if turn.hasSaved || turn.hasWritten {
+        if turn.hasSaved || turn.hasWritten, !savings.contains(where: { $0.record == turn.record })
+        {
             savings = (savings + [turn]).suffix(2 * Backlog.mostTurns)
         }
         return hasReached
@@ -185,7 +186,8 @@ struct FactSheet {
             remedy: isAnswerable(fact) ? texts.mayAnswer : nil)
     }
 
-    private func isAnswerable(_ fact: Fact) -> Bool {
+    /// Whether `answer` with the right value would reach `fact` now.
+    func isAnswerable(_ fact: Fact) -> Bool {
         asked[fact] != nil && received.contains(fact)
     }
 
@@ -238,8 +240,9 @@ struct FactSheet {
             } else if let text = sign.shown,
                 fact.sources.isEmpty || !answers(to: fact).isEmpty
                     || !turn.record.inventedLines.isEmpty,
-                !turn.output.isEmpty, let words = Fact.words(of: text, in: view),
-                isShown(words, of: fact, by: turn, typed, view)
+                case let read = fact.sources.isEmpty ? turn : turn.asRead,
+                !read.output.isEmpty, let words = Fact.words(of: text, in: view),
+                isShown(words, of: fact, by: read, typed, view)
                     || turn.hasAwaited(words, in: answers(to: fact))
             {
                 return within.lowerBound
@@ -277,7 +280,7 @@ struct FactSheet {
         let values = fact.values.compactMap { Fact.words(of: $0, in: view) }
         for value in values
         where turn.mayHaveReceived([value], from: fact.sources.isEmpty ? nil : answers(to: fact))
-            && valueLines(value, of: fact, in: turn, view).mayBeInReply
+            && (turn.hasVisit || valueLines(value, of: fact, in: turn, view).mayBeInReply)
         {
             received.insert(fact)
         }
@@ -314,8 +317,8 @@ struct FactSheet {
             return false
         }
         if fact.sources.isEmpty { return true }
-        let lines = turn.record.lines(from: answers(to: fact))
-        guard shows(lines), shows(valueLines(words, of: fact, in: turn, view).counting(of: lines))
+        guard shows(turn.record.lines(from: answers(to: fact))),
+            valueLines(words, of: fact, in: turn, view).isOnScreen
         else { return false }
         let isFound =
             received.contains(fact) || TypedText.runs(given: [words], in: turn).isEmpty

@@ -16,7 +16,9 @@ enum FieldList {
     static func sent(in body: String) -> [String] {
         let value = (try? JSONParser.parse(Array(body.utf8))) ?? (try? YAMLParser.parse(body))
         if case .object? = value { return fields(from: nil, to: value, at: []) }
-        return (value?.array ?? []).flatMap { operation -> [String] in
+        let operations = value?.array ?? []
+        if operations.allSatisfy({ $0["op"].string == "test" }) { return [] }
+        return operations.flatMap { operation -> [String] in
             guard let path = operation["path"].string.flatMap({ JSONPointer($0) }) else {
                 return []
             }

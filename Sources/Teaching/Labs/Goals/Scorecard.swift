@@ -119,7 +119,12 @@ package struct Scorecard {
         guard let step else { return .other }
         var line = midLine.take() ?? MidLine(rest: [], typed: typed)
         line.rest += step.hasNamedGoals ? turn.commands : [turn]
-        let counts = take(line, for: step, in: view)
+        // The command's record has the jobs' latest effects, so their output comes second, unless the command outdates it.
+        let jobs = turn.showing(step.hasNamedGoals ? result.outputOfJobs : [])
+        let isChange = !jobs.isEmpty && turn.record.mayHaveChangedCluster
+        var counts = isChange && sheet.see(jobs, typed: typed, in: line.cluster(in: view) ?? view)
+        counts = take(line, for: step, in: view) || counts
+        counts = !isChange && sheet.see(jobs, typed: typed, in: view) || counts
         if !counts { unused = turn }
         return !counts ? .other : openFacts.isEmpty ? .stepTyped : .matched
     }
@@ -186,6 +191,9 @@ package struct Scorecard {
 
     /// Whether an open goal is a value that `answer` can state.
     package var takesAnswer: Bool { openFacts.contains { !$0.values.isEmpty } }
+
+    /// Whether the learner has also asked for that value, so that `check` offers `answer`.
+    package var offersAnswer: Bool { openFacts.contains(where: sheet.isAnswerable) }
 
     /// Whether the last command, which was of no use to the open step, looks like the work of a later one: it reaches
     /// all goals of that step, or it writes something that only a later task names.

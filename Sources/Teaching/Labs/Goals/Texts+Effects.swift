@@ -26,7 +26,8 @@ extension Texts {
 
     /// What was found in place of an effect.
     func nearMiss(_ nearMiss: EffectPattern.NearMiss) -> String {
-        let whole = nearMiss.found.value.replacing("\n", with: ", ")
+        let whole = nearMiss.found.value.parts(between: "\n", omittingEmpty: true).joined(
+            separator: ", ")
         let value = spelled(
             whole.count > Self.longestValue ? whole.prefix(Self.longestValue) + " ..." : whole)
         let found = nearMiss.found.isNegated ? pick("no \(value)", "没有 \(value)") : value
@@ -34,16 +35,32 @@ extension Texts {
             + inBrackets([field(nearMiss.found.field, found)])
     }
 
-    /// A pattern, in which `*` stands for any text, as a reader would write it.
-    func wildcard(_ pattern: String) -> String {
-        let parts = pattern.parts(between: "*", omittingEmpty: true).map(\.trimmed)
-        guard pattern.contains("*"), !parts.isEmpty else { return pattern }
-        let text = parts.joined(separator: " ... ")
+    /// Alternative patterns, in which `*` stands for any text, as a reader would write them.
+    /// Those that differ only in the place of their text, such as `web *` and `* web`, become one.
+    func wildcards(_ patterns: [String]) -> [String] {
+        let texts = patterns.map(text(of:))
+        return patterns.indices.filter { texts.firstIndex(of: texts[$0]) == $0 }.map { index in
+            wildcard(
+                texts.lastIndex(of: texts[index]) == index
+                    ? patterns[index] : "*\(patterns[index])*")
+        }
+    }
+
+    /// What stands between the stars of `pattern`, without the separator that ends an item of a list.
+    private func text(of pattern: String) -> String {
+        pattern.parts(between: "*", omittingEmpty: true).map(\.trimmed).joined(separator: " ... ")
+            .replacing(/[,;]$/, with: "")
+    }
+
+    private func wildcard(_ pattern: String) -> String {
+        let bare = text(of: pattern)
+        guard pattern.contains("*"), !bare.isEmpty else { return pattern }
+        let text = bare.contains(" ") ? pick("\"\(bare)\"", "“\(bare)”") : bare
         return switch (pattern.hasPrefix("*"), pattern.hasSuffix("*")) {
         case (true, true): pick("contains \(text)", "包含 \(text)")
         case (true, false): pick("ends with \(text)", "以 \(text) 结尾")
         case (false, true): pick("begins with \(text)", "以 \(text) 开头")
-        case (false, false): pick("fits \(text)", "匹配 \(text)")
+        case (false, false): text
         }
     }
 
@@ -70,8 +87,14 @@ extension Texts {
     private func alternatives(of condition: EffectPattern.Condition) -> String {
         // The first of a reference's values serves as an example. Its `*` is no pattern.
         let value = condition.value.replacing("[*]", with: "[0]")
-        let namesPaths = condition.isNegated && condition.field.hasPaths
-        var all = value.parts(between: "|", omittingEmpty: true).map(namesPaths ? path : wildcard)
+        // It only lists fields or words that must be absent.
+        let namesAbsent =
+            condition.isNegated
+            && (condition.field.hasPaths
+                || value.parts(between: "|").allSatisfy {
+                    $0.count > 2 && $0.hasPrefix("*") && $0.hasSuffix("*")
+                })
+        var all = value.parts(between: "|", omittingEmpty: true).map(namesAbsent ? path : wildcard)
         if value.parts(between: "|").contains("") { all.append(pick("empty", "空")) }
         // Several patterns are usually spellings of the first one. A learner needs to see all that are excluded.
         let isPattern = value.contains("*")
@@ -81,7 +104,7 @@ extension Texts {
         let last = all.popLast() ?? ""
         let list =
             all.isEmpty ? last : all.joined(separator: pick(", ", "、")) + pick(" or ", " 或 ") + last
-        if namesPaths { return pick("no ", "没有 ") + list }
+        if namesAbsent { return pick("no ", "没有 ") + list }
         return condition.isNegated
             ? pick(isPattern ? "any, unless it " : "not ", isPattern ? "任意，除非它" : "不是 ") + list
             : list

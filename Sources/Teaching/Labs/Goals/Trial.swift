@@ -99,7 +99,7 @@ package struct Trial {
             return missing ?? texts.notSo(reason)
         }
         return [texts.unmet(name, .init(state, of: step, reason: reason, texts)), missing]
-            .compactMap(\.self).joined(separator: " ")
+            .compactMap(\.self).joined(separator: texts.pick(". ", "。"))
     }
 
     // MARK: - Partial credit

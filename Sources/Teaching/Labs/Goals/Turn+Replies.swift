@@ -13,7 +13,7 @@ extension Turn {
         }
         // A learner may count a small number, and Kubarium does not see what a client outside shows.
         guard !values.contains(where: { Int($0.joined()).map(Self.countable.contains) == true }),
-            !record.effects.contains(where: \.isFromOutside),
+            !hasVisit,
             record.passed.lost.map(fits) != true
         else { return true }
         // Behind a tool that got the value from the keyboard, the value may be that tool's own.
@@ -29,45 +29,17 @@ extension Turn {
         return (values + encoded).contains { $0.allSatisfy { text.contains($0.lowercased().utf8) } }
     }
 
-    /// What `runs` have printed before any filter, and what they have read from files and variables.
-    func replyLines(from runs: Set<Int>) -> [String] {
-        // A source such as `grep WORD FILE` is a filter itself.
-        let filters = record.effects.filter {
-            if case .run(let run) = $0.action {
-                [.text, .selects].contains(run.kind)
-            } else {
-                false
-            }
-        }
-        let printers = runs.subtracting(filters.flatMap(record.runs(with:)))
-        let kept = record.passed.text {
-            $0.latestRun.map(($0.writer == nil ? runs : printers).contains) == true
-        }
-        return (kept + variables(readBy: runs, withNames: true)).parts(
-            between: "\n", omittingEmpty: true)
-    }
-
-    /// Whether one of `runs` has got its input or its arguments from `supplier`.
-    func hasPassedText(of supplier: Int, to runs: Set<Int>) -> Bool {
-        !record.passed.text {
-            $0.latestRun.map(runs.contains) == true && $0.origin.runs.contains(supplier)
-        }.isEmpty
-    }
-
-    /// What `writer` has printed, if the runs through which that text has passed fit.
-    func lines(of writer: Int, where fit: (Set<Int>) -> Bool) -> [String] {
-        record.passed.text { $0.writer == writer && fit($0.origin.runs) }
-            .parts(between: "\n", omittingEmpty: true)
-    }
-
-    /// The names of the other objects in the lists that have had the object of `reference`.
+    /// The names of the other objects that a program has got together with the object of `reference`.
     func names(listedBeside reference: FieldReference) -> [String] {
-        record.effects.flatMap { effect -> [String] in
-            guard case .request(let request) = effect.action,
-                request.objects.contains(reference.namespace + "/" + reference.name)
-            else { return [] }
-            return request.objects.compactMap { $0.parts(between: "/").last }
-        }.filter { $0 != reference.name && $0 != reference.namespace }
+        let replies = record.effects.compactMap { effect -> (runs: Set<Int>, objects: [String])? in
+            guard case .request(let request) = effect.action else { return nil }
+            return (record.runs(with: effect), request.objects)
+        }
+        let object = reference.namespace + "/" + reference.name
+        let runs = Set(replies.filter { $0.objects.contains(object) }.flatMap(\.runs))
+        return replies.filter { !$0.runs.isDisjoint(with: runs) }.flatMap(\.objects)
+            .compactMap { $0.parts(between: "/").last }
+            .filter { $0 != reference.name && $0 != reference.namespace }
     }
 
     /// Whether one of `runs` is a `kubectl wait` that has ended because a field has `value`. It does not print the value.
@@ -84,18 +56,13 @@ extension Turn {
     }
 
     /// The values of the variables that `runs` have read, each behind a line end.
-    private func variables(readBy runs: Set<Int>, withNames: Bool = false) -> String {
+    private func variables(readBy runs: Set<Int>) -> String {
         record.effects.reduce(into: "") { text, effect in
-            if case .read(.variable(let name, let value)) = effect.action,
+            if case .read(.variable(_, let value)) = effect.action,
                 !record.runs(with: effect).isDisjoint(with: runs)
             {
-                text += "\n" + (withNames ? name + "=" : "") + value
+                text += "\n" + value
             }
         }
     }
-}
-
-extension PassedText.Source {
-    /// The run that has printed the text, or has read it from a file.
-    fileprivate var latestRun: Int? { writer ?? origin.runs.max() }
 }

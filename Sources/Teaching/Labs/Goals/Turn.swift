@@ -19,8 +19,19 @@ struct Turn {
         }
     }
 
+    /// A turn that only shows `parts`, which jobs have printed before this one.
+    func showing(_ parts: [CommandRecord.OutputPart]) -> Turn {
+        var shown = CommandRecord.empty
+        (shown.host, shown.passed, shown.liveRuns) = (record.host, record.passed, record.liveRuns)
+        shown.parts = parts.filter { !$0.origin.isInvented }
+        return Turn(input: [], output: shown.parts.flatMap(\.lines), record: shown)
+    }
+
     /// Whether nothing has been shown or done, as when only time has passed.
     var isEmpty: Bool { output.isEmpty && record.effects.isEmpty }
+
+    /// Whether a client outside has sent a request. Kubarium does not see what that client shows.
+    var hasVisit: Bool { record.effects.contains(where: \.isFromOutside) }
 
     /// Whether it has written a file or set a variable.
     var hasSaved: Bool {

@@ -3,125 +3,200 @@ import Session
 import Simulation
 import Transcript
 
-/// Tells a value on the line that a goal asks about from the same value on another line.
+/// Tells the value that a goal asks about from the same value on another line.
 ///
 /// ```
 /// workqueue_depth{name="job"} 0                         the line lacks the words of the goal's `line:`
 /// kube-proxy-x7k2p   Running                            it names another object of the list
 /// { env | grep HOME; kubectl get services; } | tee a    it has only shared a pipe or a file with the source
 /// ```
+/// It sorts the lines of each source into right ones and others, and then follows them through the `TextFlow`, one program at a time.
 struct ValueLines {
+    /// The lines with the value in one text.
+    private struct Sorted {
+        var right: [String] = []
+        var others: [String] = []
+
+        static func + (a: Sorted, b: Sorted) -> Sorted {
+            Sorted(right: a.right + b.right, others: a.others + b.others)
+        }
+    }
+
     private let value: [String]
-    private let hasMarks: Bool
-    /// The lines with the value as programs have printed them, before any filter.
-    private var right: [String] = []
-    private var others: [String] = []
-    /// The other objects in the lists that have had the value's object, and that object.
+    /// The words of the goal's `line:`s; nil if it has none.
+    private let marks: [[String]]?
+    /// Those of its `line: without`s.
+    private let exclusions: [[String]]
+    /// The other objects that the sources have returned, and the value's own object.
     private let names: (others: Set<String>, own: Set<String>)
+    private let sources: Set<Int>
+    private let flow: TextFlow
+    /// Whether text is missing from the flow: a very long one, or what a container has printed into its log.
+    private let hasGaps: Bool
+    private var outputs: [Int: Sorted] = [:]
+    /// The lines of the sources and of the screen.
+    private var (replies, screen) = (Sorted(), Sorted())
 
     /// How many lines are compared with each other. **Unit**: lines.
     private static let mostLines = 200
-    /// How many of the latest programs that share a pipe or file with a source are looked at. **Unit**: runs.
-    private static let mostRuns = 64
+    /// Fewer numbers in a row may be data, such as revisions. **Unit**: lines.
+    private static let fewestNumbered = 5
+    /// How many of the latest programs are followed. **Unit**: runs.
+    private static let mostRuns = 256
 
-    /// `runs` are the sources of `fact`. Files and variables may hold the output of the `earlier` commands.
+    /// Files and variables may hold the output of the `earlier` commands.
     init(
-        _ value: [String], of fact: Fact, from runs: Set<Int>, in turn: Turn, after earlier: [Turn],
+        _ value: [String], of fact: Fact, from sources: Set<Int>, in turn: Turn,
+        after earlier: [Turn],
         _ view: any ClusterView
     ) {
-        (self.value, hasMarks) = (value, !fact.lineMarks.isEmpty)
-        let turns = earlier + [turn]
+        (self.value, self.sources) = (value, sources)
+        marks =
+            fact.lineMarks.isEmpty
+            ? nil : fact.lineMarks.compactMap { Fact.words(of: $0, in: view) }
+        exclusions = fact.excludedLineMarks.compactMap { Fact.words(of: $0, in: view) }
+        // A command from the backlog may be among the earlier ones, too.
+        let turns = earlier.filter { $0.record.passed != turn.record.passed } + [turn]
         let listed = turns.flatMap { fact.references.flatMap($0.names(listedBeside:)) }
-        names = (Set(listed).subtracting(value), Set(fact.references.map(\.name)))
-        let mixed = turn.record.parts.map(\.origin.runs).filter { !$0.isDisjoint(with: runs) }
-        others = Self.bystanderLines(
-            with: value, among: Set(mixed.joined()), beside: runs, in: turns)
-        guard hasMarks || !others.isEmpty else { return }
-        let marks = fact.lineMarks.compactMap { Fact.words(of: $0, in: view) }
-        var reply = turns.flatMap { $0.replyLines(from: runs) }
-        // What a container prints into its log is not kept, and neither is a very long text.
-        if others.isEmpty && !reply.contains(where: { Fact.shows($0, value) })
-            || turns.contains(where: { $0.record.passed.lost != nil })
-        {
-            reply += turn.record.lines(from: runs)
-        }
-        for line in reply
-        where value.allSatisfy(line.hasPart) {
-            if Fact.shows(wrapped: [line], value),
-                !hasMarks || marks.contains(where: { Fact.shows(line, $0) })
-            {
-                right.append(line)
-            } else {
-                others.append(line)
-            }
+        names = (Set(listed), Set(fact.references.map(\.name)))
+        let parts = turn.record.parts.filter { !$0.origin.runs.isDisjoint(with: sources) }
+        let runs = sources.union(parts.flatMap(\.origin.runs)).sorted().suffix(Self.mostRuns)
+        flow = TextFlow(of: Set(runs), from: sources, in: turns)
+        hasGaps = turns.contains { $0.record.passed.lost != nil }
+        for run in runs { _ = output(of: run) }
+        for part in parts {
+            screen = screen + follow(part.lines, from: flow.last(of: part.origin.runs))
         }
     }
 
-    /// The lines with `value` from those of the `mixed` runs that have nothing to do with the sources `runs`.
-    /// There are none if the sources have brought the value into the mix, too, as in `echo $A $B` for two equal versions.
-    private static func bystanderLines(
-        with value: [String], among mixed: Set<Int>, beside runs: Set<Int>, in turns: [Turn]
-    ) -> [String] {
-        let latest = mixed.sorted(by: >).prefix(mostRuns)
-        var (bystanders, found) = (Set<Int>(), [String]())
-        for run in latest where !runs.contains(run) {
-            let lines = turns.flatMap { $0.lines(of: run, where: runs.isDisjoint) }.filter {
-                Fact.shows($0, value)
-            }
-            if lines.isEmpty || turns.contains(where: { $0.hasPassedText(of: run, to: runs) }) {
-                continue
-            }
-            bystanders.insert(run)
-            found += lines
-        }
-        if found.isEmpty { return [] }
-        // The sources have brought the value if they have had it, and no filter has dropped it.
-        var isBrought = false
-        for run in latest {
-            let all = turns.flatMap { $0.lines(of: run) { !$0.isDisjoint(with: runs) } }
-            if !all.isEmpty, !all.contains(where: { Fact.shows($0, value) }) { return found }
-            let unmixed = turns.flatMap {
-                $0.lines(of: run) { !$0.isDisjoint(with: runs) && $0.isDisjoint(with: bystanders) }
-            }
-            if unmixed.contains(where: { Fact.shows($0, value) }) { isBrought = true }
-        }
-        return isBrought ? [] : found
-    }
+    /// Whether a right line has reached the screen. A phrase that is wrapped has no line of its own.
+    var isOnScreen: Bool { !screen.right.isEmpty || marks == nil && screen.others.isEmpty }
 
     /// False if only other lines have had the value.
-    var mayBeInReply: Bool { !right.isEmpty || !hasMarks && others.isEmpty }
+    var mayBeInReply: Bool {
+        outputs.values.contains { !$0.right.isEmpty } || !replies.right.isEmpty
+            || marks == nil && outputs.values.allSatisfy(\.others.isEmpty)
+    }
 
-    /// Those lines of an output that can come from a right line.
-    ///
-    /// A filter may drop words and add its own. So a line is put down to the one with which it shares most words.
-    /// If that can be a right line or another one, the learner has to use `answer`.
-    func counting(of output: [String]) -> [String] {
-        guard mayBeInReply else { return [] }
-        let output = output.filter { !isAboutAnotherObject($0) }
-        if others.isEmpty { return output }
-        let whole = output.filter(Set(right).contains)
-        if !whole.isEmpty { return whole }
-        let right = right.suffix(Self.mostLines).map(Self.words)
-        let others = others.suffix(Self.mostLines).map(Self.words)
-        return output.filter { Fact.shows($0, value) }.suffix(Self.mostLines).filter { line in
-            let words = Self.words(line)
-            if others.contains(words) { return false }
-            let shared = right.map { $0.intersection(words).count }.max() ?? 0
-            return right.contains { $0.isSubset(of: words) }
-                || others.allSatisfy { $0.intersection(words).count < shared }
+    private mutating func output(of run: Int) -> Sorted {
+        guard outputs[run] == nil, let stage = flow.stages[run] else {
+            return outputs[run] ?? Sorted()
         }
+        // Two jobs can feed each other.
+        outputs[run] = Sorted()
+        let printed = Self.lines(stage.printed)
+        var output: Sorted
+        if sources.contains(run) {
+            output = sort(reply: Self.lines(stage.read) + (stage.isFilter ? [] : printed))
+            replies = replies + output
+            if stage.isFilter, !printed.isEmpty {
+                output = sort(printed, madeFrom: output, by: stage.start)
+            }
+        } else {
+            var inputs = flow.inputs(of: run)
+            // In `echo $(a) $(b)`, the origin of `b` has `a`, too, so `a` does not seem to be an input.
+            if printed.contains(where: hasValue),
+                inputs.allSatisfy({ self.output(of: $0).right.isEmpty })
+            {
+                inputs += stage.origin.sorted().filter {
+                    flow.stages[$0]?.unrelated.isEmpty == false
+                }
+            }
+            output = follow(printed, from: inputs, by: stage.start)
+        }
+        output.others += Self.lines(stage.unrelated).filter(hasValue)
+        outputs[run] = output
+        return output
+    }
+
+    private mutating func follow(
+        _ lines: [String], from inputs: [Int], by filter: Effect.Run? = nil
+    ) -> Sorted {
+        guard lines.contains(where: hasValue) else { return Sorted() }
+        let input = inputs.reduce(Sorted()) { $0 + output(of: $1) }
+        // If the input has had the value, a line's number is not the result of counting.
+        let numbered = input.right.isEmpty ? nil : line(numberedWithValueAmong: lines)
+        let isOwn = input.right.contains { $0.trimmed.hasPrefix(value[0]) }
+        guard let numbered, !isOwn else { return sort(lines, madeFrom: input, by: filter) }
+        return sort(lines.filter { $0 != numbered }, madeFrom: input, by: filter)
+            + Sorted(others: [numbered])
+    }
+
+    /// The line that has the value only as its number, if all `lines` are numbered as `cat -n` does it.
+    private func line(numberedWithValueAmong lines: [String]) -> String? {
+        guard let number = Int(value.joined()), lines.count >= Self.fewestNumbered,
+            (1...lines.count).contains(number),
+            zip(1..., lines).allSatisfy({ Int($1.trimmed.prefix(while: \.isNumber)) == $0 })
+        else { return nil }
+        let rest = String(lines[number - 1].trimmed.drop(while: \.isNumber))
+        return rest.isEmpty || hasValue(rest) ? nil : lines[number - 1]
+    }
+
+    /// Sorts lines by what they say themselves.
+    private func sort(reply: [String]) -> Sorted {
+        func isRight(_ line: String) -> Bool {
+            marks?.contains { Fact.shows(line, $0) } != false && !isAboutAnotherObject(line)
+                && !exclusions.contains { Fact.shows(line, $0) } && !isOnlyInTimeOfDay(line)
+        }
+        var sorted = Sorted()
+        for line in reply where hasValue(line) {
+            // Compact JSON has all its fields on one line.
+            let fields =
+                marks == nil ? [] : line.split(separator: ",\"").map(String.init).filter(hasValue)
+            for line in fields.contains(where: isRight) ? fields : [line] {
+                if isRight(line) { sorted.right.append(line) } else { sorted.others.append(line) }
+            }
+        }
+        return sorted
+    }
+
+    /// A filter may drop words and add its own. So each of its lines is put down to the line of its input that is most alike.
+    /// If that can be a right line or another one, the learner has to use `answer`.
+    private func sort(_ lines: [String], madeFrom input: Sorted, by filter: Effect.Run?) -> Sorted {
+        // The filter has counted or decoded the value, or its input is not known.
+        if input.right.isEmpty, input.others.isEmpty || hasGaps { return sort(reply: lines) }
+        let (right, others) = (Set(input.right), Set(input.others))
+        let likeness = Likeness(
+            right: input.right.suffix(Self.mostLines), others: input.others.suffix(Self.mostLines),
+            script: filter?.kind == .text ? filter?.arguments.dropFirst() ?? [] : [])
+        var (sorted, unclear, compared) = (Sorted(), [String](), 0)
+        for line in lines.reversed() where hasValue(line) {
+            var isRight: Bool? = right.contains(line)
+            if isRight == false, !others.contains(line), !isAboutAnotherObject(line) {
+                compared += 1
+                isRight = compared > Self.mostLines ? nil : likeness.isRight(line)
+            }
+            switch isRight {
+            case true?: sorted.right.append(line)
+            case false?: sorted.others.append(line)
+            case nil: unclear.append(line)
+            }
+        }
+        // If the other lines are too few to explain them, as in a whole column, a right line is among them.
+        let hasRight = !right.isEmpty && unclear.count > input.others.count
+        return sorted + (hasRight ? Sorted(right: unclear) : Sorted(others: unclear))
+    }
+
+    private func hasValue(_ line: String) -> Bool {
+        value.allSatisfy { line.hasPart($0) || line.hasPart("\\") }
+            && Fact.shows(wrapped: [line], value)
+    }
+
+    private func isOnlyInTimeOfDay(_ line: String) -> Bool {
+        value.joined().utf8.count == 2 && !hasValue(line.replacing(/\d\d:\d\d:\d\d/, with: ""))
     }
 
     private func isAboutAnotherObject(_ line: String) -> Bool {
-        guard !names.others.isEmpty, Fact.shows(line, value) else { return false }
-        let words = Self.words(line)
-        return !words.isDisjoint(with: names.others) && words.isDisjoint(with: names.own)
+        if names.others.isEmpty { return false }
+        let words = Likeness.words(line)
+        // A value can be the name of an object, such as a pod's node. That object's own row begins with its kind.
+        let subject = line.prefixMatch(of: /[a-z.0-9]+\/(\S+)/).map { String($0.1) }
+        return words.isDisjoint(with: names.own)
+            && (!words.subtracting(value).isDisjoint(with: names.others)
+                || subject.map(names.others.contains) == true)
     }
 
-    /// Each word, and behind a blank each field with its punctuation. So `"a"` is more like `b "a"` than like `b a`.
-    private static func words(_ line: String) -> Set<String> {
-        let bare = line.split { !$0.isLetter && !$0.isNumber && !"._-".contains($0) }
-        return Set(
-            bare.map(String.init) + line.split(whereSeparator: \.isWhitespace).map { " " + $0 })
+    private static func lines(_ bytes: [UInt8]) -> [String] {
+        String(decoding: bytes, as: UTF8.self).parts(between: "\n", omittingEmpty: true)
     }
 }

@@ -160,7 +160,11 @@ package struct StepParser {
                 throw error(number, "line: follows the from: lines of a goal with find or seen")
             }
             do { _ = try LinePattern(rest) } catch { throw self.error(number, error.description) }
-            step.facts[step.facts.count - 1].lineMarks.append(rest)
+            if let excluded = rest.wholeMatch(of: /without (.+)/) {
+                step.facts[step.facts.count - 1].excludedLineMarks.append(String(excluded.1))
+            } else {
+                step.facts[step.facts.count - 1].lineMarks.append(rest)
+            }
         case "until:":
             guard lastGoal != nil, lastGoal == step.facts.last?.text,
                 case .did(let pattern)? = try sign(rest, number)

@@ -6,7 +6,9 @@ extension Texts {
     var typeCheck: String { pick("when you think that it works, type: check", "认为完成之后，请输入：check") }
 
     func failedTrial(_ reason: String) -> String {
-        pick("it worked for a moment, but not after the trial: ", "刚才是正常的，但没有通过考验：") + reason
+        pick(
+            "it worked at first, but not when Kubarium changed the cluster to test it: ",
+            "起初是正常的，但 Kubarium 改动集群来检验它之后就不正常了：") + reason
     }
 
     var lostInTrial: String {

@@ -33,7 +33,8 @@ struct CommandFollower {
     private struct Pending {
         /// Nil for Ctrl-D, which is not a command line.
         var command: Transcript.Command?
-        /// What was shown before the command was typed.
+        /// What was shown before the command was typed, with its origins and as bytes.
+        var outputOfJobs: [CommandRecord.OutputPart]
         var shownBefore: [UInt8]
         /// Its place in `marks`; nil if no shell has read it, so that its record does not tell all.
         var mark: Int?
@@ -76,7 +77,8 @@ struct CommandFollower {
         _ index: Int
     ) {
         pending[terminal.name] = Pending(
-            command: command, shownBefore: terminal.takeOutput(),
+            command: command, outputOfJobs: terminal.outputParts,
+            shownBefore: terminal.takeOutput(),
             mark: command != nil && terminal.reader != .program ? marks.count : nil)
         marks.append(
             Mark(
@@ -99,9 +101,10 @@ struct CommandFollower {
         let done = pending.removeValue(forKey: terminal.name)
         let (output, record) = terminal.takeOutputAndRecord()
         if let mark = done?.mark { marks[mark].mayHaveChanged = record.mayHaveChanged }
-        let result = ConsoleResult(
+        var result = ConsoleResult(
             output: SessionConsole.lines(output), exitCode: Int(terminal.lastStatus),
             prompt: terminal.prompt ?? "", record: record)
+        result.outputOfJobs = done?.outputOfJobs ?? []
         return (done?.command, result, (done?.shownBefore ?? []) + output)
     }
 }

@@ -175,7 +175,11 @@ package final class LabProgress: Sendable {
             {
                 return .note(texts.valueNotAskedFor(besideQuestion: number))
             }
-            if scorecard.takesAnswer, state.value.quiz.judgement(of: typed, in: view) == .unclear {
+            if scorecard.offersAnswer, state.value.quiz.current == nil {
+                remarks = [texts.notTheValue]
+            } else if scorecard.offersAnswer || scorecard.isValueOfGoal(typed, in: view),
+                state.value.quiz.judgement(of: typed, in: view) == .unclear
+            {
                 remarks = [texts.notTheValueEither]
             }
         }
