@@ -189,6 +189,15 @@ struct ValueSourceTests {
         #expect(open.points == (format.counts ? 1 : 0))
     }
 
+    @Test("check counts a job that has both asked and printed since the last command")
+    func lateJob() throws {
+        let open = try OpenLab(Self.phase)
+        open.window.type("(sleep 20; kubectl get ns) &")
+        open.window.labSession.session.advance(until: { false }, limit: .seconds(30))
+        open.window.type("check")
+        #expect(open.points == 1)
+    }
+
     @Test("a goal that demands a running program is open again when that program has ended")
     func endedJob() throws {
         let open = try OpenLab(

@@ -119,7 +119,7 @@ package final class EffectLog: Sendable {
     func add(_ effect: Effect, from origin: Origin) {
         switch effect.action {
         // A job such as `ssh NODE tcpdump &` may start its program after the prompt has returned.
-        case .run(let run) where run.kind == .acts: break
+        case .run(let run) where [.acts, .looks].contains(run.kind): break
         case .run, .change(.file), .change(.shell):
             // A job in the background would fill the log with these, and nobody asks about them.
             guard effect.isFromOutside || effect.command >= state.value.first?.command ?? .max

@@ -121,7 +121,7 @@ package struct Scorecard {
         line.rest += step.hasNamedGoals ? turn.commands : [turn]
         // The command's record has the jobs' latest effects, so their output comes second, unless the command outdates it.
         let jobs = turn.showing(step.hasNamedGoals ? result.outputOfJobs : [])
-        let isChange = !jobs.isEmpty && turn.record.mayHaveChangedCluster
+        let isChange = !jobs.isEmpty && command?.isOwn != true && turn.record.mayHaveChangedCluster
         var counts = isChange && sheet.see(jobs, typed: typed, in: line.cluster(in: view) ?? view)
         counts = take(line, for: step, in: view) || counts
         counts = !isChange && sheet.see(jobs, typed: typed, in: view) || counts

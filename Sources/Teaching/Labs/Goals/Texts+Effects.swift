@@ -87,6 +87,8 @@ extension Texts {
     private func alternatives(of condition: EffectPattern.Condition) -> String {
         // The first of a reference's values serves as an example. Its `*` is no pattern.
         let value = condition.value.replacing("[*]", with: "[0]")
+            // Any port of an address.
+            .replacing(":*", with: [.server, .endpoint, .to].contains(condition.field) ? "" : ":*")
         // It only lists fields or words that must be absent.
         let namesAbsent =
             condition.isNegated

@@ -17,7 +17,7 @@ extension AnswerWords {
         ).words
         let chinese = clause.prefix { !$0.allSatisfy(\.isASCII) }
         // 看得到 and 看不到 answer a question with 看到.
-        if let match = clause.joined().prefixMatch(of: /还?(.)([得不])(.)/),
+        if let match = clause.joined().prefixMatch(of: /[还]?(.)([得不])(.)/),
             question.contains(match.1 + match.3)
         {
             return match.2 == "得"
@@ -30,7 +30,7 @@ extension AnswerWords {
             return nil
         }
         let short =
-            /(?:i think )?(?:it|they|he|she) (?:does|do|can|will|wo|would|is|are|has|have)(n? t| ?not)?/
+            /(?:i think )?(?:it|they|he|she|you) (?:does|do|can|will|wo|would|is|are|has|have)(n? t| ?not)?/
         if let match = clause.joined(separator: " ").wholeMatch(of: short) { return match.1 == nil }
         if let match = words.joined(separator: " ").wholeMatch(of: /i (don t )?think so/) {
             return match.1 == nil

@@ -104,7 +104,7 @@ struct CommandFollower {
         var result = ConsoleResult(
             output: SessionConsole.lines(output), exitCode: Int(terminal.lastStatus),
             prompt: terminal.prompt ?? "", record: record)
-        result.outputOfJobs = done?.outputOfJobs ?? []
+        result.outputOfJobs = done?.outputOfJobs ?? record.parts
         return (done?.command, result, (done?.shownBefore ?? []) + output)
     }
 }
