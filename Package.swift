@@ -388,7 +388,7 @@ let workbench: [Target] =
             "kubarium-server",
             imports: [
                 "Benchmarks", "Classroom", "Cluster", "Commands", "Encoding", "Etcd", "EtcdGRPC",
-                "Etcdctl", "Gateway", "Grading",
+                "Etcdctl", "Gateway", "Tutor",
                 "Labs", "ManifestFuzz", "PKI", "Phrases", "PodNetwork", "RaftSimulation",
                 "RealKubernetes", "RequestFuzz", "Session",
                 "Simulation", "UserFiles", arguments,

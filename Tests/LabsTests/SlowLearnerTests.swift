@@ -42,7 +42,7 @@ struct SlowLearnerTests {
         func pause(seconds: Int, while isWaiting: () -> Bool = { true }) {
             for _ in 0..<seconds where isWaiting() {
                 labSession.session.advance(until: { false }, limit: .nanoseconds(1_013_579_246))
-                if labSession.isStepReached { labSession.glance() }
+                if labSession.isGlanceDue { labSession.glance() }
             }
         }
         _ = labSession.open(lab)
@@ -191,6 +191,22 @@ struct SlowLearnerTests {
         let finding = try ProofJudge(lab, LabWorkbench(library: nil, texts: Self.texts))
             .judge(proof).finding
         #expect(finding?.message.contains("is missing") == true, "\(String(describing: finding))")
+    }
+
+    @Test("a proof counts if the learner reads a log into which a state's requests go")
+    func tracesOfStates() throws {
+        let open = try OpenLab(
+            "goal: `curl -s $(kubectl get pod a -o jsonpath={.status.podIP})/tea` prints ready")
+        let labSession = open.window.labSession
+        open.window.type("kubectl run a --image=nginx; sleep 10")
+        for _ in 0..<20 {
+            labSession.session.advance(until: { false }, limit: .seconds(1))
+            if labSession.isGlanceDue { labSession.glance() }
+            labSession.reviewGoals()
+        }
+        #expect(open.window.type("kubectl logs a").contains("GET /tea"))
+        open.window.type("kubectl exec a -- sh -c 'echo ready > /usr/share/nginx/html/tea'")
+        #expect(open.points == 1)
     }
 
     @Test("managers may come in another order, but may not be others")

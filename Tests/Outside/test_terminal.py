@@ -41,6 +41,24 @@ class TerminalTests(InFolder):
         self.assertIn("not kept", prompt.type("exit"))
         prompt.leave()
 
+    def test_the_checks_of_a_waiting_prompt_leave_no_trace_and_announce_the_step(self):
+        for folder in ["labs/03-tea", "transcripts"]:
+            (self.folder / folder).mkdir(parents=True)
+        (self.folder / "transcripts/03-tea.txt").touch()
+        (self.folder / "labs/03-tea/lab.md").write_text(
+            "title: Tea\nformat: 4\nseed: 3\npoints: 1\n\nText.\n\n```step serve\ndo: Serve /tea.\n"
+            "goal: `curl -s $(kubectl get pod a -o jsonpath={.status.podIP})/tea` prints ready\nname: Serve it\n```\n"
+        )
+        self.variables["KUBARIUM_HOME"] = str(self.folder)
+        prompt = self.open("run", "3", "--proof", "proof")
+        prompt.type("kubectl run a --image=nginx; clock advance 20s")
+        time.sleep(4)
+        self.assertEqual(prompt.type("kubectl logs a").count('"GET /tea HTTP/1.1" 404'), 1)
+        line = "kubectl exec a -- sh -c 'sleep 2; echo ready > /usr/share/nginx/html/tea' &"
+        prompt.type(line, until="step serve done")
+        prompt.leave()
+        self.assertIn("passed", self.run_program(KUBARIUM, "verify", "3", "proof"))
+
     def test_a_write_in_the_editor_survives_a_closed_terminal_and_a_kill(self):
         for number in [signal.SIGHUP, signal.SIGKILL]:
             self.use_editor(f'echo text-{number} > "$1"; echo more > other.txt; echo written; read key')

@@ -1,5 +1,5 @@
 import Foundation
-import Grading
+import Tutor
 
 /// Snapshots of the whole process, to which `undo` and `reset` return instead of replaying hours.
 ///

@@ -376,7 +376,7 @@ package final class PromptLoop {
         if let news = labSession.takeOutsideNews() {
             editor?.showAbove { labSession.say(news) }
         }
-        guard labSession.hasUntoldRequests || labSession.isStepReached else { return }
+        guard labSession.hasUntoldRequests || labSession.isGlanceDue else { return }
         editor?.showAbove { labSession.glance() }
     }
 

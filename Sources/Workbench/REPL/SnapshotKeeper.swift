@@ -1,6 +1,6 @@
 import CReadline
 import Foundation
-import Grading
+import Tutor
 
 /// The process that the learner's shell waits for, while the prompt moves from one process to another.
 ///

@@ -1,4 +1,4 @@
-import Grading
+import Tutor
 import Cluster
 import Foundation
 import Labs

@@ -14,6 +14,8 @@ package final class SessionConsole: Console {
     private let isPeeking: Bool
     /// See `ConditionChecker.mark`.
     private var mark: Int?
+    /// `holds` answers with these, and does not look at the cluster.
+    package var knownOutcomes: [StateCondition: ConditionOutcome] = [:]
     /// Called between two steps of the cluster while a command runs.
     package var onStep: () -> Void = {}
 
@@ -137,7 +139,7 @@ package final class SessionConsole: Console {
     // MARK: - The state of the cluster
 
     package func holds(_ condition: StateCondition) -> ConditionOutcome {
-        wait(until: condition, within: .zero)
+        knownOutcomes[condition] ?? wait(until: condition, within: .zero)
     }
 
     package func runHidden(_ script: String) -> String? {

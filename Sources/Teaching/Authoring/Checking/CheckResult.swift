@@ -1,5 +1,5 @@
 import Labs
-import Grading
+import Tutor
 import Foundation
 
 /// How a route or a file of exercises has ended.

@@ -188,7 +188,7 @@ final class RouteLearner {
         var left = Double.random(in: 0.1...1, using: &random) * pauses.longest
         while left > 0 {
             labSession.session.advance(until: { false }, limit: .seconds(min(left, 1)))
-            if labSession.isStepReached { labSession.glance() }
+            if labSession.isGlanceDue { labSession.glance() }
             left -= 1
         }
     }

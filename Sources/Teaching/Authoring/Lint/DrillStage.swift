@@ -1,4 +1,4 @@
-import Grading
+import Tutor
 import Labs
 import Session
 

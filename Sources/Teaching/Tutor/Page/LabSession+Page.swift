@@ -53,11 +53,6 @@ extension LabSession {
         }
     }
 
-    /// Lets goals that are states tick between two commands.
-    package func reviewGoals() {
-        if mayPeek { progress.active.review(texts, in: SessionConsole(session, isPeeking: true)) }
-    }
-
     /// Counts a look at the page's scenes as a hint, where it is one; returns what to tell the learner.
     package func takeInsight() -> String? {
         guard let key = progress.active.spend(.draw) else { return nil }

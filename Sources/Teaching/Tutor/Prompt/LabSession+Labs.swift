@@ -120,7 +120,7 @@ extension LabSession {
     /// What to do now: title, place in the lab, the text of the open step.
     package func showTask() {
         // The recording has no entry for this look, so it must leave no trace in the cluster.
-        let events = core.task(in: SessionConsole(session, isPeeking: true))
+        let events = core.task(in: peekingView)
         show(events)
         events.duties.forEach(perform)
     }

@@ -344,27 +344,12 @@ package final class LabSession {
         return events
     }
 
-    /// Whether the states of the open step have come true since the last command. Asked while nobody
-    /// types, so that it can be said at once.
-    package var isStepReached: Bool {
-        mayPeek && progress.active.isReached(in: SessionConsole(session, isPeeking: true))
-    }
-
-    /// Whether the open step waits only for states, and the terminal in front for a line.
-    var mayPeek: Bool { progress.active.waitsForStates && isAtRest }
-
     /// Whether the terminal in front waits for a line, and its last command has been told.
     var isAtRest: Bool {
         guard let terminal = session.existingTerminal(session.control.front) else {
             return false
         }
         return terminal.isWaiting && !core.follower.isDue(at: terminal)
-    }
-
-    /// Tells the lab to look at the cluster.
-    package func glance() {
-        feed(.told, to: "")
-        save()
     }
 
     // MARK: - What goes out
