@@ -13,6 +13,17 @@ extension LabSession {
     /// **Unit**: seconds of processor time for all commands of a step.
     private static let peekLimits = ForkPool.Limits(seconds: 5)
     private static let shortestPause = Duration.seconds(1)
+    private static let longestReuse = Duration.seconds(4)
+
+    /// What a copy of the process has found out.
+    struct Peeked {
+        let states: [StateCondition]
+        let outcomes: [ConditionOutcome]
+        /// How many entries the recording had.
+        let entries: Int
+        /// The time in which no new copy is made.
+        let period: ClosedRange<SimulatedInstant>
+    }
 
     /// Whether `glance` should follow, because the states of the open step have come true since the last command, or may have.
     package var isGlanceDue: Bool {
@@ -61,6 +72,23 @@ extension LabSession {
     private func outcomesInCopy() -> [ConditionOutcome]? {
         let states = commandStates
         if states.isEmpty { return [] }
+        let (log, now) = (session.inputLog, session.simulation.now)
+        if let peeked, peeked.states == states, peeked.entries == log.count,
+            peeked.period.contains(now)
+        {
+            return peeked.outcomes
+        }
+        guard let outcomes = checkInCopy(states) else { return nil }
+        // A copy costs more than the commands, and states change most often soon after an input.
+        let reuse = min(
+            max((log.last?.instant ?? now).duration(to: now) / 2, .zero), Self.longestReuse)
+        peeked = Peeked(
+            states: states, outcomes: outcomes, entries: log.count,
+            period: now...now.advanced(by: reuse))
+        return outcomes
+    }
+
+    private func checkInCopy(_ states: [StateCondition]) -> [ConditionOutcome]? {
         guard ForkPool.canFork else { return nil }
         var outcomes: [ConditionOutcome]?
         ForkPool(limits: Self.peekLimits, width: 1).run(1) { _ in

@@ -64,6 +64,8 @@ package final class LabSession {
     private var isSilent = false
     /// How many entries of the log a demonstration's script has made. `undo` leaves them alone.
     package var scriptEntries = 0
+    /// The latest look at the open step in a copy of the process.
+    var peeked: Peeked?
     /// Whether `skip` types a solution.
     var isSkipping = false
     /// Says whether Ctrl-C was pressed since the last call; nil where there is no keyboard.
