@@ -114,9 +114,10 @@ struct SQLSession: DataSession {
             ("WITH", _), ("TRUNCATE", _), ("CREATE", "TABLE"), ("CREATE", "INDEX"),
             ("CREATE", "UNIQUE"), ("CREATE", "VIEW"), ("DROP", "TABLE"),
             ("DROP", "INDEX"), ("DROP", "VIEW"):
-            return try query(
-                statement.translated(from: dialect),
-                in: words[0] == "SELECT" && !statement.keywords.contains("FROM") ? nil : target)
+            let database =
+                words[0] == "SELECT" && !statement.keywords.contains("FROM") ? nil : target
+            try refuseDateArithmetic(statement, in: database)
+            return try query(statement.translated(from: dialect), in: database)
         case ("SHOW", "DATABASES"): return SQLResult("Database", databases.filter(mayUse))
         case ("SHOW", "ROLES"): return SQLResult("Name", (users.value.object?.names ?? []).sorted())
         case ("SHOW", "VARIABLES"):
