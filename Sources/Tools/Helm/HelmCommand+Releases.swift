@@ -32,10 +32,12 @@ extension HelmCommand {
                     ["REVISION", "UPDATED", "STATUS", "CHART", "APP VERSION", "DESCRIPTION"],
                     history.suffix(options.number("max") ?? .max).map {
                         [
-                            String($0.revision), $0.time(), $0.status, $0.chart,
+                            String($0.revision),
+                            isTable ? $0.time() : $0.info.text("last_deployed"), $0.status,
+                            $0.chart,
                             $0.metadata.text("appVersion"), $0.info.text("description"),
                         ]
-                    })
+                    }, numbers: ["REVISION"])
             case "rollback":
                 guard let revision = Int(options.operands.dropFirst().first ?? "0") else {
                     throw HelmError("could not convert revision to a number")

@@ -110,8 +110,8 @@ struct HelmCommand {
         try await repositories.chart(name, version: options["version"], in: options["repo"])
     }
 
-    /// Prints a table, or with `-o` a list of objects.
-    func print(_ titles: [String], _ rows: [[String]]) async throws {
+    /// Prints a table, or with `-o` a list of objects, in which the columns of `numbers` are no strings.
+    func print(_ titles: [String], _ rows: [[String]], numbers: [String] = []) async throws {
         guard isTable else {
             return try await print(
                 .array(
@@ -119,7 +119,11 @@ struct HelmCommand {
                         .object(
                             Object(
                                 zip(titles, $0).map {
-                                    ($0.lowercased().replacing(" ", with: "_"), .string($1))
+                                    let number = numbers.contains($0) ? Int($1) : nil
+                                    return (
+                                        $0.lowercased().replacing(" ", with: "_"),
+                                        number.map { .int(.init($0)) } ?? .string($1)
+                                    )
                                 }))
                     }))
         }
