@@ -23,15 +23,23 @@ package struct ObjectName: Hashable, Sendable, CustomStringConvertible {
     /// The object, which may have been deleted lately. Without a namespace, one that exists is meant
     /// before one that is gone, and one in `default` before any other.
     package func subject(in reader: ClusterReader) -> History.Subject? {
-        let present = ResourceCatalog.shared.resource(called: kind).map { reader.items($0) } ?? []
         let kinds = [kind] + customKinds(in: reader)
         func fits(_ subject: History.Subject) -> Bool {
             subject.name == name && kinds.contains(subject.kind.lowercased())
                 && (namespace == nil || subject.namespace == namespace || subject.namespace.isEmpty)
         }
-        let existing = present.map(\.subject).filter(fits)
+        let existing = present(in: reader).filter(fits)
         return existing.first { $0.namespace == "default" } ?? existing.first
             ?? reader.history.entries.lazy.compactMap(\.write?.subject).last(where: fits)
+    }
+
+    /// Whether objects of several namespaces have this name, and the user has chosen none of them.
+    package func isAmbiguous(in reader: ClusterReader) -> Bool {
+        namespace == nil && present(in: reader).count { $0.name == name } > 1
+    }
+
+    private func present(in reader: ClusterReader) -> [History.Subject] {
+        ResourceCatalog.shared.resource(called: kind).map { reader.items($0).map(\.subject) } ?? []
     }
 
     /// Whether the object exists now.

@@ -45,7 +45,9 @@ struct WhyProgram: Applet {
             !options.has("all") && call.process.streams.isOutputTerminal
             && reader.cluster.topology.has(.shortStories)
         let isElsewhere = !options.has("n") && !["", "default"].contains(subject.namespace)
-        let heading = isElsewhere ? ["\(subject) in namespace \(subject.namespace):"] : []
+        let isOneOfSeveral = !control.explainsAsRelease3 && name.isAmbiguous(in: reader)
+        let heading =
+            isElsewhere || isOneOfSeveral ? ["\(subject) in namespace \(subject.namespace):"] : []
         let entries = CausalChain(reader.history).entries(leadingTo: subject)
         let told =
             heading
