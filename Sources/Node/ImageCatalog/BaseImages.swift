@@ -36,7 +36,7 @@ package struct BaseImages: Sendable {
         try debianFiles.write("/etc/os-release", Self.debianRelease.bytes)
         try debianFiles.link("/var/run", to: "/run")
         try debianFiles.addProgram("bash", at: "/bin/bash")
-        try debianFiles.install(["apt", "apt-get"], in: "/usr/bin")
+        try debianFiles.install(["apt", "apt-get", "getent"], in: "/usr/bin")
         try alpineFiles.install(["apk"], in: "/sbin")
     }
 

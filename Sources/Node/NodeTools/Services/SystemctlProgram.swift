@@ -100,7 +100,7 @@ struct SystemctlProgram: Applet {
 
     /// Restarts the service if its configuration is valid, and else leaves it running.
     ///
-    /// Differs: `systemctl reload` restarts the service; a real reload keeps the open connections.
+    /// Differs: `systemctl reload` restarts the service or is refused; a real reload keeps the open connections.
     private func reload(_ name: String, _ service: ServiceManager.Service, _ call: Call)
         async throws -> Int32
     {

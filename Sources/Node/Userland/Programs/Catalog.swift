@@ -37,7 +37,7 @@ extension StandardPrograms {
     static let network: [(String, any Program)] =
         [
             ("curl", CurlProgram()), ("wget", WgetProgram()), ("nslookup", NslookupProgram()),
-            ("dig", DigProgram()), ("getent", SmallProgram("hosts NAME...", NameResolver.getent)),
+            ("dig", DigProgram()), ("getent", SmallProgram("hosts [NAME]...", GetentProgram.run)),
             ("httpd", FileServerProgram()),
         ] + NetworkPrograms.all
 

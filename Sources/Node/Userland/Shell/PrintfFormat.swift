@@ -128,16 +128,13 @@ struct PrintfFormat {
             output += spec.number(String(value.magnitude), isNegative: value < 0)
         case UInt8(ascii: "u"):
             output += spec.number(
-                String(UInt(bitPattern: integer(next() ?? ""))), isNegative: false)
+                String(unsigned(next() ?? "")), isNegative: false)
         case UInt8(ascii: "o"):
-            let value = UInt(bitPattern: integer(next() ?? ""))
+            let value = unsigned(next() ?? "")
             let prefix = spec.isAlternate && value != 0 ? "0" : ""
             output += spec.number(prefix + String(value, radix: 8), isNegative: false)
         case UInt8(ascii: "x"), UInt8(ascii: "X"):
-            let word = next() ?? ""
-            // The ID of an etcd member can be too large for a signed number.
-            let large = UInt(word).flatMap { $0 > Int.max ? $0 : nil }
-            let value = large ?? UInt(bitPattern: integer(word))
+            let value = unsigned(next() ?? "")
             let isUpper = kind == UInt8(ascii: "X")
             let prefix = spec.isAlternate && value != 0 ? (isUpper ? "0X" : "0x") : ""
             let digits = String(value, radix: 16, uppercase: isUpper)
@@ -154,6 +151,12 @@ struct PrintfFormat {
         default: return false
         }
         return true
+    }
+
+    /// The ID of an etcd member can be too large for a signed number.
+    private mutating func unsigned(_ word: String) -> UInt {
+        let large = word.hasPrefix("0x") ? UInt(word.dropFirst(2), radix: 16) : UInt(word)
+        return large.flatMap { $0 > Int.max ? $0 : nil } ?? UInt(bitPattern: integer(word))
     }
 
     private mutating func integer(_ word: String) -> Int {

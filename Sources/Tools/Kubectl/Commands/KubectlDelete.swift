@@ -73,8 +73,12 @@ enum KubectlDelete {
         }
         guard !invocation.arguments.isEmpty else { throw Invocation.nothingNamed }
         let hasSelector = flags.isSet("selector") || flags.isSet("field-selector")
+        if hasSelector, flags.bool("all") {
+            throw .message("setting 'all' parameter but found a non empty selector. ")
+        }
         let parsed = try ResourceArguments.parse(
-            invocation.arguments, try await invocation.mapper(), hasSelector: hasSelector)
+            invocation.arguments, try await invocation.mapper(),
+            hasSelector: hasSelector || flags.bool("all"))
         var selection = ResourceSelection()
         for target in parsed.targets {
             if let name = target.name {

@@ -13,8 +13,7 @@ struct ResourceArguments {
     /// Several types were asked for, so that each result must say its type.
     var namesSeveralTypes = false
 
-    /// Differs: kubectl has only one error text for a selector together with a name, and one for
-    /// `--all`.
+    /// For `delete` alone, `--all` is a selector, too. Source: kubectl 1.32.
     static func parse(
         _ words: [String], _ mapper: ResourceMapper, hasSelector: Bool = false
     ) throws(KubectlError) -> ResourceArguments {
@@ -22,6 +21,11 @@ struct ResourceArguments {
         guard let first = words.first else { return result }
         if words.contains(where: { $0.contains("/") }) {
             try result.parsePairs(words, mapper)
+            if hasSelector {
+                throw .message(
+                    "selectors and the all flag cannot be used when passing resource/name arguments"
+                )
+            }
         } else {
             try result.parseType(first, names: Array(words.dropFirst()), mapper)
         }

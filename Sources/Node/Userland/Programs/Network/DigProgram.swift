@@ -36,8 +36,7 @@ struct DigProgram: Applet {
                 } else if word.hasPrefix("@") {
                     server = String(word.dropFirst())
                 } else if word == "-x", let address = rest.popFirst() {
-                    let labels = address.split(separator: ".").reversed()
-                    names.append(labels.joined(separator: ".") + ".in-addr.arpa.")
+                    names.append(NameResolver.reverseName(of: address) + ".")
                     type = .ptr
                 } else if word == "-t" {
                     continue
@@ -100,10 +99,7 @@ struct DigProgram: Applet {
         var type =
             try options.choice("t", types.merging(types.map { ($0.lowercased(), $1) }) { $1 }) ?? .a
         if IPv4Address(typed) != nil {
-            (typed, type) = (
-                typed.split(separator: ".").reversed().joined(separator: ".") + ".in-addr.arpa.",
-                .ptr
-            )
+            (typed, type) = (NameResolver.reverseName(of: typed) + ".", .ptr)
         }
         do throws(NameResolver.Failure) {
             if options.operands.count > 1 {

@@ -14,6 +14,9 @@ struct NameResolver {
         case cancelled
     }
 
+    /// An address with its full name, and then its aliases.
+    typealias Entry = (address: IPv4Address, names: [String])
+
     let process: Process
     private(set) var servers: [IPv4Address] = []
     private(set) var search: [String] = []
@@ -43,19 +46,39 @@ struct NameResolver {
     /// The first address of a name; a dotted quad is its own.
     func address(of name: String) async throws(Failure) -> IPv4Address {
         if let address = IPv4Address(name) { return address }
-        if let address = fromHosts(name) { return address }
-        if name == "localhost" || name == process.machine.hostname {
-            return name == "localhost" ? .loopback : process.network.addresses.first ?? .loopback
-        }
-        for candidate in candidates(name) {
-            let answer = try await ask(candidate, .a)
-            if let address = answer.firstAddress { return address }
-        }
-        throw .noSuchName
+        guard let entry = try await entries(of: name).first else { throw .noSuchName }
+        return entry.address
     }
 
-    private func fromHosts(_ name: String) -> IPv4Address? {
-        hosts.first { $0.names.contains(name) }?.address
+    /// All addresses of a name; none if it does not exist.
+    func entries(of name: String) async throws(Failure) -> [Entry] {
+        if let entry = hosts.first(where: { $0.names.contains(name) }) { return [entry] }
+        if name == "localhost" { return [(.loopback, [name])] }
+        if name == process.machine.hostname {
+            return [(process.network.addresses.first ?? .loopback, [name])]
+        }
+        for candidate in candidates(name) {
+            let records = try await ask(candidate, .a).answers
+            let aliases = records.filter { $0.type == .cname }.map(\.name.description)
+            let entries = records.compactMap { record -> Entry? in
+                guard case .a(let bits) = record.data else { return nil }
+                return (IPv4Address(bits: bits), [record.name.description] + aliases)
+            }
+            if !entries.isEmpty { return entries }
+        }
+        return []
+    }
+
+    /// The name that the name servers have for an address.
+    func pointer(of address: IPv4Address) async throws(Failure) -> String? {
+        let records = try await ask(Self.reverseName(of: address.description), .ptr).answers
+        for case .ptr(let target) in records.map(\.data) { return target.description }
+        return nil
+    }
+
+    /// `4.3.2.1.in-addr.arpa` for `1.2.3.4`.
+    static func reverseName(of address: String) -> String {
+        address.split(separator: ".").reversed().joined(separator: ".") + ".in-addr.arpa"
     }
 
     /// The full name of an address in `/etc/hosts`.
@@ -64,31 +87,12 @@ struct NameResolver {
     }
 
     /// The lines of `/etc/hosts` with an IPv4 address.
-    private var hosts: [(address: IPv4Address, names: [String])] {
+    var hosts: [Entry] {
         ((try? process.files.read("/etc/hosts")) ?? []).lines.compactMap { line in
             let plain = text(line).prefix { $0 != "#" }
             let words = plain.split(whereSeparator: { $0 == " " || $0 == "\t" }).map(String.init)
             return IPv4Address(words.first ?? "").map { ($0, Array(words.dropFirst())) }
         }
-    }
-
-    /// `getent hosts NAME`: what the C library finds; 2 if it finds nothing.
-    static let getent: @Sendable (Call) async throws -> Int32 = { call in
-        guard call.arguments.first == "hosts" else {
-            throw AppletFailure("Unknown database: \(call.arguments.first ?? "")", status: 1)
-        }
-        for name in call.arguments.dropFirst() {
-            let resolver = NameResolver(call.process)
-            let address: IPv4Address
-            do throws(Failure) { address = try await resolver.address(of: name) } catch {
-                if case .cancelled = error { throw CancellationError() }
-                return 2
-            }
-            let full = resolver.name(of: address) ?? name
-            let alias = full == name ? "" : " \(name)"
-            try await call.print("\("\(address)".leftAligned(16))  \(full)\(alias)")
-        }
-        return 0
     }
 
     /// The full names to try, in order. Source: resolv.conf(5), `ndots`.

@@ -52,9 +52,8 @@ struct NslookupProgram: Applet {
             // BIND's nslookup comes in one package with dig.
             let isBIND = call.files.exists("/usr/bin/dig")
             if let address = IPv4Address(host) {
-                let labels = address.description.split(separator: ".").reversed()
                 answers = try await ask(
-                    [labels.joined(separator: ".") + ".in-addr.arpa"], [.ptr], resolver)
+                    [NameResolver.reverseName(of: address.description)], [.ptr], resolver)
             } else if stopsAtFirst || isBIND || host.contains(".") || resolver.search.isEmpty {
                 answers = try await askInTurn(host, types, resolver)
             } else {
@@ -79,13 +78,8 @@ struct NslookupProgram: Applet {
         _ resolver: NameResolver, _ call: Call
     ) async throws -> Int32 {
         func line(_ address: IPv4Address, number: Int) async -> String {
-            let reverse =
-                address.description.split(separator: ".").reversed().joined(separator: ".")
-                + ".in-addr.arpa"
-            let names = ((try? await resolver.ask(reverse, .ptr))?.answers ?? []).compactMap {
-                if case .ptr(let target) = $0.data { " \(target)" } else { nil }
-            }
-            return "Address \(number): \(address)" + (names.first ?? "")
+            let name = try? await resolver.pointer(of: address)
+            return "Address \(number): \(address)" + (name.map { " " + $0 } ?? "")
         }
         try await call.print(["Server:    \(server)", line(server, number: 1), ""])
         let found = answers.flatMap(\.message.answers).compactMap {

@@ -16,7 +16,7 @@ struct NamespaceEntryProgram: Applet {
     func main(_ call: Call) async throws -> Int32 {
         var words = call.arguments[...]
         guard let option = words.popFirst(), option.hasPrefix("--mount=") else {
-            throw AppletFailure("", showsUsage: true)
+            throw AppletFailure.unsupported("a call that does not begin with --mount=FILE")
         }
         if words.first == "--" { words.removeFirst() }
         let file = String(option.dropFirst("--mount=".count))

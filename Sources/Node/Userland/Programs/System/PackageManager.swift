@@ -3,7 +3,7 @@ import Machine
 
 /// `apt-get`, `apt`, `yum`, `dnf` and `apk`: install the programs that Kubarium has.
 ///
-/// Differs: package managers download nothing, and say so. Only kubeadm and kubelet have several versions, and
+/// Differs: package managers download nothing, and say so. Only kubeadm and kubelet change with the version that is installed, and
 /// only Kubernetes' own packages need a repository.
 package struct PackageManager: Applet {
     /// What a host's catalog calls the program that gives a new package its services and other files.

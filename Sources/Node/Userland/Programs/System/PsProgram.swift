@@ -3,7 +3,7 @@ import Simulation
 
 /// `ps`: the processes of the machine.
 ///
-/// Differs: `ps` always lists all processes, and shows no memory for them. Without options it shows
+/// Differs: `ps` lists all processes unless an option selects some, and shows no memory for them. Without options it shows
 /// their arguments, as BusyBox's does: the goals of labs look for them there.
 struct PsProgram: Applet {
     static let usage = "[aux | -ef | -o COLUMN,...] [-p PID] [-C NAME]"
