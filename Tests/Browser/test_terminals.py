@@ -92,7 +92,6 @@ class TerminalTests(PageCase):
         page.keys("cd /tmp; echo asleep$?; sleep 1000", Keys.ENTER)
         page.sees(SECOND, "asleep0$")
         page.keys("echo half")
-        page.sees(SECOND, "echo half$")
         page.click(FIRST + " .xterm")
         page.keys("echo first $PWD", Keys.ENTER)
         page.sees(FIRST, r"first /root \S+ ~\]\$$")

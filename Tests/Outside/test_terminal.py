@@ -178,6 +178,15 @@ class TerminalTests(InFolder):
                 parents[int(found[1])] = int(found[2])
         return [child for child, parent in parents.items() if prompt.process.pid in (child, parent)]
 
+    def test_keys_that_are_typed_while_a_command_runs_show_only_at_the_next_prompt(self):
+        prompt = self.open("run", "0")
+        prompt.type("echo begun; sleep 5; echo over", until="begun\n")
+        prompt.press("echo one\necho tw")
+        self.assertNotIn("echo", prompt.expect("over\n"))
+        prompt.expect(r"\]\$ echo one\none\n.*\]\$ echo tw")
+        prompt.press("o\n")
+        prompt.expect("\ntwo\n")
+
     def test_snapshots_are_few_serve_each_undo_and_end_with_their_lab(self):
         prompt = self.open("run", "11", "--pace", "instant")
         prompt.type("kubectl create deployment web --image=nginx --replicas=3")

@@ -91,7 +91,9 @@ package final class PromptLoop {
             workspace: labSession.workspace, texts: texts, mayStartPrograms: page?.isSeat != true)
         let isSeat = page?.isSeat == true
         labSession.useEditor { request in
-            PageLink.holding(if: isSeat) { learnersEditor.edit(request) }
+            TerminalEcho.switched(on: true) {
+                PageLink.holding(if: isSeat) { learnersEditor.edit(request) }
+            }
         }
         labSession.ask = { PageLink.asking($0, isSeat: isSeat) }
         page?.listen(to: labSession)
@@ -125,7 +127,9 @@ package final class PromptLoop {
             let (terminal, before) = (
                 session.terminal(session.control.front), labSession.generation
             )
-            KeyboardSignals.hearingSuspension { waitForPrompt(terminal) }
+            TerminalEcho.switched(on: false) {
+                KeyboardSignals.hearingSuspension { waitForPrompt(terminal) }
+            }
 
             if let paged = Screen.takeHeld() {
                 PageLink.holding(if: isSeat) {

@@ -42,7 +42,7 @@ struct ReplayedWork {
         recording.nodeCount = (lab.profile?.topology ?? workbench.topology).nodes.count
         seal = screen.seal
         let isOwn =
-            !lab.hasLearnersSeed || screen.results.last??.seed == Stamp.checksum(seed: lab.seed)
+            !lab.hasLearnersSeed || screen.isMade(with: lab.seed)
         // The receipts on a classmate's screen count for nothing.
         isCurrent =
             seal != nil && !isOwn
@@ -79,10 +79,14 @@ struct ReplayedWork {
             replay.run(onEntry: follower(replay.core))
             let mismatch = ScreenComparison(screen.rows, above: screen.end)
                 .firstMismatch(in: replay.exchanges)
+            let hasOtherSeed = isCurrent && !lab.hasLearnersSeed && !screen.isMade(with: lab.seed)
+            let reason =
+                hasOtherSeed
+                ? texts.needsClassWord(lab.seed) : texts.replayDiffers + texts.proofIsExact(lab)
             let departure = mismatch.map {
                 Departure(
                     finding: Finding(
-                        line: $0.row + 1, message: texts.replayDiffers + texts.proofIsExact(lab),
+                        line: $0.row + 1, message: reason,
                         difference: $0.difference, next: $0.exchange.typed),
                     step: min($0.exchange.steps, lab.steps.count - 1))
             }

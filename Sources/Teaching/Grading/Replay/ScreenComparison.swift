@@ -30,6 +30,8 @@ struct ScreenComparison {
         fileprivate let matched: Int
     }
 
+    private static let mostLinesAhead = 20
+
     private let rows: ScreenRows
     private let end: Int
 
@@ -46,12 +48,14 @@ struct ScreenComparison {
             {
                 continue
             }
-            let next = exchanges.dropFirst(index + 1).first
+            let later = exchanges.dropFirst(index + 1)
             var best: Mismatch?
             // The same line may have been typed before, and taken back.
             let fits = (start..<end).first { row in
                 guard !rows.isOwn(row), rows.has(typed, endingIn: row) else { return false }
-                guard let mismatch = compare(exchange, below: row, next: next) else { return true }
+                guard let mismatch = compare(exchange, below: row, before: later) else {
+                    return true
+                }
                 if mismatch.matched > best?.matched ?? -1 { best = mismatch }
                 return false
             }
@@ -66,16 +70,19 @@ struct ScreenComparison {
         return nil
     }
 
-    private func compare(_ exchange: Exchange, below typedRow: Int, next: Exchange?) -> Mismatch? {
+    private func compare(
+        _ exchange: Exchange, below typedRow: Int, before later: ArraySlice<Exchange>
+    ) -> Mismatch? {
         // A program that clears the screen leaves no copy of what it drew.
         if exchange.isPaged || exchange.output.contains("\u{1b}[2J".utf8) { return nil }
         if Self.isBinary(exchange.output) { return nil }
         let lines = SessionConsole.lines(exchange.output)
         let output = lines.flatMap(ScreenRows.visible)
         let all = output + SessionConsole.lines(exchange.later).flatMap(ScreenRows.visible)
+        let next = later.first
         let prompt = next.map { ScreenRows.visible($0.prompt) } ?? []
-        // The terminal echoes what is typed while a command runs.
-        let ahead = next.map { ScreenRows.visible($0.typed) } ?? []
+        // In release 3, the terminal echoes the lines that are typed while a command runs.
+        let ahead = later.prefix(Self.mostLinesAhead).lazy.map { ScreenRows.visible($0.typed) }
         let isInterrupted = lines.last?.hasSuffix("^C") == true
         var matched = 0
         for row in typedRow + 1...end {
@@ -88,7 +95,7 @@ struct ScreenComparison {
                 row == end || rows.isOwn(row) || Prompt.split(rows.lines[row]) != nil
                 || !prompt.isEmpty && shown.starts(with: prompt)
             if matched >= output.count, isBoundary || prompt.isEmpty && next != nil { return nil }
-            if row < end, rows.isOwn(row) || shown == ahead { continue }
+            if row < end, rows.isOwn(row) || ahead.contains(shown) { continue }
             if isInterrupted, !isBoundary {
                 if shown.suffix(2).elementsEqual("^C".utf8) { return nil }
                 continue

@@ -70,6 +70,9 @@ struct StampedScreen {
             .map { $0.element.key(in: lab) }.sorted()
     }
 
+    /// Whether the last stamp names this seed. A stamp of release 3 names none.
+    func isMade(with seed: UInt64) -> Bool { results.last??.seed == Stamp.checksum(seed: seed) }
+
     private func seal(of chain: ArraySlice<Found>, in lab: Lab) -> Seal? {
         guard let result = chain.last?.stamp.result else { return nil }
         let names = lab.steps.map(\.name)
