@@ -158,6 +158,28 @@ class PointsTests(InFolder):
         self.assertEqual([last_points(shown), self.submitted()], [0, 0])
         self.assertIn("passed (10 points)", self.kubarium("verify", LAB, "-", typed=printed.splitlines()))
 
+    def test_an_export_carries_the_drills_and_a_second_import_adds_none(self):
+        repair = "kubectl -n kube-system scale deployment coredns --replicas=2"
+        self.kubarium("drill", "--fault", "no-server", "--seed", "1", typed=[repair, "check"], who="ann")
+        self.kubarium("progress", "--export", "all.json", who="ann")
+        for _ in range(2):
+            self.kubarium("progress", "--import", "all.json", who="new")
+        self.assertIn("10/10", self.kubarium("submit", "drill", who="new"))
+        self.kubarium("progress", "--export", "again.json", who="new")
+        drills = json.loads((self.folder / "again.json").read_text())["drills"]
+        self.assertEqual([drill["solved"] for drill in drills], [True])
+
+    def test_a_screen_counts_with_the_echo_of_several_lines_that_were_typed_ahead(self):
+        screen = self.kubarium("run", LAB, typed=["sleep 4", "true", FIRST, SECOND])
+        echoed = screen.replace("$ sleep 4\n", f"$ sleep 4\ntrue\n{FIRST}\n")
+        self.assertNotEqual(echoed, screen)
+        self.assertIn("passed (10 points)", self.kubarium("verify", LAB, "-", typed=echoed.splitlines()))
+
+    def test_a_screen_that_was_made_with_a_class_word_asks_the_teacher_for_the_word(self):
+        typed = ["kubectl get namespace default -o yaml", FIRST, SECOND]
+        self.write({"in/ann.txt": self.kubarium("run", LAB, "--learner", "ann", "--class", "w", typed=typed)})
+        self.assertIn("--seed-per-learner", self.kubarium("verify", LAB, "in/ann.txt", code=1))
+
     def test_an_export_carries_the_best_proof_and_hides_no_unfinished_attempt(self):
         self.kubarium("course", "add", "spring", who="ann")
         self.kubarium("run", LAB, "--learner", "ann", "--class", "w", typed=[FIRST, SECOND], who="ann")

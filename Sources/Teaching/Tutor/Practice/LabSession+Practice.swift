@@ -105,7 +105,8 @@ extension LabSession {
             if let task = answer.task, task.name != progress.lab?.name { switchTo(task) }
         }
         if isExamOverdue {
-            if seat?.deliver == nil { say(texts.howToSubmitExam) }
+            let hasProofs = (try? examDesk?.provedTasks(of: nil))?.isEmpty != true
+            if seat?.deliver == nil, hasProofs { say(texts.howToSubmitExam) }
             leaveLab()
         }
     }

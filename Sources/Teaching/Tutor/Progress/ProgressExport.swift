@@ -1,14 +1,16 @@
 import API
+import Drills
 package import Labs
 import Session
 import UserFiles
 
 /// What `kubarium progress --export` carries to another machine: the progress, the learner's name and
-/// class words, and for each lab and seed the best proof.
+/// class words, how the drills have gone, and for each lab and seed the best proof.
 ///
 /// It is a `ProgressBook`'s file with more members, which earlier releases pass over:
 /// ```
 /// "learner": "ann", "classes": [{"learner": "ann", "word": "spring", "seed": "54914944476773"}],
+/// "drills": [{"name": "drill-1-2-569f2f", "solved": true, "hints": 0}],
 /// "proofs": [{"lab": "03-downward-env", "steps": 5, "points": 15, "finished": true,
 ///             "learnersSeed": false, "text": "kubarium-session 4\n..."}]
 /// ```
@@ -23,11 +25,13 @@ package struct ProgressExport {
     private let book: ProgressBook
     private let learner: String?
     private let enrolments: [Enrolment]
+    private let drills: [Practice.Outcome]
     private var proofs: [Proof] = []
 
     /// All that `store` has. `judge` chooses the proofs, as it does for `kubarium submit`.
     package init(of store: ProgressStore, library: LabLibrary?, judge: HandIn.Judge) {
         (book, learner, enrolments) = (store.book, store.learner, store.enrolments)
+        drills = (try? store.practice())?.drills ?? []
         for name in store.attemptedLabs {
             let attempts = Attempts(name: name, in: store)
             guard let lab = try? library?.lab(name), lab.name == name else {
@@ -74,6 +78,15 @@ package struct ProgressExport {
         var file = book.json
         if let learner { file["learner"] = .string(learner) }
         if !enrolments.isEmpty { file["classes"] = .array(enrolments.map(\.json)) }
+        if !drills.isEmpty {
+            file["drills"] = .array(
+                drills.map {
+                    [
+                        "name": .string($0.name), "solved": .bool($0.isSolved),
+                        "hints": Value(count: $0.hints),
+                    ]
+                })
+        }
         if !proofs.isEmpty {
             file["proofs"] = .array(
                 proofs.map {
@@ -94,6 +107,10 @@ package struct ProgressExport {
         (learner, enrolments) = (
             file["learner"].string, file.list("classes").compactMap(Enrolment.init)
         )
+        drills = file.list("drills").filter { DrillName($0.text("name")) != nil }.map {
+            .init(
+                name: $0.text("name"), isSolved: $0["solved"] == true, hints: $0["hints"].int ?? 0)
+        }
         for (index, entry) in file.list("proofs").enumerated() {
             // The lab's name becomes that of a folder.
             let lab = entry.text("lab")
@@ -127,6 +144,12 @@ package struct ProgressExport {
         // What this computer has been told stays the newest.
         if let learner, store.learner == nil { try store.remember(learner: learner) }
         try store.remember(enrolments + store.enrolments)
-        return try store.merge(book)
+        let warning = try store.merge(book)
+        if drills.isEmpty { return warning }
+        try store.changePractice { record in
+            let known = Set(record.drills.map(\.name))
+            record.drills.insert(contentsOf: drills.filter { !known.contains($0.name) }, at: 0)
+        }
+        return warning
     }
 }
