@@ -36,7 +36,7 @@ function labText(lab) {
 /** An entry for each lab, and one for all tasks of an exam. */
 function handInsText(points) {
   const tasks = points.map(({ lab }) => examTask(lab)).filter(Boolean);
-  const exams = tasks.map(([paper, , count]) => say("✓ exam {0}: {1}/{2}", paper, tasks.filter(([other]) => other === paper).length, count));
+  const exams = tasks.map(([paper, , count]) => say("exam {0}: {1} of {2} tasks handed in", paper, tasks.filter(([other]) => other === paper).length, count));
   const labs = points.filter(({ lab }) => !examTask(lab)).map((entry) => say("✓ lab {0}: {1}", entry.lab, score(entry)));
   return [...labs, ...new Set(exams)].join(", ");
 }

@@ -254,7 +254,7 @@ const CHINESE = {
   "Grading…": "正在评分…",
   "Nothing has been handed in yet.": "还没有人提交。",
   "The gradebook is in your downloads.": "成绩册已保存到下载文件夹。",
-  "✓ exam {0}: {1}/{2}": "✓ 考试 {0}：{1}/{2}",
+  "exam {0}: {1} of {2} tasks handed in": "考试 {0}：已提交 {1} 道题，共 {2} 道",
   "✓ lab {0}: {1}": "✓ 实验 {0}：{1}",
   "Free the names of all who are away? The next to join with such a name gets the seat and its work.":
     "释放所有不在线学员的名字吗？下一个用这些名字加入的人会得到对应的座位和其中的成果。",

@@ -51,7 +51,7 @@ class DrillTests(unittest.TestCase):
                 ann.type(f"{command}; echo repaired{number}$?")
                 ann.sees(".xterm-rows", f"repaired{number}0")
             ann.type("check")
-            teacher.sees("#learners", r"exam \w+: 1/2")
+            teacher.sees("#learners", r"exam \w+: 1 of 2 tasks handed in")
             ann.click("#sitting button:nth-child(2)")
             ann.sees("#heading", "task 2 of 2")
             ann.sees("#sitting", "^✓ ")
