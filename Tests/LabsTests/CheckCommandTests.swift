@@ -66,6 +66,7 @@ struct CheckCommandTests {
     func failures() async throws {
         let routes = [
             "== solves", "solve", "== gives up", "ls", "== expects praise", "ls", "?? bravo",
+            "??glued",
             "solve",
         ]
         try await with([
@@ -76,6 +77,7 @@ struct CheckCommandTests {
             #expect(code == 1)
             #expect(output.contains("00-first-steps.txt: gives up: the lab is not done"))
             #expect(output.contains("00-first-steps.txt: expects praise: bravo was not said"))
+            #expect(output.contains("??glued: write a blank after ??"))
             #expect(!output.contains(": solves:"))
             #expect(output.contains("00-first-steps.txt: failed (3 routes)\n"))
             #expect(output.contains("bad.txt: # sums\n$ echo $((1 + 1))\nexpected: = 3\n2\n"))

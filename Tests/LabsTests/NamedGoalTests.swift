@@ -441,6 +441,19 @@ struct NamedGoalTests {
         #expect(said.contains("No binding names this") && said.contains("has changed since"))
     }
 
+    @Test("a guard with a kind in lower case is refused, because no change would break it")
+    func lowerCaseKind() {
+        let error = #expect(throws: LabError.self) { try EffectPattern(parsing: "change kind=svc") }
+        #expect(error?.description == "svc: write a kind as a manifest does, such as Service")
+    }
+
+    @Test("the advice of a named goal can quote what check has found")
+    func foundInAdvice() throws {
+        let open = try OpenLab(
+            "goal: `echo milk` prints tea\nname: Tea\nmissing: It gives {found}.")
+        #expect(open.window.type("check").contains("It gives milk."))
+    }
+
     @Test("why costs a hint only if it names a cause, and zero replicas are one")
     func whyWithoutCause() throws {
         let open = try OpenLab("goal: secret/pot is there\nclue: 0/0")

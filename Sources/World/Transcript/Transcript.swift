@@ -61,10 +61,12 @@ package struct Transcript: Sendable, Hashable {
             (self.exitCode, self.line) = (exitCode, line)
         }
 
+        package static let editors = ["vi", "vim", "nano", "edit"]
+
         /// Whether the lines below the command are the file as an editor left it.
         package var isEditor: Bool {
             let words = input.first?.parts(between: " ", omittingEmpty: true) ?? []
-            guard let program = words.first, ["vi", "vim", "nano", "edit"].contains(program)
+            guard let program = words.first, Self.editors.contains(program)
             else { return false }
             return words.dropFirst().count { !$0.hasPrefix("-") } == 1
         }

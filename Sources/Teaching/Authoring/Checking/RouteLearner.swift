@@ -58,6 +58,9 @@ final class RouteLearner {
     /// Carries out one line of a route; returns what is wrong.
     private func follow(_ line: String, in lab: Lab) -> [String] {
         let (word, rest) = line.splitOnce(" ") ?? (line, "")
+        if word.starts(with: /(\?\?|!!)\w/) {
+            return ["\(line): write a blank after \(word.prefix(2))"]
+        }
         guard ["??", "!!", "solve", "lazy"].contains(word) else {
             said.withLock { $0 = "" }
             typeRewritten(line)
@@ -75,7 +78,7 @@ final class RouteLearner {
         // A route may begin in another lab.
         let lab = labSession.progress.lab ?? lab
         guard lab.steps.contains(where: { $0.name == rest }) || line == "solve" else {
-            return ["\(line): the lab has no such step"]
+            return ["\(line): the lab has no such step, or it is optional"]
         }
         if word == "solve" {
             solve(lab, until: rest)

@@ -51,7 +51,8 @@ package struct Checklist {
             Item(
                 name: item.name, isGuard: item.isGuard, isMet: !unmet.contains(goal),
                 gap: gaps[goal],
-                advice: [step.missing[goal], gaps[goal]?.remedy].compactMap(\.self))
+                advice: [step.advice(on: goal, found: gaps[goal]?.found ?? ""), gaps[goal]?.remedy]
+                    .compactMap(\.self))
         }
     }
 
@@ -71,6 +72,13 @@ package struct Checklist {
             let details = withDetails || item.isGuard ? item.details(texts) : []
             return ["\(box) \(item.name)"] + details.map { "  " + $0 }
         }
+    }
+}
+
+extension Lab.Step {
+    /// The `missing:` line of a goal, with `found` in the place of `{found}`.
+    func advice(on goal: String, found: String) -> String? {
+        missing[goal]?.replacing("{found}", with: found)
     }
 }
 

@@ -152,7 +152,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             {
                 throw LabError("\(word): the verb of a change is created, updated, deleted")
             }
-            if kind == .request {
+            if kind == .request || field == .kind {
                 try RequestWords.check(value.parts(between: "|"), of: field.rawValue)
             }
             do { _ = try LinePattern(value) } catch { throw LabError("\(word): \(error)") }
@@ -293,7 +293,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
             case .etcd(let method, let key, let value, let endpoint, let outcome):
                 [
                     // etcdctl sends a zero byte for the empty prefix.
-                    .method: method, .key: key == "\0" ? "" : key, .value: value,
+                    .method: method, .key: key == "\0" ? #"\0"# : key, .value: value,
                     .endpoint: endpoint,
                     .outcome: outcome.rawValue,
                 ]

@@ -10,7 +10,7 @@ enum RequestWords {
     ]
     private static let methods = ["DELETE", "GET", "HEAD", "PATCH", "POST", "PUT"]
 
-    /// **Throws** a sentence if one of `values` cannot be the `field` of a request.
+    /// **Throws** a sentence if one of `values` cannot be the `field` of a request, or the kind of a change.
     static func check(_ values: [String], of field: String) throws(LabError) {
         for value in values where !value.contains("*") && !value.contains("${") {
             let known = ["verb": verbs, "method": methods][field]
@@ -20,6 +20,10 @@ enum RequestWords {
             }
             if field == "status", !(100...599).contains(Int(value) ?? 0) {
                 throw LabError("\(value) is no HTTP status")
+            }
+            if field == "kind", value.first?.isLowercase == true {
+                let real = ResourceCatalog.shared.resource(called: value)?.kind ?? "ConfigMap"
+                throw LabError("\(value): write a kind as a manifest does, such as \(real)")
             }
             // An unknown resource may be a custom one.
             let name = String(value.prefix { $0 != "/" })

@@ -93,8 +93,8 @@ package struct Trial {
     }
 
     private func sentence(for state: StateCondition, _ reason: Phrase) -> String {
-        let missing = step.missing[state.description]?
-            .replacing("{found}", with: state.comparison(reason, in: texts.language).found)
+        let missing = step.advice(
+            on: state.description, found: state.comparison(reason, in: texts.language).found)
         guard let name = step.names[state.description] else {
             return missing ?? texts.notSo(reason)
         }

@@ -1,9 +1,9 @@
 import Encoding
 import Simulation
+import Transcript
 
 /// What a learner can read on the screen, although no line of the output has it as words.
 extension Turn {
-    private static let editors = ["vi", "vim", "nano", "edit"]
     private static let dumpers = ["hexdump", "xxd"]
     private static let units = "s ms m h d K KB kB Ki KiB M MB Mi MiB G GB Gi GiB".parts(
         between: " ")
@@ -34,7 +34,7 @@ extension Turn {
 
     /// The first file that each editor has read.
     private var openedFiles: [CommandRecord.OutputPart] {
-        runs { Self.editors.contains($0.program) }.sorted().compactMap { run in
+        runs { Transcript.Command.editors.contains($0.program) }.sorted().compactMap { run in
             record.passed.parts.first {
                 $0.source.writer == nil && $0.source.origin.runs.max() == run
             }

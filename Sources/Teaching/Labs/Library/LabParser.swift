@@ -201,7 +201,7 @@ package struct LabParser {
         guard let points = Int(head["points"] ?? "10"),
             (0...Session.Defaults.mostPoints).contains(points)
         else {
-            throw error(1, "points is not a number: \(head["points"] ?? "")")
+            throw error(1, StepParser.refusal(ofPoints: head["points"] ?? ""))
         }
         guard let number = Int(name.prefix { $0.isNumber }) ?? (isLoose ? 0 : nil) else {
             throw error(1, "the folder's name does not begin with a number: \(name)")
@@ -224,7 +224,7 @@ package struct LabParser {
         get throws(LabError) {
             guard let word = head["real"] else { return false }
             guard word == "yes", try format > 2 else {
-                throw error(1, "write `real: yes` beside `format: 3`, or leave it out")
+                throw error(1, "write `real: yes` in a lab of format 3 or later, or leave it out")
             }
             return true
         }

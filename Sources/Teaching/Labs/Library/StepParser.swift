@@ -352,10 +352,14 @@ package struct StepParser {
         }
     }
 
+    static func refusal(ofPoints text: String) -> String {
+        "points is not a number: \(text); write a whole one from 0 to \(Session.Defaults.mostPoints)"
+    }
+
     private mutating func takePoints(_ text: String, _ number: Int) throws(LabError) {
         guard step.points == nil else { throw error(number, "points is there twice") }
         guard let points = Int(text), (0...Session.Defaults.mostPoints).contains(points) else {
-            throw error(number, "points is not a number: \(text)")
+            throw error(number, Self.refusal(ofPoints: text))
         }
         step.points = points
     }
