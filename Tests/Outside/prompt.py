@@ -31,11 +31,11 @@ def until(condition):
 
 
 class Prompt:
-    def __init__(self, words, folder, variables):
+    def __init__(self, words, folder, variables, program=KUBARIUM, columns=400):
         self.keyboard, screen = pty.openpty()
-        fcntl.ioctl(screen, termios.TIOCSWINSZ, struct.pack("HHHH", 50, 400, 0, 0))
+        fcntl.ioctl(screen, termios.TIOCSWINSZ, struct.pack("HHHH", 50, columns, 0, 0))
         self.process = subprocess.Popen(
-            ["setsid", "--ctty", KUBARIUM, *words],
+            ["setsid", "--ctty", program, *words],
             stdin=screen,
             stdout=screen,
             stderr=screen,
@@ -69,7 +69,7 @@ class Prompt:
         os.write(self.keyboard, keys.encode())
 
     def wait_for_readline(self):
-        """The terminal would echo a line that is typed ahead, and the prompt before it would be taken for its end."""
+        """If a line were typed ahead, the prompt before it could be taken for its end."""
 
         def is_reading():
             self.read(patience=0)
@@ -112,8 +112,8 @@ class InFolder(unittest.TestCase):
         self.addCleanup(process.kill)
         return process
 
-    def prompt(self, *words):
-        prompt = Prompt(words, self.folder, self.variables)
+    def prompt(self, *words, **options):
+        prompt = Prompt(words, self.folder, self.variables, **options)
         self.addCleanup(os.close, prompt.keyboard)
         self.ended_with_test(prompt.process)
         return prompt

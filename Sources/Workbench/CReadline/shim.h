@@ -25,10 +25,18 @@ static inline void creadline_erase_empty_line(int erases) { rl_erase_empty_line 
 /* Calls `hook` before each line is read; it may insert text. */
 static inline void creadline_begin_with(int (*hook)(void)) { rl_startup_hook = hook; }
 
+static inline void creadline_prepare_terminal_with_echo(int meta) {
+    rl_prep_terminal(meta);
+    rl_tty_set_echoing(1);
+}
+
+/* Shows the line that is typed even if the terminal's own echo is off. */
+static inline void creadline_always_echo(void) { rl_prep_term_function = creadline_prepare_terminal_with_echo; }
+
 /* Takes the keyboard again after another program had it: a stopped process loses its settings. */
 static inline void creadline_resume(void) {
     rl_deprep_terminal();
-    rl_prep_terminal(1);
+    rl_prep_term_function(1);
     rl_forced_update_display();
 }
 

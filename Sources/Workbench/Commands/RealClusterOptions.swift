@@ -52,11 +52,13 @@ struct RealClusterOptions: ParsableArguments {
             try? FileHandle.standardError.write(contentsOf: Data("\(Texts.mark)\(line)\n".utf8))
         }
         signal(SIGPIPE, SIG_IGN)
+        let settings = TerminalSettings()
         let signals = [SIGINT, SIGHUP, SIGTERM].map { number in
             signal(number, SIG_IGN)
             let source = DispatchSource.makeSignalSource(signal: number, queue: .global())
             source.setEventHandler { @Sendable in
                 leave()
+                settings.restore()
                 _exit(128 + number)
             }
             source.resume()

@@ -1,4 +1,5 @@
 import Editors
+import Labs
 import Encoding
 import Phrases
 import Simulation
@@ -19,20 +20,25 @@ final class LineEditor {
 
     private static var onIdle: () -> Void = {}
     private static var wasInterrupted = false
+    /// Without a prompt, the row may begin with a program's question, which readline could not draw again.
+    private static var mayRedraw = false
     /// What stands in the next line when its reading begins.
     private static var draft = ""
     static var complete: (_ line: String, _ cursor: Int) -> Completion = { _, cursor in
         Completion(start: cursor, candidates: [])
     }
     private var history: HistoryFile?
+    private let isPlain: Bool
     private var isReading = false
     /// The lines that this run has added to the history.
     private(set) var typed: [String] = []
+    /// The lines of a paste that `read` has not given yet.
+    var pasted: ArraySlice<String> = []
 
     /// `isPlain` is for screen readers: nothing is ever drawn again.
     init(isPlain: Bool = false, history: HistoryFile? = nil, onIdle: @escaping () -> Void) {
         Self.onIdle = onIdle
-        self.history = history
+        (self.history, self.isPlain) = (history, isPlain)
         CharacterLocale.ensureUTF8()
         creadline_prepare {
             MainActor.assumeIsolated { LineEditor.idle() }
@@ -59,12 +65,35 @@ final class LineEditor {
             creadline_abandon_line()
             return
         }
-        onIdle()
+        StandingLine.run(isGuarded: mayRedraw, onIdle)
     }
 
     /// Reads a line behind `prompt`, with editing and history. The line begins as `draft`.
+    ///
+    /// Several pasted lines are one input, as in bash. But Kubarium's own words need an input of their own, so a paste
+    /// with such a word is given line by line, and each line is shown again behind its prompt.
     func read(prompt: String, draft: String) -> Input {
+        if pasted.isEmpty {
+            let input = readKeys(prompt: prompt, draft: draft)
+            guard case .line(let text) = input,
+                case let lines = SavedText.lines(text).map(String.init),
+                text.contains("\n"), lines.contains(where: { PromptWord(beginning: $0) != nil })
+            else { return input }
+            pasted = lines[...]
+        }
+        let line = pasted.removeFirst()
+        Screen.show(prompt + line + "\n")
+        return .line(line)
+    }
+
+    func takePasted() -> [String] { Array(exchange(&pasted, with: [])) }
+
+    /// Readline would otherwise show no keys on a terminal whose echo is off.
+    func alwaysShowKeys() { creadline_always_echo() }
+
+    private func readKeys(prompt: String, draft: String) -> Input {
         (Self.wasInterrupted, Self.draft, isReading) = (false, draft, true)
+        Self.mayRedraw = !isPlain && !prompt.isEmpty
         creadline_erase_empty_line(0)
         defer { isReading = false }
         guard let text = readline(prompt) else { return .endOfFile }
@@ -111,7 +140,7 @@ final class LineEditor {
     func setLineAside() -> String? {
         guard exchange(&isReading, with: false) else { return nil }
         let line = creadline_line().map { String(cString: $0) } ?? ""
-        creadline_clear_line()
+        StandingLine.run(isGuarded: false) { creadline_clear_line() }
         creadline_erase_empty_line(1)
         creadline_abandon_line()
         return line
@@ -120,9 +149,11 @@ final class LineEditor {
     /// Shows what `body` prints above the line being typed, which is drawn again below it.
     func showAbove(_ body: () -> Void) {
         guard isReading else { return body() }
-        creadline_clear_line()
-        body()
-        creadline_show_line_again()
+        StandingLine.run(isGuarded: false) {
+            creadline_clear_line()
+            body()
+            creadline_show_line_again()
+        }
     }
 
     /// Continues `typed` to `lines`, which the history file has already.

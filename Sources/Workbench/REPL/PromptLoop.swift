@@ -85,17 +85,20 @@ package final class PromptLoop {
         LineEditor.complete = { [weak self] line, cursor in
             self?.complete(line, cursor) ?? Completion(start: cursor, candidates: [])
         }
-        let keys = QuietControlKeys()
-        defer { keys.restore() }
+        let usual = TerminalSettings()
+        if usual.hasEcho { editor.alwaysShowKeys() }
+        usual.silence()
+        defer { usual.restore() }
         let learnersEditor = LearnerEditor(
             workspace: labSession.workspace, texts: texts, mayStartPrograms: page?.isSeat != true)
         let isSeat = page?.isSeat == true
         labSession.useEditor { request in
-            TerminalEcho.switched(on: true) {
+            usual.restored {
                 PageLink.holding(if: isSeat) { learnersEditor.edit(request) }
             }
         }
-        labSession.ask = { PageLink.asking($0, isSeat: isSeat) }
+        labSession.ask = { question in usual.restored { PageLink.asking(question, isSeat: isSeat) }
+        }
         page?.listen(to: labSession)
         labSession.panes = panes
         labSession.isAtTerminal = true
@@ -127,9 +130,7 @@ package final class PromptLoop {
             let (terminal, before) = (
                 session.terminal(session.control.front), labSession.generation
             )
-            TerminalEcho.switched(on: false) {
-                KeyboardSignals.hearingSuspension { waitForPrompt(terminal) }
-            }
+            KeyboardSignals.hearingSuspension { waitForPrompt(terminal) }
 
             if let paged = Screen.takeHeld() {
                 PageLink.holding(if: isSeat) {
@@ -187,7 +188,9 @@ package final class PromptLoop {
         var lines = LineEditor.takeUnread().withoutTerminalCodes.split(
             omittingEmptySubsequences: false, whereSeparator: \.isNewline)
         drafts[former, default: ""] += lines.removeLast()
-        for line in lines { labSession.type(.line(String(line)), at: former) }
+        for line in (editor?.takePasted() ?? []) + lines.map(String.init) {
+            labSession.type(.line(line), at: former)
+        }
         desk.type(nil, at: name)
         if session.existingTerminal(name)?.hasEnded == false { session.control.front = name }
     }
@@ -418,7 +421,10 @@ package final class PromptLoop {
                 hasAdvised = true
                 Screen.show(appearance.paint(OwnLines.marked([texts.promptIsHeld])))
             }
-            if isInterrupted { labSession.type(.interrupt, at: terminal.name) }
+            if isInterrupted {
+                editor?.pasted = []
+                labSession.type(.interrupt, at: terminal.name)
+            }
             let isSuspended = KeyboardSignals.takeSuspension()
             if isSuspended { labSession.type(.suspend, at: terminal.name) }
             if exchange(&isNew, with: false) || isInterrupted || isSuspended, pacer.speed == 0 {
@@ -492,7 +498,9 @@ enum Screen {
             if count < Defaults.pagedBytes { held? += bytes }
             return true
         }
-        if !isHeld { show(bytes) }
+        if isHeld { return }
+        StandingLine.makeRoom(for: bytes)
+        show(bytes)
     }
 
     /// Holds back what programs show from now on.

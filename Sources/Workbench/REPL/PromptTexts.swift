@@ -38,7 +38,7 @@ struct PromptTexts: Sendable {
 
     var promptIsHeld: String {
         choose(
-            "the line that you have typed waits: a command still runs. Ctrl-C ends it; with & it runs in the background",
+            "your line waits: a command still runs. Ctrl-C ends it; with & it runs in the background",
             "你输入的这一行在等待：上一条命令仍在运行。Ctrl-C 可结束它；末尾加 & 可让它在后台运行")
     }
 

@@ -16,6 +16,8 @@ final class SessionSnapshots {
         let rewind: LabSession.Rewind
         /// Typed lines stay in the line editor's history, although they are taken back.
         let typed: [String]
+        /// The lines that were pasted behind the `undo`.
+        let pasted: [String]
     }
 
     private let labSession: LabSession
@@ -42,6 +44,7 @@ final class SessionSnapshots {
         // The snapshot has received each Ctrl-C of the time between.
         _ = KeyboardSignals.takeInterrupt()
         editor.recall(message.typed)
+        editor.pasted = message.pasted[...]
         labSession.complete(message.rewind)
         return true
     }
@@ -52,7 +55,9 @@ final class SessionSnapshots {
                 && $0.instant <= rewind.instant
         }
         if let latest {
-            snapshots.restore(latest, with: Message(rewind: rewind, typed: editor.typed))
+            snapshots.restore(
+                latest,
+                with: Message(rewind: rewind, typed: editor.typed, pasted: Array(editor.pasted)))
         }
     }
 }

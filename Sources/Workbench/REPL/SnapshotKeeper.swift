@@ -27,8 +27,9 @@ package enum SnapshotKeeper {
         }
         _ = (fcntl(ends[0], F_SETFL, O_NONBLOCK), fcntl(ends[1], F_SETFD, FD_CLOEXEC))
         fflush(nil)
+        let settings = TerminalSettings()
         let (keeper, child) = (getpid(), fork())
-        if child > 0 { keep(child, successors: ends[0]) }
+        if child > 0 { keep(child, successors: ends[0], settings) }
         close(ends[0])
         guard child == 0 else {
             close(ends[1])
@@ -66,7 +67,9 @@ package enum SnapshotKeeper {
         if getppid() != link?.keeper { _exit(1) }
     }
 
-    private static func keep(_ first: pid_t, successors: Int32) -> Never {
+    private static func keep(_ first: pid_t, successors: Int32, _ settings: TerminalSettings)
+        -> Never
+    {
         // The keys reach all processes of the job, and are meant for the prompt.
         for number in [SIGINT, SIGQUIT, SIGTSTP] { signal(number, SIG_IGN) }
         var prompt = first
@@ -81,7 +84,10 @@ package enum SnapshotKeeper {
             case 0: _exit(status >> 8 & 0xff)
             // Ctrl-Z in an editor has stopped the prompt; the learner's shell sees only the keeper.
             case 0x7f: if !hasContinued(child) { raise(SIGSTOP) }
-            case let signal: _exit(128 + signal)
+            case let signal:
+                // The shell sees an ordinary exit, after which it would not repair the terminal.
+                settings.restore()
+                _exit(128 + signal)
             }
         }
     }

@@ -13,7 +13,7 @@ package enum CopiedText {
         // A carriage return moves the cursor, unless it is the text's only kind of line end.
         let copied =
             copied.utf8.contains(10) ? copied : SavedText.lines(copied).joined(separator: "\n")
-        let recorded = withoutWraps(withoutEditorScreens(copied))
+        let recorded = withoutWraps(withEditsApplied(withoutEditorScreens(copied)))
         return SavedText.lines(recorded.withoutTerminalCodes).map(String.init)
     }
 
@@ -29,6 +29,28 @@ package enum CopiedText {
             return piece[end.upperBound...]
         }
         return (pieces.prefix(1) + rest).joined()
+    }
+
+    /// Replaces each line that was edited across rows by the rows that it has left, if `script` has noted the width.
+    ///
+    /// The window may have been resized since, so other lines are left to `withoutWraps`, which needs no width.
+    private static func withEditsApplied(_ copied: String) -> String {
+        guard let head = copied.prefix(1000).prefixMatch(of: /.*COLUMNS="([0-9]{2,3})"/),
+            let width = Int(head.1), width >= narrowestWindow
+        else { return copied }
+        // Readline switches bracketed paste on before each line, and off behind it.
+        let (begin, end) = ("\u{1b}[?2004h", "\u{1b}[?2004l")
+        return copied.parts(between: end).map { piece in
+            guard let mark = piece.ranges(of: begin).last,
+                ["\u{1b}[A", "\u{1b}M", "i-search)"].contains(where: {
+                    piece[mark.upperBound...].contains($0)
+                })
+            else { return piece }
+            let start =
+                piece[..<mark.lowerBound].lastIndex(where: \.isNewline).map(piece.index(after:))
+                ?? piece.startIndex
+            return piece[..<start] + EditedRows(piece[start...], width: width).text
+        }.joined(separator: end)
     }
 
     /// Drops the blank and carriage return with which readline moves to a command's next row.

@@ -47,6 +47,10 @@ struct Stamper {
                 texts.noStampAfterChange(lab)
             } else if !plan.options.isEmpty {
                 texts.noStamp(lab, with: plan.options.asTyped)
+            } else if session.inputLog[entries...].contains(where: {
+                if case .editorFile = $0.input { true } else { false }
+            }) {
+                texts.noStampWithSecondFile(lab)
             } else {
                 session.calls.knocks > 0 ? texts.noStampWithClients(lab) : nil
             }

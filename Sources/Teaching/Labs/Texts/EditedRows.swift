@@ -1,0 +1,73 @@
+import Encoding
+
+/// The rows that readline leaves on the screen when it has edited a line. It moves between rows with terminal codes,
+/// whose effect depends on the window's width.
+struct EditedRows {
+    private let width: Int
+    /// A wide character is followed by nil.
+    private var rows: [[Character?]] = [[]]
+    /// The column is `width` behind the last character of a full row, until the next one wraps.
+    private var (row, column) = (0, 0)
+
+    /// `recorded` begins at the left edge of a window with `width` columns.
+    init(_ recorded: Substring, width: Int) {
+        self.width = width
+        var rest = recorded
+        while let character = rest.popFirst() {
+            switch character {
+            case "\r": column = 0
+            case "\n", "\r\n": beginRow()
+            case "\u{8}": obey("D", count: 1)
+            case "\u{1b}": obeyCode(&rest)
+            case "\t": obey("C", count: 8 - column % 8)
+            case " "...: put(character)
+            default: break
+            }
+        }
+    }
+
+    var text: String { rows.map { String($0.compactMap(\.self)) }.joined(separator: "\n") }
+
+    private mutating func beginRow() {
+        (row, column) = (row + 1, 0)
+        if row == rows.count { rows.append([]) }
+    }
+
+    private mutating func put(_ character: Character) {
+        let cells = character.columns == 2 ? [character, nil] : [character]
+        if column + cells.count > width { beginRow() }
+        rows[row] += repeatElement(" ", count: max(0, column + cells.count - rows[row].count))
+        rows[row].replaceSubrange(column..<column + cells.count, with: cells)
+        column += cells.count
+    }
+
+    /// Takes what follows an Esc.
+    private mutating func obeyCode(_ rest: inout Substring) {
+        let kind = rest.popFirst()
+        if kind == "M" { obey("A", count: 1) }
+        guard kind == "[" else { return }
+        let parameters = rest.prefix { ("0"..."?").contains($0) }
+        rest = rest[parameters.endIndex...]
+        if let code = rest.popFirst() { obey(code, count: min(Int(parameters) ?? 1, width)) }
+    }
+
+    /// Source: console_codes(4). Colours and modes change no text.
+    private mutating func obey(_ code: Character, count: Int) {
+        let (before, behind) = (rows[row].prefix(column), rows[row].dropFirst(column))
+        switch code {
+        case "A": row = max(0, row - count)
+        case "C": column = min(width - 1, column + count)
+        case "D": column = max(0, min(width - 1, column) - count)
+        case "K": rows[row] = Array(before)
+        case "P": rows[row] = Array(before + behind.dropFirst(count))
+        case "@":
+            let blanks = [Character?](repeating: " ", count: count)
+            rows[row] = Array([Array(before), blanks, Array(behind)].joined().prefix(width))
+        // Ctrl-L clears the window, but a recording keeps what it had.
+        case "H":
+            row = rows.count - 1
+            beginRow()
+        default: break
+        }
+    }
+}

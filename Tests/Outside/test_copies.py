@@ -1,0 +1,81 @@
+"""However a learner types, a recording of the terminal earns the points that the prompt gave."""
+
+import random
+import shlex
+import time
+
+from prompt import KUBARIUM, InFolder
+
+PROMPT = r"\]\$ "
+SOLUTION = "kubectl create configmap tea --namespace default --from-literal=price=12 --from-literal=colour=green"
+LEFT, UP, HOME, END, SEARCH, CLEAR = "\x1b[D", "\x1b[A", "\x01", "\x05", "\x12", "\x0c"
+
+
+class CopyTests(InFolder):
+    needs_kubectl = False
+
+    def setUp(self):
+        super().setUp()
+        for folder in ["labs/03-tea", "transcripts"]:
+            (self.folder / folder).mkdir(parents=True)
+        (self.folder / "transcripts/03-tea.txt").touch()
+        (self.folder / "labs/03-tea/lab.md").write_text(
+            "title: Tea\nformat: 4\nseed: 3\npoints: 1\n\nText.\n\n"
+            "```step tea\ndo: Create tea.\ngoal: configmap/tea is there\nname: Create it\n```\n"
+        )
+        self.variables["KUBARIUM_HOME"] = str(self.folder)
+
+    def recorded(self):
+        prompt = self.prompt("-qf", "copy", "-c", shlex.join([KUBARIUM, "run", "3"]), program="script", columns=80)
+        prompt.expect(PROMPT)
+        return prompt
+
+    def finish(self, prompt):
+        prompt.press(SOLUTION + "\r")
+        prompt.expect("step tea done")
+        prompt.press("exit\r")
+        prompt.expect("logout")
+        self.assertIn("passed (1 point", self.run_program(KUBARIUM, "verify", "3", "copy"))
+
+    def test_long_lines_count_after_any_editing(self):
+        prompt, choice = self.recorded(), random.Random(1)
+        for number in range(30):
+            begin = choice.choice(["echo a", UP, SEARCH + "echo" + END]) if number % 4 else "echo a"
+            moves = [HOME + "\x1b[C" * 5, END, END + LEFT, CLEAR]
+            texts = ["x" * choice.randrange(60), " tea ", "茶" * choice.randrange(9), "abc\x7f\x7f"]
+            edits = [choice.choice(moves) + choice.choice(texts) for _ in range(3)]
+            for keys in [begin, *edits, f"{END} n''{number} end\r"]:
+                prompt.press(keys)
+                time.sleep(0.02)
+            prompt.expect(f" n{number} end\n.*{PROMPT}")
+        self.finish(prompt)
+
+    def test_keys_that_are_typed_ahead_cost_nothing(self):
+        prompt = self.recorded()
+        for key in f"sleep 1\rkubectl get nodes\r{UP}\rtouch a\rundo\rls /\r":
+            prompt.press(key)
+            time.sleep(0.002)
+        self.finish(prompt)
+
+    def test_the_prompt_is_drawn_again_below_the_output_of_a_job(self):
+        prompt = self.recorded()
+        prompt.press("(sleep 1; echo $((6 * 7)); sleep 1; printf %s $((6 * 8))) &\r")
+        prompt.expect("48\n.*" + PROMPT)
+        self.finish(prompt)
+
+    def test_each_line_of_a_paste_with_words_of_kubarium_runs_in_its_order(self):
+        prompt = self.recorded()
+        prompt.press("\x1b[200~answer 1\recho $((6 * 7)) > a\recho no > a\rundo\rcheck\rcat a\x1b[201~\r")
+        prompt.expect("(?s)taken back.*is not done yet.*\n42\n")
+        self.finish(prompt)
+
+    def test_the_prompt_asks_for_the_proof_if_the_editor_has_saved_a_second_file(self):
+        (self.folder / "editor").write_text('#!/bin/sh\necho tea > "$(dirname "$1")/second"\n')
+        (self.folder / "editor").chmod(0o755)
+        self.variables["EDITOR"] = str(self.folder / "editor")
+        prompt = self.prompt("run", "3")
+        prompt.expect(PROMPT)
+        prompt.type("vi first")
+        shown = prompt.type("kubectl create configmap tea --from-file=second")
+        self.assertIn("in place of this screen", shown)
+        self.assertNotIn("## stamp ", shown)
