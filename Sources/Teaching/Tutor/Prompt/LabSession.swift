@@ -249,7 +249,10 @@ package final class LabSession {
         listener(for: terminal)(Array((prompt + line + "\n").utf8), true)
         if let refusal = core.refusalOnRealCluster(of: request) { return say(refusal) }
         guard request.word.isRecorded else { return grant(request) }
-        feed(.word(line), to: terminal)
+        // No shell reads this line, so nothing else would report what the terminal's jobs have shown.
+        let step = progress.active.step?.name
+        if request.word == .check, !standing.outputParts.isEmpty { feed(.told, to: terminal) }
+        if progress.active.step?.name == step { feed(.word(line), to: terminal) }
         save()
     }
 
