@@ -57,6 +57,29 @@ class CopyTests(InFolder):
             time.sleep(0.002)
         self.finish(prompt)
 
+    def test_a_key_right_after_ctrl_c_begins_the_next_line(self):
+        prompt = self.recorded()
+        for pause in [0, 0.05]:
+            prompt.press("half")
+            prompt.expect("half")
+            prompt.press("\x03")
+            time.sleep(pause)
+            prompt.press("echo $((6 * 7))\r")
+            prompt.expect("\n42\n")
+        self.finish(prompt)
+
+    def test_the_prompt_returns_if_a_program_that_reads_ends_by_itself(self):
+        prompt = self.recorded()
+        prompt.press("timeout 1 cat; echo $((6 * 7))\r")
+        prompt.expect("42\n.*" + PROMPT)
+        self.finish(prompt)
+
+    def test_a_notice_that_the_window_has_broken_costs_nothing(self):
+        screen = self.run_program(KUBARIUM, "run", "3", typed=SOLUTION + "\n")
+        notice = "## your line waits: a command still runs. Ctrl-C ends it; with & it runs in the\nbackground\n"
+        copy = screen.replace(SOLUTION + "\n", SOLUTION + "\n" + notice)
+        self.assertIn("passed (1 point", self.run_program(KUBARIUM, "verify", "3", "-", typed=copy))
+
     def test_the_prompt_is_drawn_again_below_the_output_of_a_job(self):
         prompt = self.recorded()
         prompt.press("(sleep 1; echo $((6 * 7)); sleep 1; printf %s $((6 * 8))) &\r")

@@ -13,11 +13,18 @@ static inline void creadline_prepare(int (*hook)(void)) {
     rl_readline_name = "kubarium";
 }
 
-/* Gives up the line that is being typed. */
+/* Gives up the line that is being typed. Readline takes one more key before it returns, which must not be the user's next. */
 static inline void creadline_abandon_line(void) {
     rl_replace_line("", 0);
+    rl_stuff_char('\n');
     rl_done = 1;
 }
+
+/* Takes each key from `function`. */
+static inline void creadline_read_with(int (*function)(FILE *)) { rl_getc_function = function; }
+
+/* Whether the next key belongs to the one before it, as in a search or a paste. */
+static inline int creadline_is_within_command(void) { return RL_ISSTATE(RL_STATE_DISPATCHING) != 0; }
 
 /* Whether an empty line that ends leaves neither its prompt nor a new line on the screen. */
 static inline void creadline_erase_empty_line(int erases) { rl_erase_empty_line = erases; }

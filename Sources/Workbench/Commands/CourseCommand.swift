@@ -159,7 +159,8 @@ struct CourseCommand: ParsableCommand {
             StandardError.write(
                 "kubarium: \(head)\n" + update.vanishing.map { "  \($0)\n" }.joined())
             let question = texts.pick("Replace the course all the same? [y/N] ", "仍要替换课程吗？[y/N] ")
-            guard isatty(STDIN_FILENO) != 1 || Question.isYes(question, byDefault: false) else {
+            guard isatty(STDIN_FILENO) != 1 || Question.isYes(question, texts, byDefault: false)
+            else {
                 throw LabError(stays)
             }
         }

@@ -87,7 +87,9 @@ struct RealClusterOptions: ParsableArguments {
                 "without a terminal, Kubarium cannot ask whether it may use \(access.server) "
                     + "(context \(access.context)); if it may, add --yes")
         }
-        guard Question.isYes(texts.mayUse(access.server, context: access.context), byDefault: false)
+        guard
+            Question.isYes(
+                texts.mayUse(access.server, context: access.context), texts, byDefault: false)
         else {
             throw ExitCode(1)
         }

@@ -190,7 +190,7 @@ struct SessionRunner {
                 var attempt = try attempts.session(number)
                 guard let recording = options.continuing(attempt.recording) else { return nil }
                 attempt.recording = recording
-                return Question.isYes(language.texts.goOn) ? attempt : nil
+                return Question.isYes(language.texts.goOn, language.texts) ? attempt : nil
             } catch {
                 StandardError.write("kubarium: \(error)\n")
                 return nil

@@ -44,6 +44,14 @@ final class LineEditor {
             MainActor.assumeIsolated { LineEditor.idle() }
             return 0
         }
+        creadline_read_with { stream in
+            // If a key follows Ctrl-C at once, `idle` has not seen the interrupt, and the key belongs to the next line.
+            guard creadline_is_within_command() == 0, KeyboardSignals.takeInterrupt() else {
+                return rl_getc(stream)
+            }
+            MainActor.assumeIsolated { LineEditor.wasInterrupted = true }
+            return Int32(UInt8(ascii: "\n"))
+        }
         creadline_begin_with {
             _ = rl_insert_text(MainActor.assumeIsolated { exchange(&LineEditor.draft, with: "") })
             return 0

@@ -97,7 +97,8 @@ package final class PromptLoop {
                 PageLink.holding(if: isSeat) { learnersEditor.edit(request) }
             }
         }
-        labSession.ask = { question in usual.restored { PageLink.asking(question, isSeat: isSeat) }
+        labSession.ask = { [texts = labSession.texts] question in
+            usual.restored { PageLink.asking(question, texts, isSeat: isSeat) }
         }
         page?.listen(to: labSession)
         labSession.panes = panes
@@ -290,9 +291,9 @@ package final class PromptLoop {
         // Readline's usual pause would leave a busy cluster a third of the time.
         editor?.callIdle(
             every: labSession.hasDoor || !isThere ? Session.Defaults.doorPoll : Defaults.idlePoll)
-        // A program in a real container may show its prompt late, or end by itself.
-        if labSession.isOnRealCluster, change == nil, let reading,
-            session.existingTerminal(reading)?.prompt != standing
+        // A program that reads may end by itself. In a real container it may also show its prompt late.
+        if change == nil, let reading, case let prompt = session.existingTerminal(reading)?.prompt,
+            prompt != standing, prompt != nil || labSession.isOnRealCluster
         {
             change = {}
         }

@@ -17,6 +17,10 @@ struct PromptTexts: Sendable {
         choose("\(percent) %; Ctrl-C stops here", "\(percent) %；按 Ctrl-C 停止")
     }
 
+    var yesOrNo: String {
+        choose("that line was not run; answer y or n first", "这一行没有执行；请先回答 y 或 n")
+    }
+
     var clockRests: String {
         let minutes = Defaults.restAfter.components.seconds / 60
         return choose(

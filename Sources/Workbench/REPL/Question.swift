@@ -1,15 +1,17 @@
 import Foundation
+package import Labs
 
 /// A question to the learner, answered with a line.
 package enum Question {
     /// Whether the answer is yes; just Enter is `byDefault`. Asks again until it is yes or no.
-    package static func isYes(_ text: String, byDefault: Bool = true) -> Bool {
+    package static func isYes(_ text: String, _ texts: Texts, byDefault: Bool = true) -> Bool {
         while true {
             Screen.show(text)
             // Nobody is there any more: what is kept stays as it is.
             guard let line = line(from: STDIN_FILENO) else { return byDefault }
             if line.allSatisfy(\.isWhitespace) { return byDefault }
             if let answer = answer(line) { return answer }
+            Screen.show(Texts.mark + PromptTexts(texts.language).yesOrNo + "\n")
         }
     }
 

@@ -95,7 +95,9 @@ struct ScreenComparison {
                 row == end || rows.isOwn(row) || Prompt.split(rows.lines[row]) != nil
                 || !prompt.isEmpty && shown.starts(with: prompt)
             if matched >= output.count, isBoundary || prompt.isEmpty && next != nil { return nil }
-            if row < end, rows.isOwn(row) || ahead.contains(shown) { continue }
+            if row < end, rows.isOwn(row) || rows.mayContinueOwn(row) || ahead.contains(shown) {
+                continue
+            }
             if isInterrupted, !isBoundary {
                 if shown.suffix(2).elementsEqual("^C".utf8) { return nil }
                 continue

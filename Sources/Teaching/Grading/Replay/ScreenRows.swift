@@ -15,6 +15,7 @@ struct ScreenRows {
 
     /// How many blanks may have been cut where the window broke a line.
     private static let mostCutBlanks = 8
+    private static let mostRowsOfNotice = 4
 
     init(_ copied: String) {
         lines = CopiedText.lines(of: copied).map(\.withoutBlankEnd)
@@ -25,6 +26,13 @@ struct ScreenRows {
 
     /// Whether the row at `index` is one of Kubarium's own.
     func isOwn(_ index: Int) -> Bool { lines[index] == "##" || lines[index].hasPrefix(Texts.mark) }
+
+    /// Whether the window may have broken one of Kubarium's own lines above the row at `index`.
+    func mayContinueOwn(_ index: Int) -> Bool {
+        (0..<index).reversed().prefix(Self.mostRowsOfNotice - 1)
+            .prefix { TextWidth.columns(lines[$0]) >= CopiedText.narrowestWindow - 1 }.contains(
+                where: isOwn)
+    }
 
     /// The line that a stamp in the row `end` names: the last that ends a row above it and fits.
     func line(_ text: Stamp.Text, above end: Int) -> [UInt8]? {

@@ -44,13 +44,13 @@ package final class PageLink {
     }
 
     /// Asks `question` at the terminal. A seat's page shows it too, with buttons that type the answer.
-    static func asking(_ question: String, isSeat: Bool) -> Bool {
-        guard isSeat else { return Question.isYes(question) }
+    static func asking(_ question: String, _ texts: Texts, isSeat: Bool) -> Bool {
+        guard isSeat else { return Question.isYes(question, texts) }
         let link = PageLink(descriptor: inherited)
         let text = question.replacing("[Y/n]", with: "").replacing(Texts.mark, with: "").trimmed
         link.send(ToPage.question.message(.string(text)))
         defer { link.send(ToPage.question.message(.null)) }
-        return holding(if: true) { Question.isYes(question) }
+        return holding(if: true) { Question.isYes(question, texts) }
     }
 
     /// The next message; nil if there is none, or with `waits` if the other end has closed.
