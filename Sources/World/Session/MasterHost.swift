@@ -58,7 +58,8 @@ struct MasterHost {
         (catalog["ssh"], catalog["scp"]) = (SSHProgram(login: login), SCPProgram(login: login))
         catalog.declare(.looks, ["draw", "etcdctl", "timeline", "trace", "why"])
         catalog.declare(.launches, ["ssh"])
-        catalog.declare(.waits, ["clock"])
+        // `undo` takes these back, but they change nothing in the cluster.
+        catalog.declare(.waits, ["clock", "terminal"])
         if cluster.real != nil { SimulatedOnly.replacePrograms(in: &catalog, control: control) }
         let node = cluster.terminalMachine
         do throws(FileError) {
