@@ -8,12 +8,14 @@ struct EditedRows {
     private var rows: [[Character?]] = [[]]
     /// The column is `width` behind the last character of a full row, until the next one wraps.
     private var (row, column) = (0, 0)
+    /// How many more cells may be filled. A short code can ask for a whole row of blanks, and a file may be made of such codes.
+    private var spareCells: Int
 
     /// `recorded` begins at the left edge of a window with `width` columns.
     init(_ recorded: Substring, width: Int) {
-        self.width = width
+        (self.width, spareCells) = (width, 8 * recorded.utf8.count)
         var rest = recorded
-        while let character = rest.popFirst() {
+        while spareCells > 0, let character = rest.popFirst() {
             switch character {
             case "\r": column = 0
             case "\n", "\r\n": beginRow()
@@ -36,9 +38,14 @@ struct EditedRows {
     private mutating func put(_ character: Character) {
         let cells = character.columns == 2 ? [character, nil] : [character]
         if column + cells.count > width { beginRow() }
-        rows[row] += repeatElement(" ", count: max(0, column + cells.count - rows[row].count))
+        rows[row] += blanks(max(0, column + cells.count - rows[row].count))
         rows[row].replaceSubrange(column..<column + cells.count, with: cells)
         column += cells.count
+    }
+
+    private mutating func blanks(_ count: Int) -> [Character?] {
+        spareCells -= count
+        return Array(repeating: " ", count: count)
     }
 
     /// Takes what follows an Esc.
@@ -61,8 +68,7 @@ struct EditedRows {
         case "K": rows[row] = Array(before)
         case "P": rows[row] = Array(before + behind.dropFirst(count))
         case "@":
-            let blanks = [Character?](repeating: " ", count: count)
-            rows[row] = Array([Array(before), blanks, Array(behind)].joined().prefix(width))
+            rows[row] = Array([Array(before), blanks(count), Array(behind)].joined().prefix(width))
         // Ctrl-L clears the window, but a recording keeps what it had.
         case "H":
             row = rows.count - 1

@@ -1,0 +1,28 @@
+import Labs
+import TestSupport
+import Testing
+
+@Suite("Recordings of a terminal", .contained)
+struct CopiedTextTests {
+    private func lines(editing keys: String, width: Int) -> [String] {
+        let recording = "Script started [COLUMNS=\"\(width)\"]\n\u{1b}[?2004h\(keys)\u{1b}[?2004l"
+        return Array(CopiedText.lines(of: recording).dropFirst())
+    }
+
+    @Test("a correction in the first row of a long line replaces the text there")
+    func correction() {
+        let rest = String(repeating: "x", count: 37)
+        #expect(
+            lines(editing: "$ a\(rest) \rend\u{1b}[A\u{8}b\r\n", width: 40) == [
+                "$ b" + rest, "end",
+            ])
+    }
+
+    @Test(
+        "codes that ask for many blanks give a text that is at most ten times as long",
+        arguments: ["C", "@"])
+    func blanks(_ code: String) {
+        let keys = "\u{1b}[A" + String(repeating: "\u{1b}[990\(code)x\n", count: 1000)
+        #expect(lines(editing: keys, width: 999).joined().count < 10 * keys.count)
+    }
+}
