@@ -6,17 +6,22 @@ extension SQLSession {
     private static let dateWords: Set = [
         "NOW", "CURDATE", "CURRENT_DATE", "CURRENT_TIME", "CURRENT_TIMESTAMP",
     ]
+    /// Functions that return a date if they are given one.
+    private static let keepers: Set = ["MAX", "MIN", "COALESCE", "IFNULL", "DATE"]
     private static let dateTypes: Set = ["DATE", "TIME", "TIMESTAMP", "TIMESTAMPTZ", "INTERVAL"]
 
-    /// **Throws** if `statement` has an interval, or a date right beside `+` or `-`.
+    /// **Throws** if `statement` has an interval, or a date as an operand of `+` or `-`.
     mutating func refuseDateArithmetic(_ statement: SQLStatement, in database: String?) throws {
         // Of `now()` only the name stays.
         let tokens = statement.tokens.applying(["( )": ""]).filter { !$0.text.isEmpty }
         let hasInterval = zip(tokens, tokens.dropFirst()).contains {
             $0.keyword == "INTERVAL" && ($1.quote == "'" || Int($1.text) != nil)
         }
+        let words = tokens.map(\.keyword)
         let operands = tokens.indices.filter { ["+", "-"].contains(tokens[$0].keyword) }
-            .flatMap { [$0 - 1, $0 + 1] }.filter { tokens.indices.contains($0) && $0 > 0 }
+            .flatMap { Self.operands(ofSign: $0, in: words) }.filter {
+                tokens.indices.contains($0) && $0 > 0
+            }
         let columns = operands.isEmpty ? [] : try dateColumns(of: statement, in: database)
         let hasDate = operands.contains { index in
             let token = tokens[index]
@@ -25,6 +30,22 @@ extension SQLSession {
                 || token.quote != "'" && columns.contains(token.text.lowercased())
         }
         if hasInterval || hasDate { throw dialect.unsupported("date arithmetic") }
+    }
+
+    /// The places of the values on both sides of the sign at `place`. In `max(t.day) + 1`, they are those of `day` and `1`.
+    private static func operands(ofSign place: Int, in words: [String]) -> [Int] {
+        var (left, right) = (place - 1, place + 1)
+        if left > 0, words[left] == ")", let open = words[..<left].lastIndex(of: "("), open > 0,
+            keepers.contains(words[open - 1])
+        {
+            left -= 1
+        }
+        while right + 2 < words.count,
+            words[right + 1] == "." || words[right + 1] == "(" && keepers.contains(words[right])
+        {
+            right += 2
+        }
+        return [left, right]
     }
 
     /// The columns with a date or a time, of the tables that `statement` names. The names are in lower case.
