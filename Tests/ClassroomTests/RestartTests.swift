@@ -42,6 +42,17 @@ struct RestartTests {
         #expect(try record.certificate(for: "127.0.0.1", now: now + 360 * day) != first)
     }
 
+    @Test(
+        "a name finds its seat with or without its accents",
+        arguments: ["jose", "JOSÉ", "Jose\u{301}"])
+    func accents(spelling: String) throws {
+        var record = ClassRecord()
+        let token = try #require(try record.claim("José").token)
+        #expect(refusal { try record.claim(spelling) }.contains("taken"))
+        #expect(try record.claim(spelling, tokens: [token]).name == "José")
+        #expect(record.seats.count == 1)
+    }
+
     @Test("a removed learner's name stays taken until the teacher frees it")
     func removal() throws {
         var record = ClassRecord()

@@ -1,3 +1,5 @@
+import Grading
+
 /// Who gets which seat, and which lab it opens.
 ///
 /// **Invariants**
@@ -13,10 +15,12 @@ extension ClassRecord {
         tokens.lazy.compactMap { token in seats.first { $0.opens(for: token) } }.first
     }
 
-    /// The seat of a name in any case.
+    /// The seat of a name in any case, and with or without its accents.
     func seat(called name: String) -> SeatRecord? {
-        // A folder of version 1 can have both `Ff` and `ff`. Each is then found by its spelling.
-        self[name] ?? seats.first { $0.name.lowercased() == name.lowercased() }
+        // An earlier folder can have both `Ff` and `ff`, or `José` and `Jose`. Each is then found by its spelling.
+        let plain = Roster.withoutAccents(name.lowercased())
+        return self[name] ?? seats.first { $0.name.lowercased() == name.lowercased() }
+            ?? seats.first { Roster.withoutAccents($0.name.lowercased()) == plain }
     }
 
     /// Gives a taken seat a token that no browser has yet, and returns it.

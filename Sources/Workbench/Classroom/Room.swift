@@ -131,7 +131,7 @@ final class Room {
                     let own = known.personalCode
                 else {
                     throw Refusal(
-                        "No seat has that name and a personal code. Check the name and its accents, or leave the code out.",
+                        "No seat has that name and a personal code. Check the name, or leave the code out.",
                         "没有哪个座位使用这个名字并且有个人码。请检查名字，或不填个人码。"
                     )
                 }

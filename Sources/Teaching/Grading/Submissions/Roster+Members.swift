@@ -36,7 +36,7 @@ extension Roster {
         withoutAccents(name.lowercased()).filter { $0.isLetter || $0.isNumber }
     }
 
-    static func withoutAccents(_ name: String) -> String {
+    package static func withoutAccents(_ name: String) -> String {
         name.decomposedStringWithCanonicalMapping.unicodeScalars
             .filter { !(0x300...0x36F).contains($0.value) }.map(String.init).joined()
     }
