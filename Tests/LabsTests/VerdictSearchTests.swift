@@ -53,31 +53,33 @@ struct VerdictSearchTests {
                 "no variant needs `harmless: yaml`"))
     }
 
-    @Test("a dry run, another object, another format and an early next step are reported")
-    func otherVariants() async throws {
+    @Test(
+        "a dry run, another object, another format and an early next step are reported",
+        arguments: ["kubectl", "k"])
+    func otherVariants(program: String) async throws {
         let output = try await lint(
             """
             do: Create the ConfigMap `tea`.
-            solution: kubectl create configmap tea
+            solution: \(program) create configmap tea
             goal: did run program=kubectl arguments=create*
             name: Create
             """,
             """
             do: Count its keys.
-            solution: kubectl get configmap tea
+            solution: \(program) get configmap tea
             goal: seen NAME DATA
             name: Count
             """,
             """
             do: Delete it.
-            solution: kubectl delete configmap tea
+            solution: \(program) delete configmap tea
             wait until configmap/tea is gone within 2s
             name: Delete
             """
         ).output
         for variant in [
-            "reading for kubectl create configmap tea", "another name for tea",
-            "yaml for kubectl get configmap tea", "next step first",
+            "reading for \(program) create configmap tea", "another name for tea",
+            "yaml for \(program) get configmap tea", "next step first",
         ] { #expect(output.contains("`harmless: \(variant)`"), "\(output)") }
     }
 

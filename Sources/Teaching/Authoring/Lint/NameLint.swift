@@ -59,7 +59,8 @@ struct NameLint {
     static func chosen(_ line: String) -> [String] {
         CommandWords(line).commands.joined().flatMap { words -> [String] in
             let operands = words.dropFirst().filter { !$0.hasPrefix("-") }
-            switch (words.first, operands.first) {
+            let program = words.first == "k" ? "kubectl" : words.first
+            switch (program, operands.first) {
             case ("kubectl", "create"):
                 let values = words.filter { $0.hasPrefix("--from-literal=") }
                     .map { String($0.dropFirst("--from-literal=".count)) }
@@ -70,7 +71,7 @@ struct NameLint {
             case ("etcdctl", "put"): return Array(operands.dropFirst())
             default:
                 let name = operands.firstIndex(of: "run").map { operands[($0 + 1)...].prefix(1) }
-                return words.first == "kubectl" ? Array(name ?? []) : []
+                return program == "kubectl" ? Array(name ?? []) : []
             }
         }
     }

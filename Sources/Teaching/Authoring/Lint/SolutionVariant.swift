@@ -81,7 +81,7 @@ struct SolutionVariant {
     /// `line` as a command that writes nothing; nil if it is no write.
     private static func reading(_ line: String) -> String? {
         let kubectl =
-            /kubectl(?: -n \S+)? (?:create|apply|replace|delete|patch|label|annotate|scale|run|expose|taint|drain|cordon|uncordon|set \w+|rollout undo)(?= )/
+            /(?:kubectl|\bk)(?: -n \S+)? (?:create|apply|replace|delete|patch|label|annotate|scale|run|expose|taint|drain|cordon|uncordon|set \w+|rollout undo)(?= )/
         let read =
             line.replacing(kubectl) { $0.output + " --dry-run=client" }
             .replacing(/(etcdctl .*?)\b(?:put (\S+) [^\s;|&]+|del (\S+))/) {
@@ -93,7 +93,8 @@ struct SolutionVariant {
 
     /// The same `kubectl get` in other formats and through filters, each with its name.
     private static func otherViews(of line: String) -> [(String, String)] {
-        guard line.hasPrefix("kubectl get "), !line.contains(/[|;&>]| -w| --watch| --raw/) else {
+        guard line.contains(/^k(?:ubectl)? get\s/), !line.contains(/[|;&>]| -w| --watch| --raw/)
+        else {
             return []
         }
         let plain = line.replacing(
@@ -132,6 +133,6 @@ extension Transcript.Command {
     fileprivate var onlyPassesTime: Bool {
         isOwn || input.isEmpty
             || input[0].contains(
-                /^(?:sleep|exit|cd|terminal|jobs|kubectl wait|kubectl rollout status)\b[^;&|]*$/)
+                /^(?:sleep|exit|cd|terminal|jobs|k(?:ubectl)? (?:wait|rollout status))\b[^;&|]*$/)
     }
 }

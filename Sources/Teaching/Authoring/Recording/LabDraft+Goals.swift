@@ -193,7 +193,8 @@ extension LabDraft.Step {
         var programs: [String] = []
         for line in lines {
             let words = line.split(separator: " ")
-            let program = words.prefix(words.first == "kubectl" ? 2 : 1).joined(separator: " ")
+            let program = words.prefix(["kubectl", "k"].contains(words.first) ? 2 : 1).joined(
+                separator: " ")
             if !program.isEmpty, !programs.contains(program) { programs.append(program) }
         }
         let hasText = meant.contains { $0.isEditor || $0.input.count > 1 }
