@@ -101,13 +101,17 @@ package struct FileJudge {
         let judge = SubmissionJudge(lab, texts: texts)
         do {
             if let judgement = try ProofJudge(lab, workbench).judgeIfExact(text) {
-                guard let finding = judgement.finding, judgement.verdict.unchecked == nil else {
+                // A verdict has the points, but only one line of a difference.
+                guard let finding = judgement.finding, judgement.verdict.unchecked == nil,
+                    finding.difference != nil || judgement.verdict.points == 0
+                else {
                     return .decided(judgement.verdict)
                 }
                 return .failed(.init(finding))
             }
             let console = try UnstampedText.console(for: lab, workbench)
             let answer = judge.strict(text, on: console, workbench)
+            if case .failed = answer, let part = judge.missingPart(of: text) { return failed(part) }
             guard case .decided(let verdict) = answer, verdict.outcome != .passed,
                 let reason = verdict.reason
             else {

@@ -292,7 +292,8 @@ package struct Grader {
         case .lab: texts.needsClassWord(lab.seed)
         case .learner: claimed == lab.seed ? texts.madeWithoutClassWord : texts.otherLearnersSeed
         case .roster(let roster):
-            roster.seeds.values.contains { $0 != nil } ? nil : texts.needsClassWord(lab.seed)
+            roster.seeds.values.contains { $0 != nil }
+                ? nil : texts.needsClassWord(lab.seed) + texts.fillForRoster
         }
     }
 

@@ -81,10 +81,15 @@ extension Texts {
             "begun before an update; some of its steps count by the receipts of that attempt",
             "始于更新之前；部分步骤按那次尝试的凭据计分")
     }
+    func copyLacks(_ step: String, of lab: Lab) -> String {
+        pick(
+            "the copy lacks the part in which step \(step) was done; copy the whole lab, earlier windows included, or hand in the file that `kubarium submit \(lab.label)` writes",
+            "副本缺少完成步骤 \(step) 的那一部分；请复制整个实验（包括之前的窗口），或提交 `kubarium submit \(lab.label)` 生成的文件")
+    }
     var hasNoStamps: String {
         pick(
-            "it has no stamps, so its release is unknown, and a deleted `solution` would not be noticed",
-            "没有 stamp，因此无法得知其版本，也无法发现被删去的 `solution`")
+            "it has no stamps, or not all of them, so its release is unknown, and a deleted `solution` would not be noticed",
+            "没有 stamp 或 stamp 不全，因此无法得知其版本，也无法发现被删去的 `solution`")
     }
     func notConfirmed(_ steps: [String]) -> String {
         pick(
@@ -118,6 +123,9 @@ extension Texts {
         pick(
             "not made with the lab's seed, \(seed); if the class has a word, give it with --seed-per-learner",
             "不是用实验的种子 \(seed) 完成的；如果班级有口令，请用 --seed-per-learner 提供")
+    }
+    var fillForRoster: String {
+        pick(", and the list with --fill in place of --roster", "，并用 --fill 代替 --roster 提供名单")
     }
     var madeWithoutClassWord: String {
         pick("made without --learner and --class", "完成时没有使用 --learner 和 --class")

@@ -32,13 +32,22 @@ package struct SubmissionJudge {
         return Verdict(outcome, steps: steps, reason: reason, line: line)
     }
 
+    /// Says which part of the lab is missing from a screen whose stamps cannot be replayed; nil if no part is.
+    func missingPart(of text: String) -> String? {
+        guard text.contains(Stamp.mark) else { return nil }
+        return StepEndings(lab).firstMissing(in: CopiedText.lines(of: text)).map {
+            texts.copyLacks(lab.steps[$0].name, of: lab)
+        }
+    }
+
     /// Whether the text passes as a whole. **Order**: `console` is fresh, and so is each `spare`.
     package func strict(
         _ text: String, on console: any Console, spare: () -> (any Console)? = { nil }
     ) -> StrictAnswer {
         let unstamped: UnstampedText
         do { unstamped = try UnstampedText(text, of: lab, texts) } catch {
-            return .decided(lostAll(.failed, error.message, line: error.line))
+            return .decided(
+                lostAll(.failed, missingPart(of: text) ?? error.message, line: error.line))
         }
         let (fault, marks) = unstamped.judge(on: console, spare: spare)
         return fault.map { .failed($0) } ?? .decided(passed(marks: marks))
@@ -118,7 +127,7 @@ package struct SubmissionJudge {
         }
         let (steps, marks) = unstamped.judgeSteps(after: fault, on: console)
         return Verdict(
-            .failed, steps: steps, reason: first.oneLine(texts),
+            .failed, steps: steps, reason: missingPart(of: text) ?? first.oneLine(texts),
             line: first.line > 1 ? first.line : nil,
             marks: marks)
     }

@@ -35,9 +35,15 @@ package struct StepEndings {
     }
 
     /// How many steps these lines show as done.
-    package func doneCount(in lines: [String]) -> Int {
-        lines.lazy.filter { $0.hasPrefix(Texts.mark) }.compactMap { counts[$0.withoutBlankEnd] }
-            .max()
-            ?? 0
+    package func doneCount(in lines: [String]) -> Int { shownCounts(in: lines).max() ?? 0 }
+
+    /// The place of the first step whose end these lines lack, although they show that of a later step.
+    package func firstMissing(in lines: [String]) -> Int? {
+        let shown = shownCounts(in: lines)
+        return (0..<(shown.max() ?? 0)).first { !shown.contains($0 + 1) }
+    }
+
+    private func shownCounts(in lines: [String]) -> Set<Int> {
+        Set(lines.filter { $0.hasPrefix(Texts.mark) }.compactMap { counts[$0.withoutBlankEnd] })
     }
 }
