@@ -13,6 +13,11 @@ class ContinueTests(InFolder):
     def test_at_the_prompt_it_goes_on_without_a_question(self):
         self.assertIn("\nconfigmap/mine\n", self.kubarium(typed=["drill --continue", LOOK]))
 
+    def test_at_the_prompt_it_returns_to_a_finished_drill(self):
+        shown = self.kubarium("drill", "--continue", typed=["skip", "drill --continue", LOOK])
+        self.assertIn("\nconfigmap/mine\n", shown)
+        self.assertIn("\nconfigmap/mine\n", self.kubarium(typed=["drill --continue", LOOK]))
+
     def test_a_later_attempt_that_only_looked_does_not_hide_the_work(self):
         self.assertIn("NotFound", self.kubarium("drill", "--fault", "selector", "--seed", 1, typed=[LOOK], code=None))
         self.assertIn("\nconfigmap/mine\n", self.kubarium("drill", "--continue", typed=[LOOK]))

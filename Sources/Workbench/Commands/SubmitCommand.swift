@@ -162,6 +162,12 @@ struct SubmitCommand: ParsableCommand {
             }
         }
         notes.append(texts.teacherSees(best.points, in: found))
+        if best.points < found.points, found.drill == nil,
+            let done = attempts.unfinished.flatMap(attempts.summary)?.steps, done >= best.steps,
+            let step = found.step(at: done)
+        {
+            notes.append(texts.leftOpen(step.name, of: found, library))
+        }
         if let loss { notes.append(texts.lost(loss)) }
         if case let files = best.files, !files.isEmpty { notes.append(texts.holdsFiles(files)) }
         notes += conditions(of: best, in: store, library)

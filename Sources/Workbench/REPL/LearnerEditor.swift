@@ -67,11 +67,11 @@ struct LearnerEditor: Sendable {
         if status == 0 { return new }
         if new == old {
             if [126, 127].contains(status) { return editWithOwn(request, missing: editor) }
-            Screen.show("\(Texts.mark)\(texts.editorFailed(editor, status))\n")
+            Screen.say(texts.editorFailed(editor, status))
             return old
         }
         guard request.isOfKubectlEdit else {
-            Screen.show("\(Texts.mark)\(texts.editorFailedAfterWrite(editor, status))\n")
+            Screen.say(texts.editorFailedAfterWrite(editor, status))
             return new
         }
         // As in the real one, `:cq` cancels the edit.
@@ -85,11 +85,10 @@ struct LearnerEditor: Sendable {
     private func setAside(_ saved: [UInt8], of path: String, cause: String, saying reason: String) {
         var keeper = FileKeeper(cause: cause, trash: trash)
         guard (try? keeper.keep(saved, ofSimulated: path)) == nil else {
-            return Screen.show("\(Texts.mark)\(texts.inTrash(because: reason))\n")
+            return Screen.say(texts.inTrash(because: reason))
         }
-        Screen.show(
-            "\(Texts.mark)\(texts.notInTrash(because: reason))\n\(String(decoding: saved, as: UTF8.self))\n"
-        )
+        Screen.say(texts.notInTrash(because: reason))
+        Screen.show(String(decoding: saved, as: UTF8.self) + "\n")
     }
 
     private func editWithOwn(_ request: EditRequest, missing: String? = nil) -> [UInt8]? {
@@ -97,7 +96,7 @@ struct LearnerEditor: Sendable {
             request.program == "nano" || request.program == "edit"
             ? SmallEditor.edit(request, texts, note: missing.map(texts.notInstalled))
             : ViScreen.edit(request, note: texts.viHelp)
-        if new == nil { Screen.show("\(Texts.mark)\(texts.noScreen(request.program))\n") }
+        if new == nil { Screen.say(texts.noScreen(request.program)) }
         return new
     }
 

@@ -24,8 +24,8 @@ package final class PromptLoop {
     private var lastGlance = ContinuousClock.now
     /// Whether the learner has been told that the clock rests.
     private var hasSaidRest = false
-    /// Whether the last input was an `exit` that has been held back.
-    private var hasWarnedOfLoss = false
+    /// Why the last input has been held back, if it has.
+    private var lastCaution: Caution?
     private var editor: LineEditor?
     private let page: PageFeed?
     /// What the page has asked for that replaces the session.
@@ -77,7 +77,9 @@ package final class PromptLoop {
     package func run(lab: Lab? = nil, showsTask: Bool = false) -> Int32 {
         let editor = LineEditor(isPlain: appearance.isPlain, history: history) { [weak self] in
             self?.keepUp()
-            if let note = self?.takeRestNote() { self?.editor?.showAbove { Screen.show(note) } }
+            if let self, let note = takeRestNote() {
+                self.editor?.showAbove { Screen.say(note, self.appearance) }
+            }
             self?.yieldToChange()
         }
         self.editor = editor
@@ -215,7 +217,7 @@ package final class PromptLoop {
             pacer.isResting && !labSession.isOnRealCluster && pacer.speed > 0
             && session.control.pace == .real
         guard exchange(&hasSaidRest, with: rests) != rests, rests else { return nil }
-        return appearance.paint(OwnLines.marked([texts.clockRests]))
+        return texts.clockRests
     }
 
     private func complete(_ line: String, _ cursor: Int) -> Completion {
@@ -241,7 +243,7 @@ package final class PromptLoop {
         let isGivingBack =
             input == .line("resume") || (input == .endOfFile && prompt.contains("@"))
         if givesBack, isGivingBack { return false }
-        if warnsOfLoss(input, at: terminal) { return true }
+        if holdsBack(input, at: terminal) { return true }
         let before = labSession.generation
         // A word in a container's shell, such as `undo`, replaces the session at once.
         defer { if before != labSession.generation { startClock() } }
@@ -257,22 +259,13 @@ package final class PromptLoop {
         return true
     }
 
-    /// Holds back the first `exit` that would end a cluster of several control-plane nodes, which nothing keeps.
-    /// People go from machine to machine there, and easily leave one shell too many.
-    private func warnsOfLoss(_ input: LineEditor.Input, at terminal: SessionTerminal) -> Bool {
-        var isExit = input == .endOfFile
-        if case .line(let line) = input {
-            isExit = line.contains(/(?:^|[;&|])\s*(?:exit|quit|logout)(?:\s+\d+)?\s*;?\s*$/)
-        }
-        let isLeaving =
-            isExit && terminal.name.isEmpty
-            && terminal.isInLoginShell && session.cluster.topology.isStacked
-            && labSession.progress.lab == nil
-        guard exchange(&hasWarnedOfLoss, with: isLeaving) != isLeaving, isLeaving else {
-            return false
-        }
+    /// Whether `input` gets a `Caution` in place of running.
+    private func holdsBack(_ input: LineEditor.Input, at terminal: SessionTerminal) -> Bool {
+        let caution = Caution(input, at: terminal, in: labSession)
+        lastCaution = caution == lastCaution ? nil : caution
+        guard let lastCaution else { return false }
         Screen.show(input == .endOfFile ? "\n" : "")
-        Screen.show(appearance.paint(OwnLines.marked([texts.exitEndsCluster])))
+        Screen.say(lastCaution.sentence(texts), appearance)
         return true
     }
 
@@ -308,7 +301,7 @@ package final class PromptLoop {
         simulation.advance(to: instant) { isOver() || .now >= end }
         if pacer.noteReached(simulation.now) {
             editor?.showAbove {
-                Screen.show(appearance.paint(OwnLines.marked([texts.clockIsSlow])))
+                Screen.say(texts.clockIsSlow, appearance)
             }
         }
         return simulation.now >= instant
@@ -414,13 +407,13 @@ package final class PromptLoop {
             let isInterrupted = KeyboardSignals.takeInterrupt()
             let before = exchange(&input, with: inputSoFar)
             if before != input || isInterrupted { pacer.wake() }
-            if let note = takeRestNote() { Screen.show(note) }
+            if let note = takeRestNote() { Screen.say(note, appearance) }
             if input.entries != before.entries { start = session.simulation.now }
             if input.unread > before.unread, !hasAdvised,
                 start.duration(to: session.simulation.now) > Defaults.heldPrompt
             {
                 hasAdvised = true
-                Screen.show(appearance.paint(OwnLines.marked([texts.promptIsHeld])))
+                Screen.say(texts.promptIsHeld, appearance)
             }
             if isInterrupted {
                 editor?.pasted = []
@@ -461,57 +454,6 @@ package final class PromptLoop {
         } else {
             simulation.advance(to: simulation.now.advanced(by: .seconds(30)), until: isOver)
             pacer.restart(at: simulation.now)
-        }
-    }
-}
-
-/// The learner's own screen.
-enum Screen {
-    /// What programs have shown since `hold`, for the pager.
-    private static let held = Locked<[UInt8]?>(nil)
-
-    /// Whether the cursor's line is one of `showForNow`.
-    private static let isPassing = Locked(false)
-
-    static func show(_ bytes: [UInt8]) {
-        erase()
-        // A closed terminal must not crash the process while it still saves work.
-        try? FileHandle.standardOutput.write(contentsOf: Data(bytes))
-    }
-
-    /// Shows a line that gives way to whatever is shown next.
-    static func showForNow(_ line: String) {
-        show("\r\(line)\u{1b}[K")
-        isPassing.withLock { $0 = true }
-    }
-
-    /// Takes away the line of `showForNow`, if it is there.
-    static func erase() {
-        if isPassing.withLock({ exchange(&$0, with: false) }) { show("\r\u{1b}[K") }
-    }
-
-    static func show(_ text: String) { if !text.isEmpty { show(Array(text.utf8)) } }
-
-    /// Shows what a program says, unless it is held back.
-    static func showOutput(_ bytes: [UInt8]) {
-        let isHeld = held.withLock { held in
-            guard let count = held?.count else { return false }
-            if count < Defaults.pagedBytes { held? += bytes }
-            return true
-        }
-        if isHeld { return }
-        StandingLine.makeRoom(for: bytes)
-        show(bytes)
-    }
-
-    /// Holds back what programs show from now on.
-    static func hold() { held.withLock { $0 = $0 ?? [] } }
-
-    /// Ends that; nil if nothing was held back.
-    static func takeHeld() -> [UInt8]? {
-        held.withLock { held in
-            defer { held = nil }
-            return held
         }
     }
 }

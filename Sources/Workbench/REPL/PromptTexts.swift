@@ -34,6 +34,11 @@ struct PromptTexts: Sendable {
             "集群对这台机器来说太忙，它的时钟走得比你的慢；要恢复速度，请删除从不等待的 pod 或后台任务")
     }
 
+    var yesIsProgram: String {
+        choose(
+            "To answer a question, type `answer yes`. `yes` alone is a program that prints without end; if you repeat the line, it runs.",
+            "要回答问题，请输入 `answer yes`。单独的 `yes` 是一个不停输出的程序；再输入一次这一行，它就会运行。")
+    }
     var exitEndsCluster: String {
         choose(
             "this is the last shell, and this cluster is not kept; to end both, type exit again",

@@ -74,6 +74,12 @@ package struct Quiz {
         return AnswerKey(questions[current], in: view).joined(with: asked).judge(value)
     }
 
+    /// Whether `line` is short, and of the sort that the current question asks for.
+    package func mayBeAnswer(_ line: String) -> Bool {
+        guard let current, case .open(let key, _) = standings[current] else { return false }
+        return line.count <= 60 && key.judge(line) != .unclear
+    }
+
     /// Whether a prediction has been given, and waits for its step.
     package var hasPrediction: Bool {
         standings.contains { if case .predicted = $0 { true } else { false } }

@@ -226,7 +226,7 @@ extension Texts {
         optional          after a lab's end: its further steps, without points
         solution          what to type in the open step; it earns no points then
         skip              do the open step for me; it earns no points then
-        undo              take back the last command, cluster included; again, the one before
+        undo              take back the last command that changed something; again, the one before
         reset             back to the start of the step; reset lab: of the lab
         reset cluster     outside a lab: back to a fresh cluster
         progress          labs, steps and points; --for cka shows competencies
@@ -268,7 +268,7 @@ extension Texts {
         optional          实验结束后：开始不计分的选做步骤
         solution          显示当前步骤的参考解答；该步骤不再计分
         skip              代为完成当前步骤；该步骤不计分
-        undo              撤销上一条命令（包括集群状态）；可重复使用
+        undo              撤销上一条造成改动的命令（包括集群状态）；可重复使用
         reset             回到步骤开始；reset lab 回到实验开始
         reset cluster     在实验之外：回到全新的集群
         progress          实验，步骤和得分；--for cka 显示各项能力

@@ -270,10 +270,15 @@ package final class LabProgress: Sendable {
                 (scorecard.wasTyped ? [texts.typedYourself] : []) + counted.map(texts.countsAsHint)
                 + (isFruitless ? [texts.foundNoCause] : [])
             // After a set-up, it need not be the learner who has stopped the API server.
-            let reasons = (attempt.map { ErrorReader($0).reasons } ?? []).filter {
+            var reasons = (attempt.map { ErrorReader($0).reasons } ?? []).filter {
                 $0 != .unreachable
                     || scorecard.step?.setUp == nil && scorecard.step?.checker == nil
                         && scorecard.lab.prelude == nil && !scorecard.lab.isOnRealCluster
+            }
+            if case .unknownCommand = reasons.first, let line = command?.input.first?.trimmed,
+                state.value.quiz.mayBeAnswer(line)
+            {
+                reasons.append(.bareAnswer(line))
             }
             let news = settle(texts, in: view)
             return Self.advice(reasons, texts) + .of(TutorEvent.notes, notes)

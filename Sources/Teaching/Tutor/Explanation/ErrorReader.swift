@@ -53,6 +53,7 @@ struct ErrorReader {
         guard attempt.output.contains(where: { $0.hasSuffix("not found") }) else { return nil }
         let words = attempt.typed.input.first?.split(separator: " ").map(String.init) ?? []
         if words == ["?"] || words == ["？"] { return .questionMark }
+        if words.first == "$" || words.first?.hasPrefix("[root@") == true { return .pastedPrompt }
         guard words.first == "kubarium" else { return nil }
         return .insideKubarium(lab: words.count > 2 && words[1] == "run" ? words[2] : nil)
     }

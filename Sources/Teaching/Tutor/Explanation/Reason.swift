@@ -12,6 +12,10 @@ package enum Reason: Hashable, Sendable {
     case wordNotAlone(String)
     /// `?`, typed in the hope of help.
     case questionMark
+    /// An answer to the open question that was typed as a command.
+    case bareAnswer(String)
+    /// A command that was pasted with the prompt in front of it.
+    case pastedPrompt
     /// `kubarium`, typed at Kubarium's own prompt; `lab` is the lab that it was to open.
     case insideKubarium(lab: String?)
     /// A word such as `NAME`, copied from the pattern of a command.

@@ -19,6 +19,8 @@ extension Texts {
             "\(word) works only at the master's prompt: Ctrl-D leaves the container"
         case .wordNotAlone(let word):
             "here \(word) works only as a line of its own, without ; | > or $"
+        case .bareAnswer(let line): "if that is your answer to the question, type: answer \(line)"
+        case .pastedPrompt: "the line begins with a prompt; type only what follows the $"
         case .questionMark:
             "at the master's prompt, help lists what you can type; in a lab, try task and hint"
         case .insideKubarium(let lab?):
@@ -155,6 +157,8 @@ extension Texts {
         case .unknownCommand(let word, let near): "没有 \(word) 这个命令" + meant(near)
         case .wordOfHost(let word): "\(word) 只能在主节点的提示符下使用：按 Ctrl-D 离开容器"
         case .wordNotAlone(let word): "在这里，\(word) 必须单独成行，不能带 ; | > 或 $"
+        case .bareAnswer(let line): "如果这是你对问题的回答，请输入：answer \(line)"
+        case .pastedPrompt: "这一行以提示符开头；请只输入 $ 后面的内容"
         case .questionMark: "在主节点的提示符下，help 列出可用的命令；在实验里可以输入 task 和 hint"
         case .insideKubarium(let lab?): "你已经在 Kubarium 里了；要打开这个实验，请输入：lab \(lab)"
         case .insideKubarium(nil): "你已经在 Kubarium 里了：help 列出可用的命令，exit 回到你自己的 shell"

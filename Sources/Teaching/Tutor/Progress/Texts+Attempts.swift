@@ -157,6 +157,18 @@ extension Texts {
             "课程不会往你的工作目录里放文件；你修改或复制某个文件后，它才会出现在那里")
     }
 
+    /// `command` returns to the attempt.
+    func leftOpen(_ step: String, of lab: Lab, command: String) -> String {
+        pick(
+            "Step \(step) of lab \(lab.label) is not done yet. To go on with it, type `\(command)`.",
+            "实验 \(lab.label) 的步骤 \(step) 尚未完成。要继续，请输入 `\(command)`。")
+    }
+    /// The same for a learner who is outside Kubarium.
+    package func leftOpen(_ step: String, of lab: Lab, _ library: LabLibrary?) -> String {
+        leftOpen(
+            step, of: lab,
+            command: "kubarium run \(library?.argument(for: lab) ?? lab.name) --continue")
+    }
     package func teacherSees(_ earned: Int, in lab: Lab) -> String {
         let points = points(earned, of: lab.points)
         return pick("your teacher will see: \(points)", "老师将看到：\(points)")

@@ -69,7 +69,8 @@ extension LabSession {
         let isOpen = lab.name == progress.lab?.name
         if isOpen { save() }
         let reason = isOpen ? whyNoProof : nil
-        let lines = reason.map { [$0] } ?? (isOpen ? troubles : [])
+        let openStep = progress.step.map { [texts.stepOpen($0.name)] } ?? []
+        let lines = reason.map { [$0] } ?? (isOpen ? openStep + troubles : [])
         let seed = isOpen ? core.plan.seed : seed(for: lab)
         if isOpen, reason == nil, let file = ownFile(of: lab), kept.fileProblem == nil {
             return lines + [texts.handIn(file.path)]

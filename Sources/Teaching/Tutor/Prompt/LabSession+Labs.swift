@@ -24,11 +24,12 @@ extension LabSession {
         switchTo(lab, asks: !isForAll)
     }
 
-    /// Gives `lab` a cluster of its own. A task of an exam always goes on where it was.
+    /// Gives `lab` a cluster of its own. A task of an exam always goes on where it was, and so does a drill unless it `asks`.
     func switchTo(_ lab: Lab, asks: Bool = true) {
         let isOpen = lab.name == progress.lab?.name
+        let continuesDrill = lab.drill != nil && !asks
         let startsAgain = isOpen && !lab.isExam && progress.hasFailedSetUp
-        if isOpen, !startsAgain, progress.step != nil || lab.isExam {
+        if isOpen, !startsAgain, progress.step != nil || lab.isExam || continuesDrill {
             return remindOfTask()
         }
         save()
@@ -36,7 +37,8 @@ extension LabSession {
         let unfinished = lab.isExam ? attempts?.numbers.last : attempts?.unfinished
         // One click must not look as if it had thrown a finished lab away.
         let finished =
-            texts.isBesideLesson && asks && lab.drill == nil ? attempts?.numbers.last : nil
+            continuesDrill || texts.isBesideLesson && asks && lab.drill == nil
+            ? attempts?.numbers.last : nil
         // After a click in the course, no typed line names the lab.
         let question =
             (texts.isBesideLesson ? lab.name + ": " : "")
@@ -85,7 +87,7 @@ extension LabSession {
     /// Makes a new session in memory the open one. The learner's own cluster is set aside unless the
     /// new one `isOwn`. Returns false, and says why, if the cluster cannot be made.
     private func switchSession(to recording: SessionRecording, isOwn: Bool = false) -> Bool {
-        let previous = state
+        let (previous, reminder) = (state, openStepReminder(isQuitting: false))
         do { state = try makeState(for: recording) } catch {
             say(texts.cannotRebuild(error.description))
             return false
@@ -96,11 +98,27 @@ extension LabSession {
             dropped.append(previous.core.session)
         }
         replay(recording.entries, until: nil)
+        say(lines: reminder)
         return true
     }
 
+    /// Names the open step to a learner who leaves the lab, and may believe that the last command has finished it.
+    func openStepReminder(isQuitting: Bool) -> [String] {
+        guard isAtTerminal, !texts.isBesideLesson, state.attempt.number != nil,
+            let lab = progress.lab, lab.drill == nil, let step = progress.step?.name,
+            !progress.hasFailedSetUp
+        else { return [] }
+        let library = workbench.library
+        return [
+            isQuitting
+                ? texts.leftOpen(step, of: lab, library)
+                : texts.leftOpen(
+                    step, of: lab, command: "lab \(library?.argument(for: lab) ?? lab.name)")
+        ]
+    }
+
     /// The session that was set aside comes back when the lab's shell has ended.
-    func comeBack() {
+    package func comeBack() {
         guard let own = aside.take() else { return }
         dropped.append(session)
         state = own

@@ -345,7 +345,10 @@ package final class LabSession {
         else { return [] }
         let events = feed(.told, to: name)
         save()
-        if name.isEmpty, terminal.hasEnded { comeBack() }
+        if name.isEmpty, terminal.hasEnded {
+            say(lines: openStepReminder(isQuitting: aside == nil))
+            comeBack()
+        }
         return events
     }
 

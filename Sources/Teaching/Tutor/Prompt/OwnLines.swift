@@ -26,7 +26,7 @@ package enum OwnLines {
     }
 
     /// The same lines, those wider than `columns` broken between words; each part has the mark.
-    static func wrapped(_ text: String, to columns: Int) -> String {
+    package static func wrapped(_ text: String, to columns: Int) -> String {
         text.split(separator: "\n", omittingEmptySubsequences: false).flatMap { line in
             guard line.hasPrefix(mark), TextWidth.columns(line) > columns, !hasCommand(line),
                 !line.hasPrefix(mark + PlainMarkdown.indent)

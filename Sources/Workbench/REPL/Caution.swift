@@ -1,0 +1,38 @@
+import Cluster
+import Labs
+import Session
+import Tutor
+
+/// Why the prompt holds back an input that is probably a mistake. If the learner repeats the input, it runs.
+enum Caution {
+    /// `exit` would end a cluster of several control-plane nodes, which nothing keeps.
+    /// People go from machine to machine there, and easily leave one shell too many.
+    case endsCluster
+    /// `yes` is probably meant for a lab's question. The program would push the whole lab out of the terminal's scrollback.
+    case floodsScreen
+
+    init?(_ input: LineEditor.Input, at terminal: SessionTerminal, in labSession: LabSession) {
+        let line = if case .line(let line) = input { line } else { "" }
+        if let lab = labSession.progress.lab {
+            guard !lab.questions.isEmpty, terminal.reader != .program, terminal.prompt != "> ",
+                line.contains(/^\s*yes(?:\s[^|>]*)?$/)
+            else { return nil }
+            self = .floodsScreen
+        } else {
+            let isExit =
+                input == .endOfFile
+                || line.contains(/(?:^|[;&|])\s*(?:exit|quit|logout)(?:\s+\d+)?\s*;?\s*$/)
+            guard isExit, terminal.name.isEmpty, terminal.isInLoginShell,
+                labSession.session.cluster.topology.isStacked
+            else { return nil }
+            self = .endsCluster
+        }
+    }
+
+    func sentence(_ texts: PromptTexts) -> String {
+        switch self {
+        case .endsCluster: texts.exitEndsCluster
+        case .floodsScreen: texts.yesIsProgram
+        }
+    }
+}

@@ -1,0 +1,61 @@
+import Editors
+import Foundation
+import Session
+import Tutor
+
+/// The learner's own screen.
+enum Screen {
+    /// What programs have shown since `hold`, for the pager.
+    private static let held = Locked<[UInt8]?>(nil)
+
+    /// Whether the cursor's line is one of `showForNow`.
+    private static let isPassing = Locked(false)
+
+    static func show(_ bytes: [UInt8]) {
+        erase()
+        // A closed terminal must not crash the process while it still saves work.
+        try? FileHandle.standardOutput.write(contentsOf: Data(bytes))
+    }
+
+    /// Shows a line that gives way to whatever is shown next.
+    static func showForNow(_ line: String) {
+        show("\r\(line)\u{1b}[K")
+        isPassing.withLock { $0 = true }
+    }
+
+    /// Takes away the line of `showForNow`, if it is there.
+    static func erase() {
+        if isPassing.withLock({ exchange(&$0, with: false) }) { show("\r\u{1b}[K") }
+    }
+
+    static func show(_ text: String) { if !text.isEmpty { show(Array(text.utf8)) } }
+
+    /// Shows a sentence of Kubarium's own.
+    static func say(_ sentence: String, _ appearance: Appearance = Appearance()) {
+        let lines = OwnLines.wrapped(OwnLines.marked([sentence]), to: ScreenSize.current.columns)
+        show(appearance.paint(lines))
+    }
+
+    /// Shows what a program says, unless it is held back.
+    static func showOutput(_ bytes: [UInt8]) {
+        let isHeld = held.withLock { held in
+            guard let count = held?.count else { return false }
+            if count < Defaults.pagedBytes { held? += bytes }
+            return true
+        }
+        if isHeld { return }
+        StandingLine.makeRoom(for: bytes)
+        show(bytes)
+    }
+
+    /// Holds back what programs show from now on.
+    static func hold() { held.withLock { $0 = $0 ?? [] } }
+
+    /// Ends that; nil if nothing was held back.
+    static func takeHeld() -> [UInt8]? {
+        held.withLock { held in
+            defer { held = nil }
+            return held
+        }
+    }
+}

@@ -1,0 +1,96 @@
+"""A learner who is about to lose points is told so, and told what to type."""
+
+import shlex
+
+from prompt import KUBARIUM, InFolder
+
+PROMPT = r"\]\$ "
+TEA, MILK = "kubectl create configmap tea", "kubectl create configmap milk"
+LAB = """title: Tea
+format: 4
+seed: 3
+points: 2
+
+Text.
+
+```question kept
+ask: Is a ConfigMap stored?
+answer: yes
+because: It is an object.
+```
+
+```step tea
+do: Create tea.
+goal: configmap/tea is there
+name: Create tea
+```
+
+```step milk
+do: Create milk.
+goal: configmap/milk is there
+name: Create milk
+```
+"""
+
+
+class UnfinishedTests(InFolder):
+    needs_kubectl = False
+
+    def setUp(self):
+        super().setUp()
+        (self.folder / "transcripts").mkdir()
+        for name in ["03-tea", "04-tea"]:
+            (self.folder / "labs" / name).mkdir(parents=True)
+            (self.folder / "labs" / name / "lab.md").write_text(LAB)
+            (self.folder / f"transcripts/{name}.txt").touch()
+        self.variables["KUBARIUM_HOME"] = str(self.folder)
+
+    def screen(self, lines, *words):
+        """What `script` records of a session in which the lines and `exit` are typed."""
+        prompt = self.prompt("-qf", "copy", "-c", shlex.join([KUBARIUM, *words]), program="script")
+        prompt.expect(PROMPT)
+        for line in lines:
+            prompt.type(line)
+        prompt.leave()
+        return (self.folder / "copy").read_bytes().decode()
+
+    def verified(self, copy, code):
+        return self.run_program(KUBARIUM, "verify", "3", "-", typed=copy, code=code)
+
+    def test_an_answer_without_its_word_gets_advice_and_costs_nothing(self):
+        copy = self.screen(["yes", "no", "yes | head -1", "yes it is", "answer yes", TEA, MILK], "run", "3")
+        self.assertEqual(copy.count("type `answer yes`"), 2)
+        self.assertIn("type: answer no", copy)
+        self.assertNotIn("not done yet", copy)
+        self.assertIn("passed (2 points", self.verified(copy, 0))
+
+    def test_yes_runs_if_it_is_typed_twice(self):
+        prompt = self.prompt("run", "3")
+        prompt.expect(PROMPT)
+        self.assertNotIn("y\ny\n", prompt.type("yes"))
+        prompt.type("yes", until="y\ny\n")
+
+    def test_a_pasted_prompt_gets_advice(self):
+        for start in ["$", "[root@server4-master ~]$"]:
+            self.assertIn("begins with a prompt", self.run_program(KUBARIUM, typed=f"{start} ls\n", code=127))
+
+    def test_exit_submit_and_verify_name_the_open_step(self):
+        advice = "Step milk of lab 3 is not done yet. To go on with it, type `kubarium run 3 --continue`."
+        copy = self.screen([TEA, "submit"], "run", "3")
+        self.assertIn("step milk is not done yet", copy)
+        self.assertIn(advice, copy)
+        self.assertIn(advice, self.run_program(KUBARIUM, "submit", "3"))
+        self.assertRegex(self.verified(copy, 1), "(?s)milk.*earn 1/2 points")
+
+    def test_a_change_of_lab_names_the_open_step(self):
+        copy = self.screen(["lab 3", TEA, "lab 4", "ls", "exit"])
+        self.assertIn("Step milk of lab 3 is not done yet. To go on with it, type `lab 3`.", copy)
+        self.assertIn("Step tea of lab 4 is not done yet. To go on with it, type `lab 4`.", copy)
+
+    def test_the_copy_of_a_continued_lab_needs_its_first_window(self):
+        first, second = self.screen([TEA], "run", "3"), self.screen([MILK], "run", "3", "--continue")
+        self.assertIn("passed (2 points", self.verified(first + second, 0))
+        self.assertIn("lacks the part in which step tea was done", self.verified(second, 1))
+        (self.folder / "work").mkdir()
+        (self.folder / "work/03-ann.txt").write_text(second)
+        self.assertIn("lacks the part", self.run_program(KUBARIUM, "grade", "work", "--format", "csv", code=None))
