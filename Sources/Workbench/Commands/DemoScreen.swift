@@ -32,6 +32,8 @@ final class ScrollingScreen: DemoScreen {
     private let canErase: Bool
     private var terminal = ""
     private var isAtLineStart = true
+    /// Whether the screen says that the demonstration pauses or waits.
+    private var hasMark = false
     private let output: (String) -> Void
     /// How wide the window is.
     private let columns: () -> Int
@@ -64,15 +66,17 @@ final class ScrollingScreen: DemoScreen {
         }
     }
 
-    func showPause(_ isPaused: Bool) {
+    func showPause(_ isPaused: Bool) { show(mark: isPaused ? texts.demoPaused : nil) }
+
+    func showWait() { show(mark: texts.demoWaits) }
+
+    /// Replaces the mark, which gives way to the next output.
+    private func show(mark new: String?) {
         guard canErase else { return }
-        put(isPaused ? mark(texts.demoPaused) : "\u{1b}8\u{1b}[K")
+        if hasMark { output("\u{1b}8\u{1b}[J") }
+        hasMark = new != nil
+        if let new { output("\u{1b}7 \u{1b}[7m \(new) \u{1b}[0m") }
     }
-
-    func showWait() { if canErase { put(mark(texts.demoWaits)) } }
-
-    /// Text that is taken away again.
-    private func mark(_ text: String) -> String { "\u{1b}7 \u{1b}[7m \(text) \u{1b}[0m" }
 
     func clear() {
         if canErase { put("\u{1b}[2J\u{1b}[H") }
@@ -80,13 +84,17 @@ final class ScrollingScreen: DemoScreen {
         say(texts.demoBack, near: "")
     }
 
-    func suspend() { if !isAtLineStart { put("\n") } }
+    func suspend() {
+        show(mark: nil)
+        if !isAtLineStart { put("\n") }
+    }
     func resume() {}
     func refresh() {}
 
     private func put(_ text: String) {
         guard let last = text.last else { return }
         isAtLineStart = last == "\n"
+        show(mark: nil)
         output(text)
     }
 }

@@ -64,6 +64,8 @@ extension LabSession {
         show(on: PromptLoop.printer(appearance))
         _ = PromptLoop(self, appearance: appearance, givesBack: true, page: page).run()
         show(on: { _ in })
+        // The teacher may have opened a lab, which has another cluster than the script.
+        comeBack()
         session.control.pace = .instant
     }
 }
