@@ -42,6 +42,8 @@ struct SettingsTests {
         #expect(read.int("maxPods") == 5 && read.text("clusterDomain") == "a")
         #expect(unknown == ["authorization.mod", "maxPod"])
         #expect(throws: SettingError.self) { try read.add(file: ["maxPods": "many"]) }
+        #expect(throws: SettingError.self) { try read.add(file: ["logging": "verbosity:4"]) }
+        #expect(try read.add(file: ["logging": .null]).isEmpty)
     }
 
     @Test("a setting that does not act is announced once, unless its value is what Kubarium does")

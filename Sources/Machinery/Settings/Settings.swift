@@ -121,14 +121,16 @@ package struct Settings: Sendable {
         for name in object.object?.names ?? [] {
             let (path, value) = (prefix + name, object[name] ?? .null)
             if path == "apiVersion" || path == "kind" { continue }
+            var wrongType: SettingError {
+                SettingError("\(path) cannot be \(JSONWriter.text(value))")
+            }
             if let field = table[path], !field.isFlag {
                 // kubeadm writes these for what it leaves to the program.
                 if [.null, "", "0s", [:], []].contains(value) { continue }
-                guard field.kind.fits(value) else {
-                    throw SettingError("\(path) cannot be \(JSONWriter.text(value))")
-                }
+                guard field.kind.fits(value) else { throw wrongType }
                 values[path] = value
             } else if table.hasFields(below: path) {
+                guard value.object != nil || value == .null else { throw wrongType }
                 unknown += try add(value, below: path + ".")
             } else {
                 unknown.append(path)
