@@ -16,7 +16,15 @@ package struct KubectlProgram: Program {
     package init(cluster: Cluster) { self.cluster = cluster }
 
     package func run(_ process: Process) async -> Int32 {
-        let environment = Self.environment(cluster, process, variables: process.variables)
+        var environment = Self.environment(cluster, process, variables: process.variables)
+        // kubectl cannot wait for a file, so `-f /dev/stdin` is read before it starts.
+        let values = process.arguments.prefix { $0 != "--" }.flatMap { $0.parts(between: "=") }
+        if !environment.isOfRelease3, let path = values.first(where: Process.inputPaths.contains),
+            let bytes = try? await process.readFileOrInput(path)
+        {
+            if Task.isCancelled { return 130 }
+            environment.files = MachineFiles(files: process.files, input: (path, bytes))
+        }
         return await KubectlCommand.run(Array(process.arguments.dropFirst()), in: environment)
     }
 
@@ -134,8 +142,11 @@ private struct BearerTransport: APITransport {
 /// A machine's files as kubectl wants them.
 private struct MachineFiles: KubectlFiles {
     let files: FileSystem
+    /// Standard input, if an argument names it as a file.
+    var input: (path: String, bytes: [UInt8])?
 
     func read(_ path: String) throws(KubectlFileError) -> [UInt8] {
+        if let input, input.path == path { return input.bytes }
         do { return try files.read(path) } catch { throw Self.error(error) }
     }
 
@@ -171,7 +182,7 @@ private struct MachineFiles: KubectlFiles {
         do { return try files.list(path) } catch { throw Self.error(error) }
     }
 
-    func exists(_ path: String) -> Bool { files.exists(path) }
+    func exists(_ path: String) -> Bool { path == input?.path || files.exists(path) }
 
     func isDirectory(_ path: String) -> Bool { files.isDirectory(path) }
 

@@ -1,4 +1,4 @@
-import Machine
+package import Machine
 import Simulation
 
 /// The open files of a command, by number.
@@ -140,7 +140,7 @@ extension ByteSource {
 }
 
 extension Process {
-    private static let inputPaths = ["/dev/stdin", "/proc/self/fd/0"]
+    package static let inputPaths = ["/dev/stdin", "/proc/self/fd/0"]
 
     /// Opens a file for reading, from its start.
     func openForReading(_ path: String) throws(FileError) -> any ByteSource {
@@ -166,7 +166,7 @@ extension Process {
     }
 
     /// The same for a path that may also be `/dev/stdin`. An interrupted read gives nothing.
-    func readFileOrInput(_ path: String) async throws(FileError) -> [UInt8] {
+    package func readFileOrInput(_ path: String) async throws(FileError) -> [UInt8] {
         guard Self.inputPaths.contains(resolve(path)) else { return try readFile(path) }
         let all: [UInt8]?
         do { all = try await input.allThatFits() } catch { return [] }
