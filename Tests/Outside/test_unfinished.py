@@ -58,9 +58,10 @@ class UnfinishedTests(InFolder):
         return self.run_program(KUBARIUM, "verify", "3", "-", typed=copy, code=code)
 
     def test_an_answer_without_its_word_gets_advice_and_costs_nothing(self):
-        copy = self.screen(["yes", "no", "yes | head -1", "yes it is", "answer yes", TEA, MILK], "run", "3")
+        copy = self.screen(["yes", "no", "no)", "yes | head -1", "yes it is", "answer yes", TEA, MILK], "run", "3")
         self.assertEqual(copy.count("type `answer yes`"), 2)
         self.assertIn("type: answer no", copy)
+        self.assertIn("type: answer no)", copy)
         self.assertNotIn("not done yet", copy)
         self.assertIn("passed (2 points", self.verified(copy, 0))
 
@@ -81,6 +82,13 @@ class UnfinishedTests(InFolder):
         self.assertIn(advice, copy)
         self.assertIn(advice, self.run_program(KUBARIUM, "submit", "3"))
         self.assertRegex(self.verified(copy, 1), "(?s)milk.*earn 1/2 points")
+
+    def test_submit_names_an_open_first_step(self):
+        self.screen(["touch a"], "run", "3")
+        self.assertIn("Step tea of lab 3 is not done yet", self.run_program(KUBARIUM, "submit", "3", code=1))
+
+    def test_verify_says_nothing_about_the_cluster_after_the_last_stamp(self):
+        self.assertNotIn("found:", self.verified(self.screen([TEA], "run", "3"), 1))
 
     def test_a_change_of_lab_names_the_open_step(self):
         copy = self.screen(["lab 3", TEA, "lab 4", "ls", "exit"])

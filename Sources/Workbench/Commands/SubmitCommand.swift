@@ -136,9 +136,17 @@ struct SubmitCommand: ParsableCommand {
         let attempts = store.attempts(at: found)
         let seeds = attempts.seeds(of: found)
         let judge = FileJudge.ofProofs(library, texts)
+        /// How to continue an attempt that has finished at least so many steps.
+        func wayOn(from steps: Int) -> [String] {
+            guard found.drill == nil,
+                let done = attempts.unfinished.flatMap(attempts.summary)?.steps,
+                done >= steps, let step = found.step(at: done)
+            else { return [] }
+            return [texts.leftOpen(step.name, of: found, library)]
+        }
         guard let chosen = seed ?? seeds.first else {
-            throw Failure(
-                texts.noProofYet(lab, doneSteps: store.book.doneSteps(of: found)), code: 1)
+            let none = texts.noProofYet(lab, doneSteps: store.book.doneSteps(of: found))
+            throw Failure(([none] + wayOn(from: 0)).joined(separator: "\n"), code: 1)
         }
         try output.checkPlace()
         guard var (best, loss) = attempts.best(of: found, seed: chosen, judge: judge) else {
@@ -162,12 +170,7 @@ struct SubmitCommand: ParsableCommand {
             }
         }
         notes.append(texts.teacherSees(best.points, in: found))
-        if best.points < found.points, found.drill == nil,
-            let done = attempts.unfinished.flatMap(attempts.summary)?.steps, done >= best.steps,
-            let step = found.step(at: done)
-        {
-            notes.append(texts.leftOpen(step.name, of: found, library))
-        }
+        if best.points < found.points { notes += wayOn(from: best.steps) }
         if let loss { notes.append(texts.lost(loss)) }
         if case let files = best.files, !files.isEmpty { notes.append(texts.holdsFiles(files)) }
         notes += conditions(of: best, in: store, library)

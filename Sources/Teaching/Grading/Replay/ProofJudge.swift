@@ -92,7 +92,9 @@ package struct ProofJudge {
         if let finding = refusal(of: work, in: lab) { return refused(finding) }
         let (core, departure) = try work.replay(in: lab, workbench, fresh: fresh)
         guard let departure else {
-            var judgement = replayed(core, of: lab, at: work.end)
+            // The replay of a screen ends at its last stamp, before any work at the open step.
+            let isWhole = if case .screen = work.source { false } else { true }
+            var judgement = replayed(core, of: lab, namesOpenGoal: isWhole, at: work.end)
             let carried = judgement.verdict.receipts.filter {
                 $0.carriedFrom != nil && $0.earned > 0
             }
@@ -211,12 +213,12 @@ package struct ProofJudge {
     /// The steps that `core` has done in `lab`, without the `refused` ones. The file ends at `line`.
     private func replayed(
         _ core: TutorCore, of lab: Lab, refusing refused: [(index: Int, goal: String)] = [],
-        at line: Int
+        namesOpenGoal: Bool = true, at line: Int
     ) -> Judgement {
         let (progress, receipts) = (core.progress, core.progress.receipts(of: lab))
         let isOpen = progress.lab?.name == lab.name
         var goals = Dictionary(refused.map { (lab.steps[$0].name, $1) }) { first, _ in first }
-        if goals.isEmpty, isOpen, lab.format > 1, let step = progress.step,
+        if namesOpenGoal, goals.isEmpty, isOpen, lab.format > 1, let step = progress.step,
             !receipts.contains(where: { $0.step == step.name })
         {
             goals[step.name] = progress.firstGap(texts, in: SessionConsole(core.session))

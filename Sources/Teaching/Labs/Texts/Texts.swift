@@ -72,7 +72,9 @@ package struct Texts: Sendable {
             "；如果屏幕上确实是这样，请提交 `kubarium submit \(lab.label)` 生成的文件")
     }
     package var stampLacksLine: String {
-        pick("a typed line that this stamp names is missing above it", "这个 stamp 所记录的一行输入在它上方找不到")
+        pick(
+            "a typed line that this stamp names is missing above it (the copy needs all windows of the lab, the oldest first)",
+            "这个 stamp 所记录的一行输入在它上方找不到（副本需要包含该实验的所有窗口，最早的在前）")
     }
     package var noCommands: String {
         pick("there is no command in this text", "文本中没有任何命令")

@@ -275,7 +275,11 @@ package final class LabProgress: Sendable {
                     || scorecard.step?.setUp == nil && scorecard.step?.checker == nil
                         && scorecard.lab.prelude == nil && !scorecard.lab.isOnRealCluster
             }
-            if case .unknownCommand = reasons.first, let line = command?.input.first?.trimmed,
+            let isNoCommand =
+                if case .unknownCommand = reasons.first { true } else {
+                    result.exitCode == 2 && programs.isEmpty
+                }
+            if isNoCommand, let line = command?.input.first?.trimmed,
                 state.value.quiz.mayBeAnswer(line)
             {
                 reasons.append(.bareAnswer(line))
