@@ -51,11 +51,11 @@ test:
 
 test-long:
 	@Scripts/setup.sh $(BROWSER_PACKAGES)
-	@Scripts/test.sh --tier long $(ARGS)
+	@Scripts/test.sh --tier long --seconds 1800 $(ARGS)
 
 test-all:
 	@Scripts/setup.sh $(BROWSER_PACKAGES)
-	@Scripts/test.sh --tier all $(ARGS)
+	@Scripts/test.sh --tier all --seconds 1800 $(ARGS)
 
 browser-test:
 	@Scripts/setup.sh $(BROWSER_PACKAGES)
