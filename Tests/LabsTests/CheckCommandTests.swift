@@ -25,22 +25,45 @@ struct CheckCommandTests {
         try await onOwnThread { try body(folder) }
     }
 
-    /// Plays the routes of `lab` that `choose` takes from the list of all.
-    private func play(_ lab: String, _ choose: ([String]) -> ArraySlice<String>) async throws {
-        let text = try String(contentsOfFile: Self.routes(of: lab), encoding: .utf8)
-        let routes = choose(Array(("\n" + text).components(separatedBy: "\n== ").dropFirst()))
-        try await with(["\(lab).txt": routes.map { "== \($0)\n" }.joined()]) { folder in
+    /// Routes of one lab that one test case plays, each without the `== ` before its name.
+    struct Batch: CustomTestStringConvertible {
+        let lab: String
+        let routes: ArraySlice<String>
+
+        var testDescription: String { "\(lab), \(routes.startIndex + 1) to \(routes.endIndex)" }
+    }
+
+    private static func texts(ofRoutesOf lab: String) throws -> [String] {
+        let text = try String(contentsOfFile: routes(of: lab), encoding: .utf8)
+        return Array(("\n" + text).components(separatedBy: "\n== ").dropFirst())
+    }
+
+    /// A test case has a time limit, so its work must not grow with the number of a lab's routes.
+    static func batchesAfterFirstRoute(of lab: String) throws -> [Batch] {
+        let routes = try texts(ofRoutesOf: lab)
+        let size = 16
+        return stride(from: 1, to: routes.count, by: size).map {
+            Batch(lab: lab, routes: routes[$0...].prefix(size))
+        }
+    }
+
+    private func play(_ batch: Batch) async throws {
+        try await with(["\(batch.lab).txt": batch.routes.map { "== \($0)\n" }.joined()]) { folder in
             let (output, code) = try Self.check([folder])
             #expect(code == 0, "\(output)")
-            #expect(output.contains(": passed (\(routes.count) route"), "\(output)")
+            #expect(output.contains(": passed (\(batch.routes.count) route"), "\(output)")
         }
     }
 
     @Test("the first route of each lab ends with the lab done", arguments: RealLab.chosen)
-    func firstRoute(_ lab: String) async throws { try await play(lab) { $0.prefix(1) } }
+    func firstRoute(_ lab: String) async throws {
+        try await play(Batch(lab: lab, routes: Self.texts(ofRoutesOf: lab).prefix(1)))
+    }
 
-    @Test("the other routes of each lab end with the lab done", arguments: RealLab.chosen)
-    func otherRoutes(_ lab: String) async throws { try await play(lab) { $0.dropFirst() } }
+    @Test(
+        "the other routes of each lab end with the lab done",
+        arguments: try RealLab.chosen.flatMap(batchesAfterFirstRoute))
+    func otherRoutes(_ batch: Batch) async throws { try await play(batch) }
 
     @Test(
         "prompt, proof and screen agree on routes in other spellings, widths and paces",
