@@ -9,7 +9,10 @@ class RareSeedTests(InFolder):
         shown = self.kubarium("lint", "--faults", "no-configuration", "--drills", 2, "--from", 13)
         self.assertIn("2 drills: good", shown)
 
-    def test_a_manifest_that_is_edited_just_before_check_is_judged(self):
-        # At this seed, lint tries the false solution that points every API server at one member of etcd.
-        shown = self.kubarium("lint", "--tasks", "replace-a-node", "--drills", 1, "--from", 282)
-        self.assertIn("1 drill: good", shown)
+    def test_harm_that_is_done_just_before_check_is_judged(self):
+        # Each task has a false solution that ends by changing a static pod or by stopping a kubelet.
+        seeds = {"replace-a-node": 282, "renew-in-time": 1, "upgrade-a-worker": 1, "first-cluster": 1}
+        for task, seed in seeds.items():
+            with self.subTest(task):
+                shown = self.kubarium("lint", "--tasks", task, "--drills", 1, "--from", seed, "--thorough")
+                self.assertIn("1 drill: good", shown)
