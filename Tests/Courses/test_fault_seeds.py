@@ -9,6 +9,16 @@ class RareSeedTests(InFolder):
         shown = self.kubarium("lint", "--faults", "no-configuration", "--drills", 2, "--from", 13)
         self.assertIn("2 drills: good", shown)
 
+    def test_a_pod_that_soon_ends_leaves_no_room_on_a_full_node(self):
+        # The second drill creates the harmless pod import-2019 just before it plants the fault.
+        shown = self.kubarium("lint", "--faults", "max-pods", "--drills", 2, "--from", 181)
+        self.assertIn("2 drills: good", shown)
+
+    def test_lint_allows_for_a_memory_limit_that_comes_from_a_limit_range(self):
+        # At this seed, lint tries the shop's lazy repair that removes the limits.
+        shown = self.kubarium("lint", "--faults", "limit-range", "--drills", 1, "--from", 7)
+        self.assertIn("1 drill: good", shown)
+
     def test_harm_that_is_done_just_before_check_is_judged(self):
         # Each task has a false solution that ends by changing a static pod or by stopping a kubelet.
         seeds = {"replace-a-node": 282, "renew-in-time": 1, "upgrade-a-worker": 1, "first-cluster": 1}
