@@ -16,7 +16,7 @@ class RareSeedTests(InFolder):
 
     def test_lint_allows_for_a_memory_limit_that_comes_from_a_limit_range(self):
         # At this seed, lint tries the shop's lazy repair that removes the limits.
-        shown = self.kubarium("lint", "--faults", "limit-range", "--drills", 1, "--from", 7)
+        shown = self.kubarium("lint", "--faults", "limit-range", "--drills", 1, "--from", 6)
         self.assertIn("1 drill: good", shown)
 
     def test_harm_that_is_done_just_before_check_is_judged(self):
