@@ -26,7 +26,7 @@ struct StringBytesTests {
             for names in [Self.texts, Self.texts.map(Self.stored)] {
                 let expected = names.firstIndex { $0.utf8.elementsEqual(left.utf8) }
                 for name in [left, Self.stored(left)] {
-                    #expect(name.firstPosition(in: names.indices) { names[$0] } == expected)
+                    #expect(name.position(in: names.indices) { names[$0] } == expected)
                 }
             }
             #expect(left.byteHash == Self.stored(left).byteHash)

@@ -2,8 +2,13 @@
 /// which is slower and is not what Go and Linux do.
 extension String {
     /// Unlike `==`, this tells `é` from `e` with a combining accent.
-    @inlinable package func hasSameBytes(as other: String) -> Bool {
-        utf8.count == other.utf8.count && withBytes { own in other.withBytes(own.isEqual(to:)) }
+    @inline(__always) @inlinable package func hasSameBytes(as other: String) -> Bool {
+        // A copy of a string is identical to it, and so are nearly all equal strings of a few bytes.
+        _isIdentical(to: other) || utf8.count == other.utf8.count && isEqual(toEquallyLong: other)
+    }
+
+    @inline(never) @usableFromInline func isEqual(toEquallyLong other: String) -> Bool {
+        withBytes { own in other.withBytes(own.isEqual(to:)) }
     }
 
     /// As `<` in Go.
@@ -11,9 +16,10 @@ extension String {
         withBytes { own in other.withBytes(own.precedes) }
     }
 
-    /// The first of the positions `range` for which `name` returns these bytes.
-    @inlinable package func firstPosition(in range: Range<Int>, of name: (Int) -> String) -> Int? {
-        withBytes { own in
+    /// The position in `range` for which `name` returns these bytes. The names must differ.
+    @inlinable package func position(in range: Range<Int>, of name: (Int) -> String) -> Int? {
+        for position in range where name(position)._isIdentical(to: self) { return position }
+        return withBytes { own in
             // The length rules out most names, and is known without a look at their bytes.
             for position in range where name(position).utf8.count == own.count {
                 if name(position).withBytes(own.isEqual(to:)) { return position }

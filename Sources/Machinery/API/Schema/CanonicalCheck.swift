@@ -18,10 +18,12 @@ struct CanonicalCheck {
         for index in object.indices {
             guard let position = form.schema.position(of: object.members[index].name, from: cursor)
             else { return false }
-            let before = known?.member(form.fields[position].name, near: index)
-            guard isCanonical(object.members[index].value, form.fields[position], like: before)
-            else { return false }
-            if form.fields[position].zero.isWritten { written += 1 }
+            let field = form.fields[position]
+            let before = known?.member(field.name, near: index)
+            guard isCanonical(object.members[index].value, field, like: before) else {
+                return false
+            }
+            if field.zero.isWritten { written += 1 }
             cursor = position + 1
         }
         return !fillsZeros || written == form.schema.alwaysWritten.count
@@ -44,7 +46,9 @@ struct CanonicalCheck {
         case .int(let number) where !mayBeZero && number == 0: return false
         case .array(let items) where field.zero != .kept && items.isEmpty: return false
         case .object(let object) where !mayBeZero && object.isEmpty: return false
-        default: return isCanonical(value, field.type, like: known)
+        default:
+            if let known, value.isIdentical(to: known) { return true }
+            return isCanonical(value, field.type, like: known)
         }
     }
 

@@ -41,7 +41,7 @@ package final class TypeSchema: Sendable {
     /// The same among the fields from `start` on; faster where it is one of the next.
     func position(of name: String, from start: Int) -> Int? {
         names.withUnsafeBufferPointer { names in
-            name.firstPosition(in: start..<names.count) { names[$0] }
+            name.position(in: start..<names.count) { names[$0] }
         }
     }
 }

@@ -96,7 +96,7 @@ package struct Object: Sendable {
         if isSorted { return bisected(name) }
         // By position, which retains no member.
         return members.withUnsafeBufferPointer { members in
-            name.firstPosition(in: members.indices) { members[$0].name }
+            name.position(in: members.indices) { members[$0].name }
         }
     }
 

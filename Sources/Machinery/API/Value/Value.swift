@@ -41,27 +41,36 @@ extension Value {
     package var array: [Value]? { if case .array(let items) = self { items } else { nil } }
     package var object: Object? { if case .object(let object) = self { object } else { nil } }
     /// Whether both are one scalar, byte by byte, or one list or object in memory; never for fractions.
-    package func isIdentical(to other: Value) -> Bool {
-        switch (self, other) {
-        case (.null, .null): true
-        case (.bool(let left), .bool(let right)): left == right
-        case (.int(let left), .int(let right)): left == right
-        case (.string(let left), .string(let right)): left.hasSameBytes(as: right)
-        case (.array(let left), .array(let right)): left.sharesStorage(with: right)
-        case (.object(let left), .object(let right)): left.sharesMembers(with: right)
-        default: false
+    @inline(__always) package func isIdentical(to other: Value) -> Bool {
+        // A switch over both values at once would copy them.
+        switch self {
+        case .null: other.isNull
+        case .bool(let left): if case .bool(let right) = other { left == right } else { false }
+        case .int(let left): if case .int(let right) = other { left == right } else { false }
+        case .double: false
+        case .string(let left):
+            if case .string(let right) = other { left.hasSameBytes(as: right) } else { false }
+        case .array(let left):
+            if case .array(let right) = other { left.sharesStorage(with: right) } else { false }
+        case .object(let left):
+            if case .object(let right) = other { left.sharesMembers(with: right) } else { false }
         }
     }
 
     /// Strings are equal if their bytes are, as in Go.
-    package static func == (left: Value, right: Value) -> Bool {
-        switch (left, right) {
+    @inline(__always) package static func == (left: Value, right: Value) -> Bool {
+        left.isIdentical(to: right) || left.hasEqualParts(as: right)
+    }
+
+    /// Compares what `isIdentical` does not: fractions, items and members.
+    @inline(never)
+    private func hasEqualParts(as other: Value) -> Bool {
+        switch (self, other) {
         case (.double(let left), .double(let right)): left == right
         case (.object(let left), .object(let right)): left == right
         case (.array(let left), .array(let right)):
-            left.sharesStorage(with: right)
-                || left.count == right.count && left.indices.allSatisfy { left[$0] == right[$0] }
-        default: left.isIdentical(to: right)
+            left.count == right.count && left.indices.allSatisfy { left[$0] == right[$0] }
+        default: false
         }
     }
 

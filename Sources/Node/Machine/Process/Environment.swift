@@ -47,7 +47,7 @@ package struct Environment: Hashable, Sendable {
 
     private func position(of name: String) -> Int? {
         guard positions.isEmpty else { return positions[name] }
-        return name.firstPosition(in: entries.indices) { entries[$0].name }
+        return name.position(in: entries.indices) { entries[$0].name }
     }
 
     package static func == (left: Environment, right: Environment) -> Bool {
