@@ -212,4 +212,22 @@ struct SimulationTests {
         _ = one.random("other").uuid()
         #expect(one.random("names").nameSuffix() == two.random("names").nameSuffix())
     }
+
+    @Test("a wait with a time limit tells a wake-up, the limit and a cancellation apart")
+    func limitedWait() throws {
+        let simulation = Simulation(seed: 1)
+        let queue = WaitQueue(simulation)
+        let outcomes = try simulation.run { () async throws -> [Bool?] in
+            let waits = [1, 10, 10].map { seconds in
+                simulation.spawn("wait", returning: Bool?.self) {
+                    try? await queue.wait(for: .seconds(seconds))
+                }
+            }
+            try await simulation.sleep(for: .seconds(5))
+            waits[1].cancel()
+            queue.wakeAll()
+            return [await waits[0].value, await waits[1].value, await waits[2].value]
+        }
+        #expect(outcomes == [false, nil, true])
+    }
 }

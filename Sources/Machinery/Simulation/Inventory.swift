@@ -80,7 +80,7 @@ final class Inventory: Sendable {
     func add(_ box: any Resettable) {
         boxes.withLock { boxes in
             if boxes.all.count >= boxes.limit {
-                boxes.all = boxes.all.filter { $0.box != nil }
+                boxes.all.removeAll { $0.box == nil }
                 boxes.limit = max(Defaults.boxesBeforeSweep, 2 * boxes.all.count)
             }
             boxes.all.append(WeakBox(box: box))

@@ -35,24 +35,23 @@ package final class Routine: Sendable {
     /// The record of one turn, which stands for the skipped turns after it.
     package final class Turn: Sendable {
         package let kind: Kind
-        fileprivate let effects: Confined<[@Sendable (Skipped) -> Void]>
-        fileprivate let expiry: Confined<SimulatedInstant>
+        fileprivate let record:
+            Confined<(effects: [@Sendable (Skipped) -> Void], expiry: SimulatedInstant)>
         private let start: SimulatedInstant
 
         fileprivate init(_ simulation: Simulation, _ kind: Kind) {
             (self.kind, start) = (kind, simulation.now)
-            effects = Confined(simulation, [])
-            expiry = Confined(simulation, .distantFuture)
+            record = Confined(simulation, ([], .distantFuture))
         }
 
         /// Records an effect that skipped turns have, too. It must not start or wake a task.
         package func onSkip(_ effect: @escaping @Sendable (Skipped) -> Void) {
-            effects.value.append(effect)
+            record.value.effects.append(effect)
         }
 
         /// Declares that a turn at `instant` or later would act differently.
         package func expire(at instant: SimulatedInstant) {
-            expiry.value = min(expiry.value, instant)
+            record.value.expiry = min(record.value.expiry, instant)
         }
 
         /// Declares that the next turn must run.
@@ -98,7 +97,7 @@ package final class Routine: Sendable {
         defer {
             state.value.lastTurn = turn
             state.value.times =
-                (start, start.duration(to: simulation.now).nanoseconds, turn.expiry.value)
+                (start, start.duration(to: simulation.now).nanoseconds, turn.record.value.expiry)
         }
         return await Self.$turn.withValue(turn) { await body() }
     }
@@ -128,7 +127,7 @@ package final class Routine: Sendable {
     /// Applies the effects of the turns that were counted, and returns them.
     func applySkipped() -> Skipped? {
         guard let skipped = state.value.skipped.take() else { return nil }
-        for effect in state.value.lastTurn?.effects.value ?? [] { effect(skipped) }
+        for effect in state.value.lastTurn?.record.value.effects ?? [] { effect(skipped) }
         return skipped
     }
 }

@@ -104,6 +104,8 @@ final class Timer: @unchecked Sendable {
     let purpose: Purpose
     private let executor: SimulationExecutor
     private var state = State.idle
+    /// Whether a time limit has ended the wait, or would have if the wait had not ended before.
+    private(set) var hasExpired = false
 
     init(_ executor: SimulationExecutor, _ purpose: Purpose = .ordinary) {
         (self.executor, self.purpose) = (executor, purpose)
@@ -126,6 +128,12 @@ final class Timer: @unchecked Sendable {
             case .waiting: preconditionFailure("one timer serves one task")
             }
         }
+    }
+
+    /// Ends the wait because its time limit has passed.
+    func expire() {
+        hasExpired = true
+        end(fired: false)
     }
 
     func end(fired: Bool) {

@@ -38,7 +38,6 @@ package final class WaitQueue: Sendable {
     package func wait(for duration: Duration, of routine: Routine? = nil)
         async throws(CancellationError) -> Bool
     {
-        let expired = Confined(simulation, false)
         let turn = Timer(simulation.executor)
         waiting.value.append(turn)
         let alarm = simulation.spawn("wait limit") { [simulation] in
@@ -48,8 +47,7 @@ package final class WaitQueue: Sendable {
                     until: end,
                     routine.map { .routine($0) } ?? simulation.purposeOfSleep(until: end))
             } catch { return }
-            expired.value = true
-            turn.end(fired: false)
+            turn.expire()
         }
         defer { alarm.cancel() }
         let woken = await withTaskCancellationHandler {
@@ -59,7 +57,7 @@ package final class WaitQueue: Sendable {
         }
         if woken { return true }
         waiting.value.removeAll { $0 === turn }
-        if expired.value { return false }
+        if turn.hasExpired { return false }
         throw await simulation.cancellation()
     }
 
