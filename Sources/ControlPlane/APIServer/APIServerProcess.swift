@@ -102,7 +102,8 @@ package final class APIServerProcess: APITransport {
                 issuer: issuer, authorizer: authorizer),
             reviews: ReviewHandler(
                 registry: registry, writer: writer, simulation: simulation,
-                authorizer: authorizer, tokens: tokens, issuer: configuration.issuer, rules: index))
+                authorizer: authorizer, tokens: tokens, issuer: configuration.issuer, rules: index,
+                createdFields: Confined(simulation, [:])))
         flows = FlowControl(registry)
         paths = PathHandler(
             writer: writer, configuration: configuration, feed: registry.feed, registry: registry,
@@ -237,20 +238,21 @@ package final class APIServerProcess: APITransport {
     }
 
     private func answer(_ context: inout RequestContext) async throws(Status) -> APIResponse {
-        guard URLQuery.decode(context.request.path) != nil else {
+        let (request, info) = (context.request, context.info)
+        guard URLQuery.decode(request.path) != nil else {
             return writer.text("400 Bad Request", status: 400)
         }
         try context.checkTimeout()
-        if case .bytes(let bytes) = context.request.body,
+        if case .bytes(let bytes) = request.body,
             bytes.count > APIServerDefaults.maxRequestBodyBytes
         {
             throw .tooLarge("limit is \(APIServerDefaults.maxRequestBodyBytes)")
         }
-        context.user = try await authenticator.authenticate(context.request)
+        context.user = try await authenticator.authenticate(request)
         context.recordUser("authentication")
-        if let problem = Impersonation.problem(context.request.headers) {
+        if let problem = Impersonation.problem(request.headers) {
             // Upstream's filters report internal errors as plain text.
-            let target = GoText.quoted(context.request.path)
+            let target = GoText.quoted(request.path)
             return writer.text("Internal Server Error: \(target): \(problem)\n", status: 500)
         }
         let impersonation = Impersonation(authorizer: authorizer)
@@ -259,38 +261,38 @@ package final class APIServerProcess: APITransport {
             context.user = user
             context.recordUser("impersonation")
         }
-        var question = AccessRequest(user: context.user, info: context.info)
-        question.fieldSelector = context.request.parameter("fieldSelector") ?? ""
+        var question = AccessRequest(user: context.user, info: info)
+        question.fieldSelector = request.parameter("fieldSelector") ?? ""
         let decision = authorizer.decide(question)
         context.decision = decision
         guard decision.isAllowed else {
             context.record("authorization", "no rule allows it")
             let refusal = Status.forbidden(
-                context.info, user: context.user.username, why: decision.reason)
+                info, user: context.user.username, why: decision.reason)
             context.record("error", refusal.message)
-            var response = writer.error(refusal, for: context.request)
+            var response = writer.error(refusal, for: request)
             response.headers["X-Content-Type-Options"] = "nosniff"
             return response
         }
         context.record(
             "authorization",
             decision.reason.isEmpty ? "allowed" : decision.reason)
-        if context.info.concernsRoutines, SideWork.current != .declared {
+        if info.concernsRoutines, SideWork.current != .declared {
             simulation.stir()
-            if context.info.concernsHeartbeats, Routine.turn == nil { simulation.noteLook() }
+            if info.concernsHeartbeats, Routine.turn == nil { simulation.noteLook() }
         }
-        if let rival = disturbances.takeRival(of: context.info) { await rival() }
+        if let rival = disturbances.takeRival(of: info) { await rival() }
         if let response = try await aggregator.respond(context) { return response }
-        guard context.info.isResourceRequest else { return try await paths.handle(context) }
-        let resource = registry.resource(context.info.groupVersionResource)
+        guard info.isResourceRequest else { return try await paths.handle(context) }
+        let resource = registry.resource(info.groupVersionResource)
         // The checks below are for unknown and custom resources.
         if let resource, resource.custom == nil { return try await resources.handle(context) }
         if resource == nil {
             // A definition that was established just now is on its way to the caches.
             _ = try? await registry.feed.becomesFresh()
         }
-        guard registry.hasRouter(for: context.info.groupVersionResource.groupVersion),
-            configuration.extensionDefinitions != nil || registry.isDefined(context.info)
+        guard registry.hasRouter(for: info.groupVersionResource.groupVersion),
+            configuration.extensionDefinitions != nil || registry.isDefined(info)
         else {
             return writer.text("404 page not found\n", status: 404)
         }

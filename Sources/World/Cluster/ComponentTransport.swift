@@ -60,13 +60,15 @@ package struct ComponentTransport: APITransport {
             throw .unreachable("dial tcp \(server): \(Self.goText(error))")
         }
         try await pause(route.latency)
-        let relay = route.offer as? Frontend
+        // A cast that fails is slow, so the usual one comes first.
+        let direct = route.offer as? APIPort
+        let relay = direct == nil ? route.offer as? Frontend : nil
         let onward = try await relay?.route(keeping: state.value.backend)
         if let onward {
             state.value.backend = onward.endpoint
             try await pause(onward.latency)
         }
-        guard let port = (onward ?? route).offer as? APIPort else {
+        guard let port = direct ?? (onward ?? route).offer as? APIPort else {
             throw .unreachable(
                 relay == nil ? "dial tcp \(server): connect: connection refused" : "EOF")
         }

@@ -94,10 +94,10 @@ final class Aggregator: Sendable {
     }
 
     private static func groupVersion(of path: String) -> GroupVersion {
-        let steps = path.split(separator: "/", maxSplits: 3)
+        let steps = path.parts(between: "/", omittingEmpty: true)
         guard steps.count >= 3, steps[0] == "apis" else {
             return GroupVersion(group: "", version: "")
         }
-        return GroupVersion(group: String(steps[1]), version: String(steps[2]))
+        return GroupVersion(group: steps[1], version: steps[2])
     }
 }

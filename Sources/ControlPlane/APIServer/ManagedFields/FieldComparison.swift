@@ -23,7 +23,12 @@ struct FieldComparison {
     ].reduce(into: NameTable<Bool>()) { $0[$1] = true }
 
     init(from old: Value?, to new: Value, shape: MergeShape) {
-        let (before, after) = (Self.managed(old), Self.managed(new))
+        // Most updates leave all that has no manager as it is, so it need not be taken out.
+        let isOnlyManaged =
+            old.object != nil && new.object != nil && old["metadata"] == new["metadata"]
+            && old["kind"] == new["kind"] && old["apiVersion"] == new["apiVersion"]
+        let before = isOnlyManaged ? old : Self.managed(old)
+        let after = isOnlyManaged ? new : Self.managed(new)
         (changed, removed) = compare(before, after, shape, depth: 0)
     }
 

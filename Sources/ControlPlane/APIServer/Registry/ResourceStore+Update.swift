@@ -75,11 +75,7 @@ extension ResourceStore {
             from: &object, when: DuplicateOwners.afterAdmission, warning: options.warnings)
         try prepare(&object, old: old, options, subresource)
         object = arranged(object, like: old)
-        if ManagedFields.areSame(
-            object["metadata"]["managedFields"], old["metadata"]["managedFields"])
-        {
-            keepTimes(&object, of: old)
-        }
+        keepTimes(&object, of: old)
         request.object = object
         try await admission.validate(&request)
         return try await storeUpdate(object, current: current, key: key, options: options)
@@ -89,8 +85,13 @@ extension ResourceStore {
     ///
     /// Upstream: kubernetes apiserver/pkg/endpoints/handlers/fieldmanager/equality.go.
     private func keepTimes(_ object: inout Value, of old: Value) {
+        let before = old["metadata"]["managedFields"]
+        // Most updates change the spec or the status, which is the quickest to see.
+        guard object["spec"] == old["spec"], object["status"] == old["status"],
+            ManagedFields.areSame(object["metadata"]["managedFields"], before)
+        else { return }
         var other = object
-        other["metadata"]["managedFields"] = old["metadata"]["managedFields"]
+        other["metadata"]["managedFields"] = before
         if other == old { object = other }
     }
 

@@ -15,6 +15,8 @@ struct ReviewHandler: Sendable {
     let tokens: TokenAuthenticator
     let issuer: String
     let rules: RBACIndex
+    /// A kubelet asks the same two questions at each scrape.
+    let createdFields: Confined<[GroupVersionResource: CreatedFields]>
 
     /// Nil if `resource` is not a review.
     func handle(
@@ -69,9 +71,9 @@ struct ReviewHandler: Sendable {
         if review["metadata"] == nil { review["metadata"] = .object(Object()) }
         review["status"] = nil
         let write = writeOptions(context, options)
-        FieldTracking.record(
-            &review, old: nil, options: write, resource: resource,
-            now: CivilTime(simulation.now).rfc3339)
+        let now = CivilTime(simulation.now).rfc3339
+        createdFields.value[resource.resource, default: CreatedFields()]
+            .record(&review, options: write, resource: resource, now: now)
         return try await registry.admitPart(
             AdmissionRequest(
                 operation: .create, resource: resource, namespace: context.info.namespace, name: "",
