@@ -8,24 +8,22 @@ struct ReplicaSetHistory: Sendable {
     let deployment: Deployment
     /// In the order of their creation.
     let sets: [ReplicaSet]
+    /// The oldest set of the present template.
+    let newSet: ReplicaSet?
+    let oldSets: [ReplicaSet]
 
     init(_ deployment: Deployment, _ sets: [ReplicaSet]) {
         self.deployment = deployment
-        self.sets = sets.sorted {
-            ($0.metadata.creationTimestamp ?? "", $0.metadata.name)
-                < ($1.metadata.creationTimestamp ?? "", $1.metadata.name)
-        }
-    }
-
-    /// The oldest set of the present template.
-    var newSet: ReplicaSet? {
+        let ages = sets.map { ($0.metadata.creationTimestamp ?? "", $0.metadata.name) }
+        self.sets = sets.indices.sorted { ages[$0] < ages[$1] }.map { sets[$0] }
         let wanted = Self.comparable(deployment.spec.template)
-        return sets.first { Self.comparable($0.spec.template) == wanted }
-    }
-
-    var oldSets: [ReplicaSet] {
+        newSet = self.sets.first {
+            let template = $0.spec.template
+            // Most templates differ in their spec, which can be compared as it is.
+            return template.value["spec"] == wanted["spec"] && Self.comparable(template) == wanted
+        }
         let uid = newSet?.metadata.uid
-        return sets.filter { $0.metadata.uid != uid }
+        oldSets = self.sets.filter { $0.metadata.uid != uid }
     }
 
     var nextRevision: Int { (oldSets.map(\.revision).max() ?? 0).addingOrClamped(1) }
