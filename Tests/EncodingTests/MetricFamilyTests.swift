@@ -22,4 +22,14 @@ struct MetricFamilyTests {
 
                 """#)
     }
+
+    @Test("a line has no braces without labels, and commas between several")
+    func labels() {
+        var plain = MetricFamily("up", .gauge, help: "Up.")
+        plain.set(1)
+        #expect(plain.text.hasSuffix("\nup 1\n"))
+        var labelled = MetricFamily("hits", .counter, labels: ["code", "path"], help: "Hits.")
+        labelled.add(2, ["200", "a\\b\n"])
+        #expect(labelled.text.hasSuffix(#"hits{code="200",path="a\\b\n"} 2"# + "\n"))
+    }
 }

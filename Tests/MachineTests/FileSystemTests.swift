@@ -174,4 +174,25 @@ struct FileSystemTests {
         try copy.write("/b", [])
         #expect(try copy.stat("/a").inode < copy.stat("/b").inode)
     }
+
+    @Test("a view is built once for each version, and its files have the time of the lookup")
+    func versionedView() throws {
+        let (files, version, builds) = (
+            FileSystem(simulation), Confined(simulation, 1), Confined(simulation, 0)
+        )
+        try files.addView("/view", version: { version.value }) { view in
+            builds.value += 1
+            try view.put("/a/\(version.value)", "")
+        }
+        for _ in 0..<3 {
+            simulation.advance(to: simulation.now.advanced(by: .seconds(5)))
+            for path in ["/view", "/view/a", "/view/a/1"] {
+                #expect(try files.stat(path).modified == simulation.now)
+            }
+        }
+        #expect(builds.value == 1)
+        version.value = 2
+        #expect(try files.list("/view/a") == ["2"])
+        #expect(builds.value == 2)
+    }
 }

@@ -36,4 +36,18 @@ struct HTTPServerTests {
         #expect(served.value.count == 20)
         #expect(served.value.count { $0.connection != nil } == 0)
     }
+
+    @Test("a field's value loses its outer blanks, and a line may end without CR")
+    func fields() throws {
+        let simulation = Simulation(seed: 1)
+        func read(_ head: String) throws -> [String] {
+            let reader = HTTP1.Reader(simulation, FixedSource(simulation, Array(head.utf8)))
+            let request = try simulation.run { try await HTTP1.readRequest(from: reader) }
+            return request?.headers.fields.map { "\($0.name)=\($0.value)" } ?? []
+        }
+        #expect(
+            try read("GET  / HTTP/1.1\r\nHost: \t a:80 \r\nEmpty: \nName:茶 叶\r\n\r\n")
+                == ["Host=a:80", "Empty=", "Name=茶 叶"])
+        #expect(throws: HTTPError.self) { try read("GET / HTTP/1.1\r\nno colon\r\n\r\n") }
+    }
 }

@@ -47,14 +47,14 @@ struct Fluentd: Sendable {
 
     /// The file is called `POD_NAMESPACE_CONTAINER-ID.log`, and a line is `TIME STREAM F TEXT`.
     private func records(in file: String, from start: String, to end: String) -> [Value] {
-        let names = file.split(separator: "_").map(String.init)
+        let names = file.parts(between: "_", omittingEmpty: true)
         guard names.count == 3, names[0] != process.machine.hostname,
             let bytes = try? process.files.read("\(Self.directory)/\(file)")
         else { return [] }
         let origin: Value = [
             "pod_name": .string(names[0]), "namespace_name": .string(names[1]),
             "container_name": .string(
-                names[2].split(separator: "-").dropLast().joined(separator: "-")),
+                names[2].parts(between: "-", omittingEmpty: true).dropLast().joined(separator: "-")),
             "host": .string(process.environment["K8S_NODE_NAME"] ?? ""),
         ]
         var (records, rest) = ([Value](), bytes.dropLast())

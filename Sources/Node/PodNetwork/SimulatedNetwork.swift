@@ -304,7 +304,7 @@ package final class SimulatedNetwork: Sendable {
     }
 
     func isCut(between one: NetworkNamespace, and other: NetworkNamespace) -> Bool {
-        isCut(one.name, other.name) || isCut(other.name, one.name)
+        !state.value.cuts.isEmpty && (isCut(one.name, other.name) || isCut(other.name, one.name))
     }
 
     /// How long Linux tries before it reports `error`.

@@ -61,13 +61,24 @@ struct Discovery: Sendable {
         var meta: Meta = [("namespace", metadata["namespace"]), (kind + "_name", metadata["name"])]
         for word in ["label", "annotation"] {
             for (key, value) in metadata[word + "s"].object ?? Object() {
-                let name = String(key.map { $0.isLetter || $0.isNumber ? $0 : "_" })
+                let name = labelName(key)
                 meta += [
                     ("\(kind)_\(word)_\(name)", value), ("\(kind)_\(word)present_\(name)", true),
                 ]
             }
         }
         return meta
+    }
+
+    /// `key`, which is ASCII, with `_` for all but letters and digits.
+    private static func labelName(_ key: String) -> String {
+        let bytes = key.utf8.map { byte in
+            switch Unicode.Scalar(byte) {
+            case "a"..."z", "A"..."Z", "0"..."9": byte
+            default: UInt8(ascii: "_")
+            }
+        }
+        return String(decoding: bytes, as: UTF8.self)
     }
 
     private static func podMeta(_ pod: Pod) -> Meta {
@@ -84,6 +95,7 @@ struct Discovery: Sendable {
     /// One for each port; a container without ports has one without a port.
     private static func targets(of pod: Pod) -> [Labels] {
         guard let address = pod.value["status"]["podIP"].string else { return [] }
+        let shared = podMeta(pod)
         return pod.spec.containers.flatMap { container in
             (container.value["ports"].array ?? [[:]]).map { port in
                 let own: Meta = [
@@ -93,7 +105,7 @@ struct Discovery: Sendable {
                     ("pod_container_port_protocol", port["protocol"]),
                 ]
                 return target(
-                    address + (port["containerPort"].int.map { ":\($0)" } ?? ""), podMeta(pod) + own
+                    address + (port["containerPort"].int.map { ":\($0)" } ?? ""), shared + own
                 )
             }
         }

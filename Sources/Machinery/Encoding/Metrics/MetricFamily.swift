@@ -125,20 +125,21 @@ package struct MetricFamily: Sendable {
     package var text: String {
         guard !samples.isEmpty else { return "" }
         var text = "# HELP \(name) \(help)\n# TYPE \(name) \(typeName)\n"
+        text.reserveCapacity(128 * samples.count)
         let sorted = samples.sorted { $0.key.values.lexicographicallyPrecedes($1.key.values) }
         for (series, sample) in sorted {
-            let pairs = zip(labels, series.values).map { "\($0)=\"\(Self.escaped($1))\"" }
             guard case .histogram(let bounds) = kind else {
-                text += line("", pairs, sample.sum)
+                write("", series, sample.sum, to: &text)
                 continue
             }
             var total = 0
             for (bound, count) in zip(bounds, sample.buckets) {
                 total += count
-                text += line("_bucket", pairs + ["le=\"\(Self.number(bound))\""], Double(total))
+                write("_bucket", series, atMost: Self.number(bound), Double(total), to: &text)
             }
-            text += line("_bucket", pairs + ["le=\"+Inf\""], Double(sample.count))
-            text += line("_sum", pairs, sample.sum) + line("_count", pairs, Double(sample.count))
+            write("_bucket", series, atMost: "+Inf", Double(sample.count), to: &text)
+            write("_sum", series, sample.sum, to: &text)
+            write("_count", series, Double(sample.count), to: &text)
         }
         return text
     }
@@ -151,9 +152,27 @@ package struct MetricFamily: Sendable {
         }
     }
 
-    private func line(_ suffix: String, _ pairs: [String], _ value: Double) -> String {
-        let labels = pairs.isEmpty ? "" : "{\(pairs.joined(separator: ","))}"
-        return "\(name)\(suffix)\(labels) \(Self.number(value))\n"
+    /// Appends one line; `bound` is that of a histogram's bucket.
+    private func write(
+        _ suffix: String, _ series: Series, atMost bound: String? = nil, _ value: Double,
+        to text: inout String
+    ) {
+        text += name
+        text += suffix
+        var hasLabel = false
+        func write(label: String, _ value: String) {
+            text += hasLabel ? "," : "{"
+            text += label
+            text += "=\""
+            text += Self.escaped(value)
+            text += "\""
+            hasLabel = true
+        }
+        for (label, value) in zip(labels, series.values) { write(label: label, value) }
+        if let bound { write(label: "le", bound) }
+        text += hasLabel ? "} " : " "
+        text += Self.number(value)
+        text += "\n"
     }
 
     /// As Go writes it: whole numbers without a fraction.
@@ -163,7 +182,9 @@ package struct MetricFamily: Sendable {
     }
 
     private static func escaped(_ text: String) -> String {
-        guard text.utf8.contains(where: { [0x5c, 0x22, 0x0a].contains($0) }) else { return text }
+        guard text.withBytes({ $0.contains { $0 == 0x5c || $0 == 0x22 || $0 == 0x0a } }) else {
+            return text
+        }
         return text.reduce(into: "") { result, character in
             switch character {
             case "\\": result += "\\\\"

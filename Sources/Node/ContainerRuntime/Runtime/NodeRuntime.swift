@@ -212,12 +212,21 @@ package final class NodeRuntime: RuntimeService, ImageStore {
 
     package func podSandboxes(ofPod uid: String?) -> [CRI.PodSandboxStatus] {
         guard let uid else {
-            return state.value.sandboxes.values.map(\.status)
-                .sorted { ($0.createdAt, $0.id) < ($1.createdAt, $1.id) }
+            return Self.oldestFirst(state.value.sandboxes.values.map(\.status)) {
+                ($0.createdAt, $0.id)
+            }
         }
         return (state.value.pods[uid]?.sandboxes ?? []).compactMap {
             state.value.sandboxes[$0]?.status
         }
+    }
+
+    /// Sorts the positions, because a status is large, and each comparison would copy two.
+    private static func oldestFirst<Status>(
+        _ statuses: [Status], by birth: (Status) -> (SimulatedInstant, String)
+    ) -> [Status] {
+        let births = statuses.map(birth)
+        return statuses.indices.sorted { births[$0] < births[$1] }.map { statuses[$0] }
     }
 
     private func containerIDs(in sandbox: Sandbox) -> [String] {
@@ -384,8 +393,9 @@ package final class NodeRuntime: RuntimeService, ImageStore {
 
     package func containers(ofPod uid: String?) -> [CRI.ContainerStatus] {
         guard let uid else {
-            return state.value.containers.values.map(\.status)
-                .sorted { ($0.createdAt, $0.id) < ($1.createdAt, $1.id) }
+            return Self.oldestFirst(state.value.containers.values.map(\.status)) {
+                ($0.createdAt, $0.id)
+            }
         }
         return (state.value.pods[uid]?.containers ?? []).compactMap {
             state.value.containers[$0]?.status

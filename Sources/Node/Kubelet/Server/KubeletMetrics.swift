@@ -37,7 +37,7 @@ struct KubeletMetrics: Sendable {
             help: "[STABLE] Memory that the system and all containers use.")
         node.set(Double(Defaults.systemMemoryBytes))
         for pod in kubelet.workers.pods {
-            for container in kubelet.context.state(of: pod).containers {
+            for container in kubelet.context.runtime.containers(ofPod: pod.metadata.uid) {
                 guard let usage = kubelet.context.runtime.usage(container.id) else { continue }
                 let values = [container.name, pod.metadata.namespace, pod.metadata.name]
                 cpu.set(usage.cpuSeconds, values)

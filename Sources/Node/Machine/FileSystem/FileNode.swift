@@ -99,6 +99,15 @@ struct FileNode: Sendable {
         kind = .directory(entries)
     }
 
+    /// Sets the time of the whole tree.
+    mutating func touchAll(at instant: SimulatedInstant) {
+        modified = instant
+        guard case .directory(var entries) = kind else { return }
+        kind = .null
+        for name in entries.names { entries[name]?.touchAll(at: instant) }
+        kind = .directory(entries)
+    }
+
     func status(isInMemory: Bool) -> FileStatus {
         var status = FileStatus(
             kind: .file, mode: mode, size: 0, modified: modified, user: Int(user),

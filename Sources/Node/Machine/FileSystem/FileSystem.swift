@@ -264,7 +264,7 @@ package final class FileSystem: Sendable {
     }
 
     /// A read-only directory that `fill` builds whenever a path leads into it; with a `version`, only once for each
-    /// instant and version.
+    /// version. Its files have the time of the lookup.
     package func addView(
         _ path: String, version: (@Sendable () -> Int)? = nil,
         _ fill: @escaping @Sendable (FileSystem) throws -> Void
@@ -273,8 +273,14 @@ package final class FileSystem: Sendable {
             simulation, nil)
         let make: @Sendable () -> FileNode = { [simulation] in
             let version = version?()
-            if let last = last.value, last.instant == simulation.now, last.version == version {
-                return last.root
+            if var known = last.value, known.version == version {
+                if known.instant != simulation.now {
+                    last.value = nil
+                    known.instant = simulation.now
+                    known.root.touchAll(at: known.instant)
+                    last.value = known
+                }
+                return known.root
             }
             let files = FileSystem(simulation)
             try? TypedWork.apart { try fill(files) }

@@ -25,10 +25,11 @@ package enum HTTP1 {
         package func line() async throws(HTTPError) -> String? {
             while true {
                 if let end = buffer.value.firstIndex(of: UInt8(ascii: "\n")) {
-                    var line = Array(buffer.value[..<end])
+                    let hasReturn = end > 0 && buffer.value[end - 1] == UInt8(ascii: "\r")
+                    let line = String(
+                        decoding: buffer.value[..<(hasReturn ? end - 1 : end)], as: UTF8.self)
                     buffer.value.removeFirst(end + 1)
-                    if line.last == UInt8(ascii: "\r") { line.removeLast() }
-                    return String(decoding: line, as: UTF8.self)
+                    return line
                 }
                 guard buffer.value.count < HTTP1.headLimit else { throw .tooLarge }
                 guard let more = try await more(.max) else {
@@ -54,20 +55,26 @@ package enum HTTP1 {
         func headers() async throws(HTTPError) -> HTTPHeaders {
             var headers = HTTPHeaders()
             while let line = try await line(), !line.isEmpty {
-                guard let colon = line.firstIndex(of: ":"), headers.fields.count < 200 else {
+                guard let field = line.withBytes(Self.field), headers.fields.count < 200 else {
                     throw .malformed(line)
                 }
-                let value = line[line.index(after: colon)...]
-                headers.append(String(line[..<colon]), trimmed(value))
+                headers.append(field.name, field.value)
             }
             return headers
         }
 
-        private func trimmed(_ value: Substring) -> String {
-            var bytes = Array(value.utf8)[...]
-            while let first = bytes.first, " \t".utf8.contains(first) { bytes.removeFirst() }
-            while let last = bytes.last, " \t".utf8.contains(last) { bytes.removeLast() }
-            return String(decoding: bytes, as: UTF8.self)
+        /// Splits `name: value`; nil for a line without a colon.
+        private static func field(_ line: UnsafeBufferPointer<UInt8>)
+            -> (name: String, value: String)?
+        {
+            guard let colon = line.firstIndex(of: UInt8(ascii: ":")) else { return nil }
+            func isBlank(_ byte: UInt8) -> Bool { byte == 0x20 || byte == 0x09 }
+            var value = line[(colon + 1)...].drop(while: isBlank)
+            while value.last.map(isBlank) == true { value = value.dropLast() }
+            return (
+                String(decoding: UnsafeBufferPointer(rebasing: line[..<colon]), as: UTF8.self),
+                String(decoding: UnsafeBufferPointer(rebasing: value), as: UTF8.self)
+            )
         }
     }
 
@@ -79,7 +86,7 @@ package enum HTTP1 {
     ) async throws(HTTPError) -> HTTPRequest? {
         guard var first = try await reader.line() else { return nil }
         if first.isEmpty { first = try await reader.line() ?? "" }
-        let parts = first.split(separator: " ").map(String.init)
+        let parts = first.parts(between: " ", omittingEmpty: true)
         guard parts.count == 3, parts[2].hasPrefix("HTTP/1.") else { throw .malformed(first) }
         var request = HTTPRequest(method: parts[0], target: parts[1], version: parts[2])
         request.headers = try await reader.headers()
@@ -134,9 +141,10 @@ package enum HTTP1 {
     }
 
     private static func fields(_ first: String, _ headers: HTTPHeaders) -> [UInt8] {
-        var text = first + "\r\n"
-        for (name, value) in headers.fields { text += "\(name): \(value)\r\n" }
-        return Array((text + "\r\n").utf8)
+        var parts = [first, "\r\n"]
+        for (name, value) in headers.fields { parts += [name, ": ", value, "\r\n"] }
+        parts.append("\r\n")
+        return String(joining: parts).withBytes { Array($0) }
     }
 
     // MARK: - Client

@@ -25,8 +25,7 @@ struct NameResolver {
     init(_ process: Process) {
         self.process = process
         for line in ((try? process.files.read("/etc/resolv.conf")) ?? []).lines {
-            let words = text(line).split(whereSeparator: { $0 == " " || $0 == "\t" }).map(
-                String.init)
+            let words = Self.words(line)
             switch words.first {
             case "nameserver":
                 if words.count > 1, let address = IPv4Address(words[1]) { servers.append(address) }
@@ -38,6 +37,10 @@ struct NameResolver {
             default: break
             }
         }
+    }
+
+    private static func words(_ line: ArraySlice<UInt8>) -> [String] {
+        line.split { $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: "\t") }.map { text($0) }
     }
 
     /// Asks `server` instead of those of `/etc/resolv.conf`.
@@ -89,8 +92,7 @@ struct NameResolver {
     /// The lines of `/etc/hosts` with an IPv4 address.
     var hosts: [Entry] {
         ((try? process.files.read("/etc/hosts")) ?? []).lines.compactMap { line in
-            let plain = text(line).prefix { $0 != "#" }
-            let words = plain.split(whereSeparator: { $0 == " " || $0 == "\t" }).map(String.init)
+            let words = Self.words(line.prefix { $0 != UInt8(ascii: "#") })
             return IPv4Address(words.first ?? "").map { ($0, Array(words.dropFirst())) }
         }
     }

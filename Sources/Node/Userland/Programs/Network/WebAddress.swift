@@ -21,7 +21,7 @@ struct WebAddress: Sendable {
             scheme = rest[..<end.lowerBound].lowercased()
             rest = rest[end.upperBound...]
         }
-        let authorityEnd = rest.firstIndex { "/?#".contains($0) } ?? rest.endIndex
+        let authorityEnd = rest.firstIndex { $0 == "/" || $0 == "?" || $0 == "#" } ?? rest.endIndex
         var authority = rest[..<authorityEnd]
         var path = rest[authorityEnd...]
         if let hash = path.firstIndex(of: "#") { path = path[..<hash] }

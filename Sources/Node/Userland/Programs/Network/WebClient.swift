@@ -109,6 +109,7 @@ package struct WebClient: Sendable {
     }
 
     package func resolve(_ host: String) async throws -> IPv4Address {
+        if let address = IPv4Address(host) { return address }
         do throws(NameResolver.Failure) {
             return try await NameResolver(process).address(of: host)
         } catch {
