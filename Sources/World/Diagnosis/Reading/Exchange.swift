@@ -22,13 +22,14 @@ package struct Exchange: Sendable {
 
     /// The exchanges in the trail. **Order**: by command, and then by their last events.
     package static func all(in simulation: Simulation) -> [Exchange] {
-        Dictionary(grouping: simulation.trail.entries.enumerated(), by: \.element.run).values
-            .sorted {
-                ($0[0].element.command, $0[$0.count - 1].offset) < (
-                    $1[0].element.command, $1[$1.count - 1].offset
-                )
-            }
-            .map { Exchange(entries: $0.map(\.element)) }
+        let entries = simulation.trail.entries
+        func rank(_ places: [Int]) -> (Int, Int) {
+            (entries[places[0]].command, places[places.count - 1])
+        }
+        // Sorting the entries themselves would copy them at each comparison.
+        return Dictionary(grouping: entries.indices) { entries[$0].run }.values
+            .sorted { rank($0) < rank($1) }
+            .map { Exchange(entries: $0.map { entries[$0] }) }
     }
 
     /// The latest exchange that has failed.
