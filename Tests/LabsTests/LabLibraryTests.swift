@@ -69,4 +69,15 @@ struct LabLibraryTests {
             #expect(lab.transcript == plain.transcript)
         }
     }
+
+    @Test("a learner's file in the place of a lab is refused with the command that judges it")
+    func homeworkAsLab() throws {
+        try withLibrary(["homework.txt": Data(transcript.utf8)]) { library in
+            let file = library.root + "/homework.txt"
+            let error = #expect(throws: LabError.self) {
+                try LabLibrary(looseFile: file, language: .english).lab("homework")
+            }
+            #expect(error?.description.hasSuffix("kubarium verify N \(file)") == true)
+        }
+    }
 }

@@ -88,8 +88,8 @@ extension Texts {
     }
     var hasNoStamps: String {
         pick(
-            "it has no stamps, or not all of them, so its release is unknown, and a deleted `solution` would not be noticed",
-            "没有 stamp 或 stamp 不全，因此无法得知其版本，也无法发现被删去的 `solution`")
+            "it has no stamps, or not all of them, so its release is unknown, and a deleted `solution` or `skip` would not be noticed",
+            "没有 stamp 或 stamp 不全，因此无法得知其版本，也无法发现被删去的 `solution` 或 `skip`")
     }
     func notConfirmed(_ steps: [String]) -> String {
         pick(

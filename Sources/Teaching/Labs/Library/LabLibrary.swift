@@ -162,9 +162,13 @@ package struct LabLibrary: Sendable {
     /// Of several with one number, a lab and its copy perhaps, the first that can be read.
     package func lab(_ word: String) throws(LabError) -> Lab {
         if let looseFile, word == Self.name(ofFile: looseFile) {
-            var lab = try lab(
-                recordedAs: word, transcript: URL(fileURLWithPath: looseFile).lastPathComponent,
-                in: LabFolder(trusted: root))
+            let (folder, file) = (
+                LabFolder(trusted: root), URL(fileURLWithPath: looseFile).lastPathComponent
+            )
+            guard folder.has(word + ".lab.md") else {
+                throw LabError(Texts(language).notRecorded(looseFile, text: word + ".lab.md"))
+            }
+            var lab = try lab(recordedAs: word, transcript: file, in: folder)
             lab.transcriptFile = looseFile
             return lab
         }

@@ -118,6 +118,13 @@ package struct Texts: Sendable {
             "no labs found: set KUBARIUM_HOME to the folder that holds labs/ and transcripts/",
             "找不到实验：请把 KUBARIUM_HOME 设为包含 labs/ 和 transcripts/ 的文件夹")
     }
+    func notRecorded(_ file: String, text: String) -> String {
+        pick(
+            "\(file) is not a recorded lab, because there is no \(text) beside it. "
+                + "To judge a learner's file, name its lab first: kubarium verify N \(file)",
+            "\(file) 不是录制的实验，因为它旁边没有 \(text)。"
+                + "要评判学员的文件，请先写出实验编号：kubarium verify N \(file)")
+    }
     package var noLab: String {
         pick("no lab is open; open one with: lab N", "当前没有打开的实验；用 lab N 打开")
     }
