@@ -71,8 +71,8 @@ package struct BuildingTask: Sendable {
         }
         var commands = solution
         for (old, new) in edits {
-            guard commands.contains(where: { $0.contains(old) }) else { return nil }
-            commands = commands.map { $0.replacing(old, with: new.trimmed) }
+            guard commands.contains(where: { $0.hasPart(old) }) else { return nil }
+            commands = commands.map { $0.parts(between: old).joined(separator: new.trimmed) }
         }
         return commands
     }

@@ -73,9 +73,18 @@ package struct CatalogEntry: Hashable, Sendable {
     /// **Throws** a sentence with the file and the line.
     init(_ kind: Kind, _ file: DrillFile) throws(DrillError) {
         (self.kind, (topic, name)) = (kind, file.place)
-        guard [topic, name].allSatisfy({ $0.wholeMatch(of: /[a-z][a-z0-9-]*/) != nil }) else {
+        guard [topic, name].allSatisfy(Self.isName) else {
             throw file.error(1, "a \(kind) is TOPIC/NAME.txt, in small letters, digits and dashes")
         }
         (labs, title) = (try file.numbers("lab"), try file.one("title").wording)
+    }
+
+    /// Whether `text` is a small letter, followed by small letters, digits and dashes.
+    private static func isName(_ text: String) -> Bool {
+        let letters: ClosedRange<Unicode.Scalar> = "a"..."z"
+        return text.unicodeScalars.first.map(letters.contains) == true
+            && text.unicodeScalars.allSatisfy {
+                letters.contains($0) || ("0"..."9").contains($0) || $0 == "-"
+            }
     }
 }

@@ -125,23 +125,39 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
 
     private static let none = "none"
 
+    /// Splits `text` at blanks, except within a reference such as `${pod/web .status.podIP}`.
+    ///
+    /// A regular expression would be compiled again for each goal.
+    private static func words(of text: String) -> [String] {
+        var (words, rest) = ([String](), text.drop(while: \.isWhitespace))
+        while !rest.isEmpty {
+            var end = rest.startIndex
+            while end < rest.endIndex, !rest[end].isWhitespace {
+                let brace = rest[end...].hasPrefix("${") ? rest[end...].firstIndex(of: "}") : nil
+                end = rest.index(after: brace ?? end)
+            }
+            words.append(String(rest[..<end]))
+            rest = rest[end...].drop(while: \.isWhitespace)
+        }
+        return words
+    }
+
     /// **Throws** a sentence that names the word that is wrong.
     package init(parsing text: String) throws(LabError) {
         description = text
-        let words = text.matches(of: /(?:\$\{[^}]*\}|\S)+/).map { String($0.output) }
+        let words = Self.words(of: text)
         guard let kind = words.first.flatMap(Kind.init) else {
             let kinds = Kind.allCases.map(\.rawValue).joined(separator: ", ")
             throw LabError("`did` must be followed by one of: \(kinds)")
         }
         self.kind = kind
         for word in words.dropFirst() {
-            guard let parts = word.wholeMatch(of: /([a-z-]+)(!?)=(.+)/),
-                let field = Field(rawValue: String(parts.1)), kind.fields.contains(field)
+            guard let (name, value) = word.splitOnce("="), !value.isEmpty,
+                let field = Field(rawValue: name.droppingSuffix("!")), kind.fields.contains(field)
             else {
                 let fields = kind.fields.map(\.rawValue).joined(separator: ", ")
                 throw LabError("\(word) is not FIELD=VALUE; the fields of \(kind) are: \(fields)")
             }
-            let value = String(parts.3)
             if let known = field.values, !value.parts(between: "|").allSatisfy(known.contains) {
                 throw LabError("\(word): \(field.rawValue) is \(known.joined(separator: ", "))")
             }
@@ -156,7 +172,7 @@ package struct EffectPattern: Hashable, Sendable, CustomStringConvertible {
                 try RequestWords.check(value.parts(between: "|"), of: field.rawValue)
             }
             do { _ = try LinePattern(value) } catch { throw LabError("\(word): \(error)") }
-            conditions.append(Condition(field: field, isNegated: !parts.2.isEmpty, value: value))
+            conditions.append(Condition(field: field, isNegated: name.hasSuffix("!"), value: value))
         }
     }
 

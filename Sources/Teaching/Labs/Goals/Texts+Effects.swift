@@ -48,8 +48,9 @@ extension Texts {
 
     /// What stands between the stars of `pattern`, without the separator that ends an item of a list.
     private func text(of pattern: String) -> String {
-        pattern.parts(between: "*", omittingEmpty: true).map(\.trimmed).joined(separator: " ... ")
-            .replacing(/[,;]$/, with: "")
+        let text = pattern.parts(between: "*", omittingEmpty: true).map(\.trimmed)
+            .joined(separator: " ... ")
+        return text.hasSuffix(",") || text.hasSuffix(";") ? String(text.dropLast()) : text
     }
 
     private func wildcard(_ pattern: String) -> String {

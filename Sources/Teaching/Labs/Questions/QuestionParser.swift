@@ -14,6 +14,8 @@ import Transcript
 struct QuestionParser {
     private var question: LabQuestion
     private let file: String
+    /// The head ends at the first colon and blank outside a reference. It is compiled once for all lines.
+    private let form = /([a-z]+)((?:\$\{[^}]*\}|[^$])*?):\s(.+)/
 
     init(_ kind: LabQuestion.Kind, name: String, place: Int, line: Int, file: String) {
         (question, self.file) = (
@@ -27,11 +29,7 @@ struct QuestionParser {
 
     mutating func take(_ line: String, _ number: Int) throws(LabError) {
         if line.trimmed.isEmpty { return }
-        // The head ends at the first colon and blank outside a reference.
-        guard let parts = line.trimmed.wholeMatch(of: /([a-z]+)((?:\$\{[^}]*\}|[^$])*?):\s(.+)/)
-        else {
-            throw unknown(line, number)
-        }
+        guard let parts = line.trimmed.wholeMatch(of: form) else { throw unknown(line, number) }
         let (argument, text) = (String(parts.2).trimmed, String(parts.3).trimmed)
         switch (parts.1, argument) {
         case ("ask", "") where question.text.isEmpty: question.text = text
