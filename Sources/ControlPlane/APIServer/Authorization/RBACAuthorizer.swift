@@ -14,17 +14,13 @@ struct RBACAuthorizer: Authorizer {
 
     func decide(_ request: AccessRequest) -> AccessDecision {
         var missing: [String] = []
-        for grant in index.grants(of: request.user, namespace: request.namespace) {
-            guard let rules = grant.rules else {
-                if !missing.contains(grant.binding.missingText) {
-                    missing.append(grant.binding.missingText)
-                }
-                continue
+        let allowing = index.firstGrant(of: request.user, namespace: request.namespace) { grant in
+            if grant.rules == nil, !missing.contains(grant.binding.missingText) {
+                missing.append(grant.binding.missingText)
             }
-            if rules.contains(where: { $0.allows(request) }) {
-                return AccessDecision(.allow, grant.binding.reason)
-            }
+            return grant.rules?.contains { $0.allows(request) } == true
         }
+        if let allowing { return AccessDecision(.allow, allowing.binding.reason) }
         guard !missing.isEmpty else { return AccessDecision(.noOpinion) }
         let text = missing.count == 1 ? missing[0] : "[" + missing.joined(separator: ", ") + "]"
         return AccessDecision(.noOpinion, "RBAC: " + text)

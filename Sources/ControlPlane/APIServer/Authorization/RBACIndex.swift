@@ -114,21 +114,34 @@ final class RBACIndex: Sendable {
 
     /// What `user` has been given cluster-wide and in `namespace`.
     func grants(of user: UserInfo, namespace: String) -> [Grant] {
-        let tables = current()
         var grants: [Grant] = []
-        func add(_ kind: String, _ name: String, in namespace: String) {
-            for binding in tables.bindings[tableKey(kind, name, in: namespace)] ?? [] {
-                grants.append((binding, tables.roles[binding.role]))
-            }
+        _ = firstGrant(of: user, namespace: namespace) {
+            grants.append($0)
+            return false
         }
-        func add(_ kind: String, _ name: String) {
-            add(kind, name, in: "")
-            if !namespace.isEmpty { add(kind, name, in: namespace) }
-        }
-        add("User", user.username)
-        for group in user.groups { add("Group", group) }
-        registry.simulation.examined += grants.count
         return grants
+    }
+
+    /// The first of `grants` that `fits`; the bindings of the user's further groups are not looked up.
+    func firstGrant(of user: UserInfo, namespace: String, where fits: (Grant) -> Bool) -> Grant? {
+        let tables = current()
+        func first(_ kind: String, _ name: String, in namespace: String) -> Grant? {
+            for binding in tables.bindings[tableKey(kind, name, in: namespace)] ?? [] {
+                registry.simulation.examined += 1
+                let grant = (binding, tables.roles[binding.role])
+                if fits(grant) { return grant }
+            }
+            return nil
+        }
+        func first(_ kind: String, _ name: String) -> Grant? {
+            first(kind, name, in: "")
+                ?? (namespace.isEmpty ? nil : first(kind, name, in: namespace))
+        }
+        if let grant = first("User", user.username) { return grant }
+        for group in user.groups {
+            if let grant = first("Group", group) { return grant }
+        }
+        return nil
     }
 
     /// The rules of a role; nil if there is none.
