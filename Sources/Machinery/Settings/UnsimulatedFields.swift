@@ -10,10 +10,38 @@ import Encoding
 package struct UnsimulatedFields: Sendable {
     package let kind: String
     package let resource: GroupVersionResource
-    private let rules: [String]
+    private let rules: [Rule]
+
+    private struct Rule: Sendable {
+        /// As the prompt names the field.
+        let name: String
+        let path: [(member: String, isList: Bool)]
+        let value: String
+        /// Whether `value` is the only one that is not simulated, or the only one that is.
+        let isOnlyGap: Bool
+
+        init(_ text: String) {
+            let (path, value) = text.splitOnce("=") ?? text.splitOnce("!") ?? (text, "")
+            self.path = path.parts(between: ".").map {
+                $0.hasSuffix("[]") ? (String($0.dropLast(2)), true) : ($0, false)
+            }
+            (self.value, isOnlyGap) = (value, text.hasPart("!"))
+            name = "spec." + path + (isOnlyGap ? ": " + value : "")
+        }
+
+        func applies(to spec: Value, from step: Int = 0) -> Bool {
+            guard step < path.count else {
+                return ![.null, [], [:]].contains(spec)
+                    && ((spec.string ?? JSONWriter.text(spec)) == value) == isOnlyGap
+            }
+            guard let member = spec[path[step].member] else { return false }
+            guard path[step].isList else { return applies(to: member, from: step + 1) }
+            return member.array?.contains { applies(to: $0, from: step + 1) } == true
+        }
+    }
 
     private init(_ kind: String, _ resource: String, _ rules: [String]) {
-        (self.kind, self.rules) = (kind, rules)
+        (self.kind, self.rules) = (kind, rules.map(Rule.init))
         self.resource = GroupVersionResource(group: "", version: "v1", resource: resource)
     }
 
@@ -45,27 +73,11 @@ package struct UnsimulatedFields: Sendable {
     ].map { "securityContext." + $0 }
 
     /// The fields as the prompt names them.
-    package var names: [String] { rules.map(Self.name) }
+    package var names: [String] { rules.map(\.name) }
 
     /// Those of `names` that `object` uses.
     package func used(by object: Value) -> [String] {
-        rules.filter { rule in
-            let (path, value) = rule.splitOnce("=") ?? rule.splitOnce("!") ?? (rule, "")
-            var found = [object["spec"] ?? [:]]
-            for step in path.parts(between: ".") where !found.isEmpty {
-                found =
-                    step.hasSuffix("[]")
-                    ? found.flatMap { $0[String(step.dropLast(2))].array ?? [] }
-                    : found.compactMap { $0[step] }
-            }
-            return found.contains {
-                ![.null, [], [:]].contains($0)
-                    && (($0.string ?? JSONWriter.text($0)) == value) == rule.contains("!")
-            }
-        }.map(Self.name)
-    }
-
-    private static func name(of rule: String) -> String {
-        "spec." + (rule.splitOnce("=")?.0 ?? rule.replacing("!", with: ": "))
+        let spec = object["spec"] ?? [:]
+        return rules.filter { $0.applies(to: spec) }.map(\.name)
     }
 }

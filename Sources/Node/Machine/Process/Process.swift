@@ -137,11 +137,11 @@ package final class Process: Sendable {
     /// `path` as an absolute one, `.` and `..` taken out.
     package func resolve(_ path: String) -> String {
         let joined = path.hasPrefix("/") ? path : workingDirectory + "/" + path
-        var parts: [Substring] = []
-        for part in joined.split(separator: "/") where part != "." {
+        var parts: [String] = []
+        for part in FileSystem.components(joined) where part != "." {
             if part == ".." { _ = parts.popLast() } else { parts.append(part) }
         }
-        return "/" + parts.joined(separator: "/")
+        return FileSystem.join(parts)
     }
 }
 
