@@ -23,7 +23,7 @@ package struct AnswerKey: Sendable {
     /// What sort of answer is wanted.
     package enum Form: String, Sendable { case option, yesOrNo, number, words }
 
-    private let question: LabQuestion
+    var question: LabQuestion
     package private(set) var right: [String]
     /// In the order of the question's mistakes.
     package private(set) var wrong: [[String]]

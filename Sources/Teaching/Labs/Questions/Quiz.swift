@@ -16,7 +16,7 @@ package struct Quiz {
         case predicted(String)
     }
 
-    private let questions: [LabQuestion]
+    private var questions: [LabQuestion]
     private var standings: [Standing]
     /// The question that was shown last, while it is open: a plain answer goes to it.
     package private(set) var current: Int?
@@ -43,6 +43,19 @@ package struct Quiz {
 
     package init(_ questions: [LabQuestion]) {
         (self.questions, standings) = (questions, questions.map { _ in .unasked })
+    }
+
+    /// Takes the same questions in another language. It ignores a list of other questions.
+    package mutating func reword(_ others: [LabQuestion]) {
+        guard others.map(\.name) == questions.map(\.name),
+            others.map(\.mistakes.count) == questions.map(\.mistakes.count)
+        else { return }
+        questions = others
+        for index in standings.indices {
+            guard case .open(var key, let tries) = standings[index] else { continue }
+            key.question = others[index]
+            standings[index] = .open(key, tries: tries)
+        }
     }
 
     /// Takes a result from before an `undo`.

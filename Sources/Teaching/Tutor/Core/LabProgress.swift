@@ -191,6 +191,9 @@ package final class LabProgress: Sendable {
             lines + (now > before ? [texts.understood(now, of: lab.questions.count)] : []))
     }
 
+    /// Judges further answers by another wording of the open lab's questions.
+    func reword(_ questions: [LabQuestion]) { state.value.quiz.reword(questions) }
+
     /// Whether a prediction has been given, and waits for its step.
     var hasPrediction: Bool { state.value.quiz.hasPrediction }
 

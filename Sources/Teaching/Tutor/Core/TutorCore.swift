@@ -4,6 +4,7 @@ import Encoding
 package import Evidence
 package import Labs
 import Machine
+import Phrases
 package import Session
 import Settings
 package import Simulation
@@ -47,6 +48,8 @@ package final class TutorCore {
     /// The gaps that the learner knows of, and the mark of the log when it was read last.
     private var toldGaps: Set<Gap> = []
     private var gapMark = 0
+    /// A lab's questions in the language that the library does not have; nil if it has no such text of that version.
+    private var translated: (lab: String, questions: [LabQuestion]?)?
 
     var texts: Texts { workbench.texts }
     var console: SessionConsole { SessionConsole(session) }
@@ -161,11 +164,32 @@ package final class TutorCore {
         _ entries: [InputLogEntry], until end: SimulatedInstant? = nil,
         onEntry: (InputLogEntry, [TutorEvent]) -> Void = { _, _ in }
     ) {
+        defer { wordQuestions(in: workbench.library?.language) }
         session.replay(entries, until: end) { entry in
+            switch entry.input {
+            case .line, .word, .told: wordQuestions(in: session.control.language)
+            default: break
+            }
             let events = follow(entry.input, at: entry.terminal)
             if plan.release == 1 { openInPlace(after: events) }
             onEntry(entry, events)
         }
+    }
+
+    /// Gives the open lab's questions their wording in `language`.
+    ///
+    /// An answer may repeat the words of its question, so a replay must judge it by the question that the learner read.
+    private func wordQuestions(in language: Language?) {
+        guard let lab = progress.lab, !lab.questions.isEmpty, let language,
+            var library = workbench.library
+        else { return }
+        if language == library.language { return progress.reword(lab.questions) }
+        if translated?.lab != lab.name {
+            library.language = language
+            let other = try? library.lab(lab.name)
+            translated = (lab.name, other?.version == lab.version ? other?.questions : nil)
+        }
+        progress.reword(translated?.questions ?? lab.questions)
     }
 
     /// In release 1, `lab N` opened the lab in the cluster at hand, and left no entry of its own.
