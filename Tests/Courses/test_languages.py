@@ -67,6 +67,13 @@ class LanguageTests(InFolder):
                 self.assert_passes_in_both_languages(proof)
                 self.assert_passes_in_both_languages("screen.txt")
 
+    def test_a_proof_passes_if_only_one_language_foresees_a_mistake(self):
+        text = LAB.format(ask=ASKED["zh"][0]).replace("because:", "wrong 404: x\nbecause:")
+        self.write({f"{FOLDER}/lab.zh.md": text})
+        typed = self.work("zh", "tea") + self.work("zh", "coffee")
+        self.kubarium("run", 90, "--lang", "zh", "--proof", "zh.proof", typed=typed)
+        self.assert_passes_in_both_languages("zh.proof")
+
     def test_a_learner_may_go_on_in_the_other_language(self):
         self.kubarium("run", 90, "--lang", "zh", typed=self.work("zh", "tea"))
         self.kubarium("run", 90, "--lang", "en", "--continue", typed=self.work("en", "coffee"))

@@ -47,9 +47,7 @@ package struct Quiz {
 
     /// Takes the same questions in another language. It ignores a list of other questions.
     package mutating func reword(_ others: [LabQuestion]) {
-        guard others.map(\.name) == questions.map(\.name),
-            others.map(\.mistakes.count) == questions.map(\.mistakes.count)
-        else { return }
+        guard others.map(\.name) == questions.map(\.name) else { return }
         questions = others
         for index in standings.indices {
             guard case .open(var key, let tries) = standings[index] else { continue }
