@@ -37,7 +37,7 @@ jobs:
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           echo "swift=$(swift --version 2>&1 | cksum | cut -d' ' -f1)" >>"$GITHUB_OUTPUT"
       - uses: mamba-org/setup-micromamba@v3
-        if: matrix.part == 'lint'
+        if: matrix.part != 'test'
         with:
           init-shell: none
           generate-run-shell: false
