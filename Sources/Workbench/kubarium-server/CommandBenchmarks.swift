@@ -12,8 +12,12 @@ struct CommandBenchmarks {
         let verify = Benchmark("verify --all", aim: "5 s", runs: 5, note: "with lab 2") {
             try run(["verify", "--all"])
         }
+        let loop = Benchmark("a loop of 10,000 rounds in a lab", runs: 5, note: "with the start") {
+            try run(["run", "0", "--no-state"], input: "for i in $(seq 10000); do n=$i; done\n")
+        }
         return busy + [
-            verify, grade("console texts", areProofs: false), grade("proofs", areProofs: true),
+            loop, verify, grade("console texts", areProofs: false),
+            grade("proofs", areProofs: true),
         ]
     }
 

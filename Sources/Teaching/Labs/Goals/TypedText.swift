@@ -37,7 +37,9 @@ package struct TypedText {
     /// Takes a command that is over, with what the learner has written into files meanwhile.
     package mutating func add(_ input: [String], _ record: CommandRecord, written: [String]) {
         if record.hasStored {
-            for line in Self.lines(input, record) { add(line, at: Self.place(of: record)) }
+            // A loop has thousands of lines, and finding the place reads all effects.
+            let place = Self.place(of: record)
+            for line in Self.lines(input, record) { add(line, at: place) }
         }
         // Files, and here-documents, are sent to the cluster later.
         let files = input.dropFirst() + written.flatMap { $0.parts(between: "\n") }
