@@ -121,6 +121,19 @@ struct KeptDirectoryTests {
         #expect(authorities.count == 1)
     }
 
+    @Test("a folder that was restored from a snapshot has the same keys at each start")
+    func restored() throws {
+        let root = try ScratchDirectory()
+        _ = try live(root.path("d"), seed: 3) { cluster in
+            try EtcdProcess.restore(
+                snapshot: cluster.store.snapshotFile(), to: root.path("r"),
+                simulation: cluster.simulation)
+        }
+        let first = try live(root.path("r"), seed: 3)
+        let second = try live(root.path("r"), seed: 3)
+        #expect(first.authority == second.authority)
+    }
+
     private static func pod(_ name: String, _ command: [Value], _ policy: Value) -> Pod {
         var pod = Pod(namespace: "default", name: name)
         pod.value["spec"] = [

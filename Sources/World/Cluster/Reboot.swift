@@ -179,7 +179,10 @@ extension Cluster {
     }
 
     /// The simulation in which the cluster's CAs were created, so that all runs have the same CAs.
+    ///
+    /// A folder that was restored from a snapshot has an origin before its first run.
     static func birthplace(_ origin: DiskOrigin, _ simulation: Simulation) -> Simulation {
-        simulation.life == 0 ? simulation : Simulation(seed: origin.seed, start: origin.start)
+        let isNow = origin.seed == simulation.seed && origin.start == simulation.now
+        return isNow ? simulation : Simulation(seed: origin.seed, start: origin.start)
     }
 }
