@@ -14,6 +14,11 @@ class RareSeedTests(InFolder):
         shown = self.kubarium("lint", "--faults", "max-pods", "--drills", 2, "--from", 181)
         self.assertIn("2 drills: good", shown)
 
+    def test_the_clue_of_a_full_node_is_read_from_the_newest_pod_of_a_job(self):
+        # In the third drill, a Job has a failed pod whose name sorts after that of its pending pod.
+        shown = self.kubarium("lint", "--faults", "max-pods", "--drills", 3, "--from", 301)
+        self.assertIn("3 drills: good", shown)
+
     def test_lint_allows_for_a_memory_limit_that_comes_from_a_limit_range(self):
         # At this seed, lint tries the shop's lazy repair that removes the limits.
         shown = self.kubarium("lint", "--faults", "limit-range", "--drills", 1, "--from", 6)
