@@ -10,6 +10,15 @@ import Tutor
 
 @Suite("The goals that record takes from a session", .contained)
 struct RecordedGoalsTests {
+    private func record(_ lines: [String]) throws -> LabRecorder.Recording {
+        let inputs = lines.map {
+            TypedInput(
+                instant: SimulatedInstant(secondsSinceEpoch: 0), terminal: "", key: .line($0))
+        }
+        return try LabRecorder(LabWorkbench(library: nil, texts: Texts(.english)), seed: 3)
+            .record(inputs, name: "recorded")
+    }
+
     @Test("they name what each step changed, and no program's wording")
     func goals() throws {
         let lines = [
@@ -18,18 +27,37 @@ struct RecordedGoalsTests {
             "# Expose it.", "kubectl expose deployment web --port=80", "# Delete the Service.",
             "kubectl delete service web",
         ]
-        let inputs = lines.map {
-            TypedInput(
-                instant: SimulatedInstant(secondsSinceEpoch: 0), terminal: "", key: .line($0))
-        }
-        let recording = try LabRecorder(LabWorkbench(library: nil, texts: Texts(.english)), seed: 3)
-            .record(inputs, name: "web")
+        let recording = try record(lines)
         for goal in [
             "deployment/web runs nginx:1.25", "{.spec.replicas} = 3", "{.spec.selector.app} = web",
             "service/web is gone",
         ] { #expect(recording.markdown.contains(goal), "\(goal)") }
         #expect(
             !recording.markdown.contains("goal: seen") && !recording.markdown.contains(".name}"))
+    }
+
+    @Test("they demand a rollout that the author has waited for, unless the step begins another")
+    func rollout() throws {
+        let status = "kubectl rollout status deploy/oven"
+        let recording = try record([
+            "# Create oven.", "kubectl create deploy oven --image=nginx:1.27", status,
+            "# Update it.", "kubectl set image deploy/oven nginx=nginx:1.28", status,
+            "# Update it twice.", "kubectl set env deploy/oven HEAT=9", status,
+            "kubectl set image deploy/oven nginx=ngimx",
+        ])
+        let goal =
+            "goal: `kubectl rollout status deployment oven -n default --watch=false` prints *successfully rolled out"
+        let steps = recording.markdown.split(separator: "```step ").dropFirst()
+        #expect(recording.finding == nil)
+        #expect(steps.filter { $0.contains(goal) }.map { $0.contains("nginx:1.28") } == [true])
+    }
+
+    @Test("the recorder writes ... for the output of clock, as lint demands")
+    func clock() throws {
+        let recording = try record(["# Create tea.", "clock advance 40s", "kubectl create cm tea"])
+        let commands = try Transcript(parsing: recording.transcript).commands
+        #expect(recording.finding == nil)
+        #expect(commands.map(\.output) == [["..."], ["configmap/tea created"]])
     }
 
     @Test("they name the value that a task asks for, and the recorder says where it has guessed")
@@ -45,12 +73,7 @@ struct RecordedGoalsTests {
             "kubectl get secrets --as=bob",
             "# Look at the pod.", "kubectl get pod tea",
         ]
-        let inputs = lines.map {
-            TypedInput(
-                instant: SimulatedInstant(secondsSinceEpoch: 0), terminal: "", key: .line($0))
-        }
-        let recording = try LabRecorder(LabWorkbench(library: nil, texts: Texts(.english)), seed: 3)
-            .record(inputs, name: "tea")
+        let recording = try record(lines)
         for goal in [
             "find ${pod/tea .spec.nodeName}", "find ${service/kiosk .spec.clusterIP}",
             "find ${configmap/menu .data.price}",

@@ -58,7 +58,12 @@ extension LabDraft {
             // What a program says about its own write is only one program's wording.
             let created = outcomes(of: command.output.filter { $0.hasSuffix(" created") })
             let hasWaited = step.hasGoal && record.hasWaitedForObjects
-            if hasWaited { step.waitForReplicas() }
+            if hasWaited {
+                step.waitForReplicas()
+                let later = deeds.prefix(step.commands.count).dropFirst(index + 1)
+                step.demandRollouts(
+                    reportedIn: command.output, before: later.flatMap(\.states), texts)
+            }
             let isTold =
                 !deed.states.isEmpty || hasWaited
                 || !created.isEmpty && created.allSatisfy(step.waits.contains)
@@ -151,6 +156,28 @@ extension LabDraft.Step {
         }
     }
 
+    /// If the author has waited for the rollout of a Deployment that the step changes, the learner must finish it, too.
+    ///
+    /// `later` are the states that the step's later commands bring about, which may begin another rollout.
+    fileprivate mutating func demandRollouts(
+        reportedIn output: [String], before later: [StateCondition], _ texts: Texts
+    ) {
+        let done = "successfully rolled out"
+        // For a new Deployment, the step already waits until it is available.
+        let exempt = later + checks.filter { $0.test == .exists }
+        for state in checks
+        where state.kind == "deployment" && output.contains("deployment \"\(state.name)\" \(done)")
+            && !exempt.contains(where: { ($0.kind, $0.name) == (state.kind, state.name) })
+        {
+            let status = StateCondition(
+                command:
+                    "kubectl rollout status deployment \(state.name) -n \(state.namespace) --watch=false",
+                test: .prints("*" + done))
+            let goal = LabDraft.Goal(text: status.description, name: texts.rolledOut(state.name))
+            if !facts.contains(goal) { facts.append(goal) }
+        }
+    }
+
     /// One step with the commands of both.
     fileprivate func followed(by next: Self) -> Self {
         Self(
@@ -232,6 +259,9 @@ extension Texts {
         pick(
             "The server refuses to \(request.verb) \(request.resource)",
             "服务器拒绝 \(request.verb) \(request.resource)")
+    }
+    fileprivate func rolledOut(_ name: String) -> String {
+        pick("The rollout of the deployment \(name) has finished", "deployment \(name) 的滚动更新已完成")
     }
     fileprivate var readOutput: String { pick("Read the output", "阅读输出") }
     private func list(_ items: [String]) -> String {

@@ -218,8 +218,11 @@ package struct LabRecorder {
         var position = 0
         for step in draft.steps.indices {
             for index in draft.steps[step].commands.indices {
-                if !draft.steps[step].commands[index].isEditor {
-                    draft.steps[step].commands[index].output = found[position].lines
+                let (command, lines) = (draft.steps[step].commands[index], found[position].lines)
+                if !command.isEditor {
+                    // The output of a word such as `clock` is not judged.
+                    draft.steps[step].commands[index].output =
+                        command.isOwn && !lines.isEmpty ? ["..."] : lines
                 }
                 draft.steps[step].commands[index].exitCode = codes[position]
                 position += 1
