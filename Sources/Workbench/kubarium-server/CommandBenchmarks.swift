@@ -13,7 +13,9 @@ struct CommandBenchmarks {
             try run(["verify", "--all"])
         }
         let loop = Benchmark("a loop of 10,000 rounds in a lab", runs: 5, note: "with the start") {
-            try run(["run", "0", "--no-state"], input: "for i in $(seq 10000); do n=$i; done\n")
+            try run(
+                ["run", "0", "--no-state"], input: "for i in $(seq 10000); do echo $i; n=$i; done\n"
+            )
         }
         return busy + [
             loop, verify, grade("console texts", areProofs: false),

@@ -144,8 +144,9 @@ struct ErrorReader {
         {
             return .notInImage(program)
         }
-        guard attempt.typed.prompt.isHost, attempt.runs.contains(where: { $0.first == "curl" }),
-            let name = between(line, "Could not resolve host: ", ""),
+        // The line is tested first, because a loop has thousands of lines and of runs.
+        guard let name = between(line, "Could not resolve host: ", ""),
+            attempt.typed.prompt.isHost, attempt.runs.contains(where: { $0.first == "curl" }),
             !name.contains(".") || name.contains(".svc"),
             attempt.unresolved?.contains(where: { $0.hasPrefix(name.lowercased()) }) != false
         else { return nil }
