@@ -121,7 +121,9 @@ struct KeptDirectoryTests {
         #expect(authorities.count == 1)
     }
 
-    @Test("a folder that was restored from a snapshot has the same keys at each start")
+    @Test(
+        "a folder that was restored from a snapshot has the same keys at each start, and repeats no uid"
+    )
     func restored() throws {
         let root = try ScratchDirectory()
         _ = try live(root.path("d"), seed: 3) { cluster in
@@ -129,9 +131,17 @@ struct KeptDirectoryTests {
                 snapshot: cluster.store.snapshotFile(), to: root.path("r"),
                 simulation: cluster.simulation)
         }
-        let first = try live(root.path("r"), seed: 3)
-        let second = try live(root.path("r"), seed: 3)
-        #expect(first.authority == second.authority)
+        var authorities: Set<String> = []
+        for name in ["first", "second"] {
+            let state = try live(root.path("r"), seed: 3) { cluster in
+                for number in 0..<20 {
+                    try await cluster.admin.create(Self.pod("\(name)-\(number)", ["true"], "Never"))
+                }
+            }
+            authorities.insert(state.authority)
+            #expect(Set(state.pods.map(\.metadata.uid)).count == state.pods.count)
+        }
+        #expect(authorities.count == 1)
     }
 
     private static func pod(_ name: String, _ command: [Value], _ policy: Value) -> Pod {

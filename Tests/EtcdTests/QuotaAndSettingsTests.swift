@@ -91,7 +91,7 @@ struct QuotaAndSettingsTests {
             #expect(try await again.leases().ids == [lease])
             #expect(try await again.users().names == ["alice"])
             #expect(try await again.members(isLinearizable: true).members.map(\.name) == ["new"])
-            #expect(try await again.status().raftTerm == 2)
+            #expect(try await again.status().raftTerm == etcd.status().raftTerm + 1)
             again.stop()
         }
     }

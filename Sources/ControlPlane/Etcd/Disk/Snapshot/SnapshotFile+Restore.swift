@@ -3,8 +3,9 @@ package import Simulation
 extension EtcdProcess {
     /// Makes a data directory of a snapshot: the keys, leases and users in it, for a new cluster.
     ///
-    /// Members and the log's numbers are not taken over, so that no member of the old cluster can
-    /// take the new one for its own.
+    /// Members and the log's index are not taken over, so that no member of the old cluster can
+    /// take the new one for its own. The term is, because it counts the cluster's starts, and each
+    /// start needs random numbers of its own: otherwise a new object gets the uid of a restored one.
     ///
     /// **Throws** `.disk` with a sentence if the snapshot is damaged, or the directory is in use.
     ///
@@ -21,9 +22,10 @@ extension EtcdProcess {
             directory: directory,
             origin: DiskOrigin(seed: simulation.seed, start: simulation.now))
         var batch = DiskBatch(contents)
-        (batch.header.raftTerm, batch.header.raftIndex) = (
-            DiskHeader().raftTerm, DiskHeader().raftIndex
-        )
+        // The snapshot's cluster has started at least once, and the term must have room to grow.
+        let fresh = DiskHeader()
+        batch.header.raftTerm = min(max(contents.header.raftTerm, fresh.raftTerm + 1), 1 << 31)
+        batch.header.raftIndex = fresh.raftIndex
         batch.header.instant = simulation.now
         do { try disk.commit(batch) } catch {
             disk.close()
