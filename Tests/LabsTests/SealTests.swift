@@ -207,6 +207,53 @@ struct SealTests {
         #expect(final.unconfirmed.isEmpty != (change.isRebuilt || change.isCarried))
     }
 
+    private static let doubled = Change(
+        testDescription: "",
+        edits: ["points: 10": "points: 20", "points: 2\n": "points: 4\n", "points: 3": "points: 6"])
+
+    @Test("a proof, a screen and an open attempt earn today's points after the lab's are raised")
+    func raised() throws {
+        let (proof, screen, _) = try work()
+        try write(Self.doubled)
+        let lab = try desk.library.lab("5")
+        for text in [proof, screen] {
+            let verdict = verdict(ofProof: text, in: lab, desk.workbench)
+            #expect(verdict.points == 14 && verdict.unconfirmed.isEmpty, "\(verdict)")
+        }
+        #expect(try resumed(desk.workbench, at: lab).labSession.progress.points == 14)
+    }
+
+    @Test("after the points are raised, a worse new attempt does not replace the earlier one")
+    func raisedAndRepeated() throws {
+        _ = try work()
+        try write(Self.doubled)
+        let lab = try desk.library.lab("5")
+        let window = try desk.window(lab: lab, hasWorkspace: false)
+        var delivered: [Int] = []
+        let seat = ClassSeat {
+            if case .proof(let handIn, _) = $0 { delivered.append(handIn.points) }
+        }
+        window.labSession.judge = { [workbench = desk.workbench] in
+            verdict(ofProof: $0, in: $1, workbench)
+        }
+        window.labSession.seat = seat
+        window.type(
+            "kubectl create deployment web --image=nginx", "sleep 20",
+            "kubectl label po --all tier=front")
+        #expect(delivered == [4, 14, 10])
+        #expect(desk.best(of: lab)?.points == 14)
+    }
+
+    @Test("moving points to a done step never gives more than the better version of the lab")
+    func moved() throws {
+        let proof = try work().proof
+        let edits: KeyValuePairs = [
+            "its pod.\npoints: 3": "its pod.\npoints: 1", "web.\npoints: 2": "web.\npoints: 4",
+        ]
+        try write(Change(testDescription: "", edits: edits))
+        #expect(verdict(ofProof: proof, in: try desk.library.lab("5"), desk.workbench).points == 7)
+    }
+
     @Test(
         "a drill keeps its points after its application has changed, and an open one can be repaired"
     )

@@ -58,6 +58,20 @@ package struct Seal: Hashable, Sendable {
         }
     }
 
+    /// The receipts with the points that their steps have in `lab`, if that earns more; otherwise as they are.
+    ///
+    /// If a lab of 10 points has become one of 20, the receipts of a finished attempt earn 20.
+    package func receipts(in lab: Lab) -> [Receipt] {
+        let points = lab.pointsOfSteps
+        let today = zip(receipts, places(in: lab)).map { receipt, place in
+            guard receipt.step != Receipt.part else { return receipt }
+            var receipt = receipt
+            receipt.points = place.map { points[$0] } ?? 0
+            return receipt
+        }
+        return today.earned(of: lab.points) > receipts.earned(of: lab.points) ? today : receipts
+    }
+
     /// The place of the step of `lab` at which the attempt goes on; the number of steps if it is finished.
     package func openPlace(in lab: Lab) -> Int {
         let behind = places(in: lab).compactMap(\.self).max().map { $0 + 1 } ?? 0

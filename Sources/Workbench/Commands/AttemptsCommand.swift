@@ -30,7 +30,8 @@ struct AttemptsCommand: ParsableCommand {
             guard number > 0, let summary = attempts.summary(of: number) else {
                 return [String(number), "-", "-", "-", remark]
             }
-            let points = proofs.filter { $0.attempt == number }.compactMap(\.points).max()
+            let points = proofs.filter { $0.attempt == number }
+                .compactMap { attempts.claimedPoints(of: $0, in: found) }.max()
             // An attempt that has only taken its steps over from another has no proof of its own.
             let best = points.map { "\($0)/\(found.points)" }
             return [

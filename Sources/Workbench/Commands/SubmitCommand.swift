@@ -182,7 +182,8 @@ struct SubmitCommand: ParsableCommand {
             notes.append(texts.takenForOther(other, own, lab: library.argument(for: found)))
         }
         if case let others = seeds.filter({ $0 != best.seed }), !others.isEmpty {
-            notes.append(texts.otherSeeds(others.map { ($0, attempts.claimedPoints(with: $0)) }))
+            let claims = others.map { ($0, attempts.claimedPoints(in: found, with: $0)) }
+            notes.append(texts.otherSeeds(claims))
         }
         if let learner {
             notes.append(texts.proofIsOf(learner))

@@ -120,7 +120,8 @@ package struct ProofJudge {
         let hasWrongSeed = lab.hasLearnersSeed && work.recording.seed != lab.seed
         if let finding, !isOtherLab || hasWrongSeed { return refused(finding) }
         if let finding = refusal(ofRelease: work.release) { return refused(finding) }
-        var check: ReceiptCheck?
+        var (seal, check): (Seal, ReceiptCheck?) = (seal, nil)
+        seal.receipts = seal.receipts(in: lab)
         _ = try work.replay(in: lab, workbench, fresh: finding == nil ? fresh : nil) { core in
             let own = ReceiptCheck(seal, of: lab, on: core)
             check = own

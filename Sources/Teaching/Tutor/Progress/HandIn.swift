@@ -65,25 +65,34 @@ extension Attempts {
         }
     }
 
-    /// The most points that the prompt has given an attempt with `seed`; nil if only releases 1 and 2 have one.
-    package func claimedPoints(with seed: UInt64) -> Int? {
-        proofs.filter { self.seed(of: $0) == seed }.compactMap(\.points).max()
+    /// The points that the prompt has given `proof`, or more if its steps are worth more in today's `lab`.
+    /// Nil for a proof of release 1 or 2.
+    package func claimedPoints(of proof: Proof, in lab: Lab) -> Int? {
+        let receipts = text(of: proof).flatMap(Seal.init(in:))?.receipts(in: lab)
+        return proof.points.map { max($0, receipts?.earned(of: lab.points) ?? 0) }
+    }
+
+    /// The most that a proof with `seed` claims.
+    package func claimedPoints(in lab: Lab, with seed: UInt64) -> Int? {
+        proofs.filter { self.seed(of: $0) == seed }
+            .compactMap { claimedPoints(of: $0, in: lab) }.max()
     }
 
     /// The proof from `seed` to which `judge` gives the most points; nil if there is none.
     ///
-    /// No proof is worth more than the prompt said, so usually only one is judged.
+    /// No proof is worth more than it claims, so usually only one is judged.
     package func best(
         of lab: Lab, seed: UInt64, judge: HandIn.Judge
     ) -> (handIn: HandIn, loss: HandIn.Loss?)? {
-        func claim(_ proof: Proof) -> (Int, Int, Int) {
-            (proof.points ?? lab.points, proof.steps ?? lab.steps.count, proof.serial)
+        let claims = proofs.filter { self.seed(of: $0) == seed }.map { proof in
+            (proof: proof, points: claimedPoints(of: proof, in: lab) ?? lab.points)
+        }
+        func rank(_ claim: (proof: Proof, points: Int)) -> (Int, Int, Int) {
+            (claim.points, claim.proof.steps ?? lab.steps.count, claim.proof.serial)
         }
         var (best, loss): (HandIn?, HandIn.Loss?)
-        for proof in proofs.filter({ self.seed(of: $0) == seed }).sorted(by: {
-            claim($0) > claim($1)
-        }) {
-            if let best, best.points >= claim(proof).0 { break }
+        for (proof, claimed) in claims.sorted(by: { rank($0) > rank($1) }) {
+            if let best, best.points >= claimed { break }
             guard let text = text(of: proof) else { continue }
             let verdict = judge(text, lab.with(seed: seed))
             let isBelieved = verdict.points >= proof.points ?? 0
@@ -91,7 +100,7 @@ extension Attempts {
                 let isUnsealed =
                     RecordingText.release(of: text) ?? .max < Session.Defaults.firstSealedRelease
                 loss = HandIn.Loss(
-                    claimed: claim(proof).0, reason: verdict.reason ?? "",
+                    claimed: proof.points ?? claimed, reason: verdict.reason ?? "",
                     remedy: isUnsealed
                         ? "kubarium run \(lab.label) --attempt \(proof.attempt)" : nil)
             }

@@ -91,7 +91,7 @@ extension LabSession {
         if seed == lab.seed, !lab.hasFixedSeed, let own = attempts.seeds(of: lab).first,
             attempts.isLearners(own)
         {
-            let claimed = attempts.claimedPoints(with: seed)
+            let claimed = attempts.claimedPoints(in: lab, with: seed)
             return lines + [texts.howToSubmit(lab, workbench.library, seed: nil)]
                 + points(with: own)
                 + (claimed == nil ? [] : [texts.otherSeeds([(seed, claimed)])])
