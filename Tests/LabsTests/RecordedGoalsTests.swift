@@ -1,12 +1,13 @@
 import Phrases
-import Authoring
-import Labs
 import Session
 import Simulation
 import TestSupport
 import Testing
 import Transcript
 import Tutor
+
+@testable import Authoring
+@testable import Labs
 
 @Suite("The goals that record takes from a session", .contained)
 struct RecordedGoalsTests {
@@ -49,7 +50,24 @@ struct RecordedGoalsTests {
             "goal: `kubectl rollout status deployment oven -n default --watch=false` prints *successfully rolled out"
         let steps = recording.markdown.split(separator: "```step ").dropFirst()
         #expect(recording.finding == nil)
-        #expect(steps.filter { $0.contains(goal) }.map { $0.contains("nginx:1.28") } == [true])
+        #expect(steps.map { $0.contains(goal) } == [true, true, false])
+    }
+
+    @Test(
+        "a recording has the same hints and names wherever kubectl's namespace stands, and lint does not leave out its wait",
+        arguments: ["kubectl -n shop %", "kubectl % -n shop", "kubectl --namespace=shop %"])
+    func namespace(_ form: String) throws {
+        let commands = ["create deploy oven --image=nginx", "rollout status deploy/oven"]
+        let recording = try record(
+            ["# Create shop.", "kubectl create ns shop", "# Run it."]
+                + commands.map { form.replacing("%", with: $0) })
+        #expect(recording.markdown.contains("uses `kubectl create`, `kubectl rollout`."))
+        #expect(NameLint.chosen(form.replacing("%", with: commands[0])) == ["oven"])
+        let lab = try LabParser.parse(
+            recording.markdown, file: "lab.md", name: "09-a",
+            transcript: Transcript(parsing: recording.transcript))
+        let variants = SolutionVariant.all(ofStep: 1, in: lab).map(\.name)
+        #expect(!variants.isEmpty && !variants.contains { $0.contains("rollout status") })
     }
 
     @Test("the recorder writes ... for the output of clock, as lint demands")

@@ -57,7 +57,7 @@ struct NameLint {
 
     /// The names and values that a line gives to something of its own making.
     static func chosen(_ line: String) -> [String] {
-        CommandWords(line).commands.joined().flatMap { words -> [String] in
+        CommandWords(line.withoutNamespaceFlag).commands.joined().flatMap { words -> [String] in
             let operands = words.dropFirst().filter { !$0.hasPrefix("-") }
             let program = words.first == "k" ? "kubectl" : words.first
             switch (program, operands.first) {

@@ -132,7 +132,7 @@ extension Transcript.Command {
     /// Whether it only waits or moves about, so that no task asks for it.
     fileprivate var onlyPassesTime: Bool {
         isOwn || input.isEmpty
-            || input[0].contains(
+            || input[0].withoutNamespaceFlag.contains(
                 /^(?:sleep|exit|cd|terminal|jobs|k(?:ubectl)? (?:wait|rollout status))\b[^;&|]*$/)
     }
 }

@@ -156,18 +156,16 @@ extension LabDraft.Step {
         }
     }
 
-    /// If the author has waited for the rollout of a Deployment that the step changes, the learner must finish it, too.
+    /// If the author has waited for the rollout of a Deployment that the step writes, the learner must finish it, too.
     ///
     /// `later` are the states that the step's later commands bring about, which may begin another rollout.
     fileprivate mutating func demandRollouts(
         reportedIn output: [String], before later: [StateCondition], _ texts: Texts
     ) {
         let done = "successfully rolled out"
-        // For a new Deployment, the step already waits until it is available.
-        let exempt = later + checks.filter { $0.test == .exists }
         for state in checks
         where state.kind == "deployment" && output.contains("deployment \"\(state.name)\" \(done)")
-            && !exempt.contains(where: { ($0.kind, $0.name) == (state.kind, state.name) })
+            && !later.contains(where: { ($0.kind, $0.name) == (state.kind, state.name) })
         {
             let status = StateCondition(
                 command:
@@ -219,7 +217,7 @@ extension LabDraft.Step {
     func hints(_ texts: Texts) -> [String] {
         var programs: [String] = []
         for line in lines {
-            let words = line.split(separator: " ")
+            let words = line.withoutNamespaceFlag.split(separator: " ")
             let program = words.prefix(["kubectl", "k"].contains(words.first) ? 2 : 1).joined(
                 separator: " ")
             if !program.isEmpty, !programs.contains(program) { programs.append(program) }

@@ -1,0 +1,8 @@
+extension String {
+    /// This command line without kubectl's namespace, which may stand before the verb or among the operands.
+    ///
+    /// `kubectl -n shop get pods` and `kubectl get pods --namespace=shop` both become `kubectl get pods`.
+    var withoutNamespaceFlag: String {
+        replacing(/(\bk(?:ubectl)?(?: [^;&|]*?)??) (?:-n|--namespace)[ =][\w-]+/) { $0.output.1 }
+    }
+}
