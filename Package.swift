@@ -365,9 +365,8 @@ let workbench: [Target] =
     + component(
         "Classroom", in: "Workbench",
         imports: [
-            "API", "Digests", "Drills", "Encoding", "Grading", "Labs", "PKI", "Phrases", "REPL",
-            "Session",
-            "Simulation", "Tutor", "UserFiles",
+            "API", "Digests", "Drills", "Encoding", "Evidence", "Grading", "Labs", "PKI", "Phrases",
+            "REPL", "Session", "Simulation", "Tutor", "UserFiles",
             websocket,
         ]
             + nio, testdata: ["testdata"])

@@ -1,5 +1,9 @@
 import API
+import Evidence
+import Labs
 import Phrases
+import Session
+import Simulation
 import TestSupport
 import Testing
 
@@ -27,6 +31,32 @@ struct HandInTests {
         let attempts = lesson.names("attempts/Ann/07").map { lesson.text("attempts/Ann/07/" + $0) }
         #expect(attempts == ["a", "b", "c", "d"])
         #expect(desk.points(of: "Ann") == [["lab": 7, "points": 9, "of": 15]])
+    }
+
+    @Test(
+        "after a lab's points have changed, the finished attempt counts, whichever had more points",
+        arguments: [(finished: 1, unfinished: 2), (finished: 10, unfinished: 40)])
+    func changedPoints(finished: Int, unfinished: Int) throws {
+        let lesson = try Lesson()
+        let library = lesson.settings.library
+        let lab = try library.lab("7")
+        var desk = HandInDesk(classFolder: lesson.path, learners: [], library: library)
+        let names = lab.steps.map(\.name)
+        for (count, worth) in [(names.count, finished), (names.count - 1, unfinished)] {
+            let instant = SimulatedInstant(secondsSinceEpoch: 0)
+            var seal = Seal(
+                release: 4, lab: lab.name, version: LabVersion(UInt32(worth)),
+                receipts: names.prefix(count).map {
+                    Receipt(step: $0, points: worth, isShown: false, instant: instant)
+                }, openSteps: Array(names.dropFirst(count)), understanding: nil)
+            seal.labSeed = lab.seed
+            let text = RecordingText(lab.start, outputs: [], seal: seal.lines).rendered
+            _ = desk.receive(Lesson.proof(text, points: count * worth, steps: count), from: "Ann")
+        }
+        desk = HandInDesk(classFolder: lesson.path, learners: ["Ann"], library: library)
+        #expect(lesson.text("hand-ins/Ann/07.txt").flatMap(Seal.init(in:))?.openSteps == [])
+        let points = Value(count: lab.points)
+        #expect(desk.points(of: "Ann") == [["lab": 7, "points": points, "of": points]])
     }
 
     @Test("without a lab or a finished step nothing is handed in")

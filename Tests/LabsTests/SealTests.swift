@@ -228,19 +228,9 @@ struct SealTests {
         _ = try work()
         try write(Self.doubled)
         let lab = try desk.library.lab("5")
-        let window = try desk.window(lab: lab, hasWorkspace: false)
-        var delivered: [Int] = []
-        let seat = ClassSeat {
-            if case .proof(let handIn, _) = $0 { delivered.append(handIn.points) }
-        }
-        window.labSession.judge = { [workbench = desk.workbench] in
-            verdict(ofProof: $0, in: $1, workbench)
-        }
-        window.labSession.seat = seat
-        window.type(
+        try desk.window(lab: lab, hasWorkspace: false).type(
             "kubectl create deployment web --image=nginx", "sleep 20",
             "kubectl label po --all tier=front")
-        #expect(delivered == [4, 14, 10])
         #expect(desk.best(of: lab)?.points == 14)
     }
 

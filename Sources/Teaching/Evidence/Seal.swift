@@ -72,6 +72,9 @@ package struct Seal: Hashable, Sendable {
         return today.earned(of: lab.points) > receipts.earned(of: lab.points) ? today : receipts
     }
 
+    /// What the receipts earn in `lab`.
+    package func points(in lab: Lab) -> Int { receipts(in: lab).earned(of: lab.points) }
+
     /// The place of the step of `lab` at which the attempt goes on; the number of steps if it is finished.
     package func openPlace(in lab: Lab) -> Int {
         let behind = places(in: lab).compactMap(\.self).max().map { $0 + 1 } ?? 0

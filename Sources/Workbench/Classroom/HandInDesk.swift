@@ -1,5 +1,7 @@
 import Session
 import API
+import Drills
+import Labs
 import Phrases
 import UserFiles
 
@@ -15,16 +17,17 @@ struct HandInDesk {
     }
 
     private let folder: PrivateFolder
+    private let library: LabLibrary?
     /// **Shape**: learner to lab to the score that counts, which is nil while it is not known.
     private var scores: [String: [LabKey: Score?]] = [:]
     private var waiting: [HandIns] = []
 
     /// Reads what `learners` have handed in, and completes what a crash has interrupted.
-    init(classFolder: String, learners: [String]) {
-        folder = PrivateFolder(classFolder)
-        for handIns in learners.flatMap({ HandIns.all(of: $0, in: folder) }) {
-            _ = try? settle(handIns)
-        }
+    init(classFolder: String, learners: [String], library: LabLibrary? = nil) {
+        (folder, self.library) = (PrivateFolder(classFolder), library)
+        let all = learners.flatMap { HandIns.all(of: $0, in: folder) }
+        let labs = Dictionary(uniqueKeysWithValues: Set(all.map(\.lab)).map { ($0, lab($0)) })
+        for handIns in all { _ = try? settle(handIns, in: labs[handIns.lab] ?? nil) }
     }
 
     /// `[{lab, points, of}]` for the pages; the points are missing while they are not known.
@@ -57,7 +60,7 @@ struct HandInDesk {
         let standing: HandIns.Standing
         do {
             try handIns.add(Array(RecordingText.naming(learner, in: proof).utf8), score: score)
-            standing = try settle(handIns)
+            standing = try settle(handIns, in: self.lab(lab))
         } catch {
             return Phrase(
                 "Lab \(lab) could not be saved on the teacher's machine: \(error). "
@@ -83,7 +86,7 @@ struct HandInDesk {
     /// The next file to judge.
     mutating func nextCase() -> Case? {
         while let handIns = waiting.popLast() {
-            if case .unjudged(let proof)? = try? handIns.settle() {
+            if case .unjudged(let proof)? = try? handIns.settle(in: lab(handIns.lab)) {
                 return Case(handIns: handIns, proof: proof)
             }
         }
@@ -93,15 +96,22 @@ struct HandInDesk {
     /// Keeps the judged file as an attempt, and lets the best one count.
     mutating func close(_ judged: Case, score: Score) throws(FileProblem) {
         try judged.handIns.add(judged.proof, score: score)
-        _ = try settle(judged.handIns)
+        _ = try settle(judged.handIns, in: lab(judged.handIns.lab))
     }
 
-    private mutating func settle(_ handIns: HandIns) throws(FileProblem) -> HandIns.Standing {
+    /// The lab as its files are now. Nil for a drill, whose points never change.
+    private func lab(_ key: LabKey) -> Lab? {
+        DrillName(key.description) == nil ? try? library?.lab(key.description) : nil
+    }
+
+    private mutating func settle(_ handIns: HandIns, in today: Lab?) throws(FileProblem)
+        -> HandIns.Standing
+    {
         let (learner, lab) = (handIns.learner, handIns.lab)
         // If the files cannot be read, the pages show that the points are not known.
         scores[learner, default: [:]].updateValue(nil, forKey: lab)
         waiting.removeAll { $0 == handIns }
-        let standing = try handIns.settle()
+        let standing = try handIns.settle(in: today)
         switch standing {
         case .missing: scores[learner]?.removeValue(forKey: lab)
         case .best(let score): scores[learner]?[lab] = score

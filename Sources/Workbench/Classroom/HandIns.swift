@@ -1,5 +1,6 @@
 import Labs
 import Encoding
+import Evidence
 import Foundation
 import Simulation
 import UserFiles
@@ -12,7 +13,7 @@ import UserFiles
 /// hand-ins/Ann/03.txt      a copy of the best attempt, for `kubarium grade`
 /// ```
 /// **Invariants**
-/// 1. An attempt's file is never replaced or removed. Its name is the only record of its score.
+/// 1. An attempt's file is never replaced or removed. Its name is the only record of the score that it had then.
 /// 2. The file in `hand-ins` is replaced only if an attempt has the same content. Any other file
 ///    there, such as one of a version 1 folder, must first be judged and added as an attempt.
 struct HandIns: Hashable, Sendable {
@@ -58,10 +59,13 @@ struct HandIns: Hashable, Sendable {
     }
 
     /// Puts the best attempt into `hand-ins`, unless an unjudged file is there.
-    func settle() throws(FileProblem) -> Standing {
+    ///
+    /// The attempts are compared by their points in `today`, the lab as it is now.
+    func settle(in today: Lab?) throws(FileProblem) -> Standing {
         let (attempts, present) = (attempts, try gradedFolder.read(gradedName))
+        let scored = attempts.map { (name: $0.name, score: score(of: $0, in: today)) }
         // Of equal attempts, `max` gives the first.
-        guard let best = attempts.max(by: { $1.score.beats($0.score) }),
+        guard let best = scored.max(by: { $1.score.beats($0.score) }),
             let proof = try attemptFolder.read(best.name)
         else { return present.map(Standing.unjudged) ?? .missing }
         if present == proof { return .best(best.score) }
@@ -71,6 +75,19 @@ struct HandIns: Hashable, Sendable {
         var keeper = FileKeeper(cause: "kubarium class")
         try keeper.write(proof, to: gradedFolder.place(gradedName), superseding: present)
         return .best(best.score)
+    }
+
+    /// The score in the name of `attempt`; if the lab has changed since, with the points that its seal earns `today`.
+    private func score(of attempt: Attempt, in today: Lab?) -> Score {
+        let then = attempt.score
+        // A proof that was refused has no points, whatever its seal says.
+        guard let today, then.points > 0, let proof = try? attemptFolder.read(attempt.name),
+            let seal = Seal(in: String(decoding: proof, as: UTF8.self)),
+            seal.version != today.version || then.most != today.points
+        else { return then }
+        return Score(
+            points: seal.points(in: today), most: today.points, steps: then.steps,
+            understood: then.understood)
     }
 
     private var gradedFolder: PrivateFolder { classFolder.folder("hand-ins").folder(learner) }

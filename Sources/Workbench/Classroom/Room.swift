@@ -47,7 +47,9 @@ final class Room {
     ) {
         (self.settings, self.record, self.folder, self.loop) = (settings, record, folder, loop)
         (menu, grid) = (LabMenu(settings.library), StepGrid(classFolder: settings.path("")))
-        desk = HandInDesk(classFolder: settings.path(""), learners: record.seats.map(\.name))
+        desk = HandInDesk(
+            classFolder: settings.path(""), learners: record.seats.map(\.name),
+            library: settings.library)
     }
 
     func tick() {

@@ -65,11 +65,10 @@ extension Attempts {
         }
     }
 
-    /// The points that the prompt has given `proof`, or more if its steps are worth more in today's `lab`.
+    /// What the seal of `proof` earns in today's `lab`; without a seal, the points that the prompt has given it.
     /// Nil for a proof of release 1 or 2.
     package func claimedPoints(of proof: Proof, in lab: Lab) -> Int? {
-        let receipts = text(of: proof).flatMap(Seal.init(in:))?.receipts(in: lab)
-        return proof.points.map { max($0, receipts?.earned(of: lab.points) ?? 0) }
+        text(of: proof).flatMap(Seal.init(in:))?.points(in: lab) ?? proof.points
     }
 
     /// The most that a proof with `seed` claims.
@@ -95,12 +94,12 @@ extension Attempts {
             if let best, best.points >= claimed { break }
             guard let text = text(of: proof) else { continue }
             let verdict = judge(text, lab.with(seed: seed))
-            let isBelieved = verdict.points >= proof.points ?? 0
+            let isBelieved = proof.points == nil || verdict.points >= claimed
             if !isBelieved, loss == nil {
                 let isUnsealed =
                     RecordingText.release(of: text) ?? .max < Session.Defaults.firstSealedRelease
                 loss = HandIn.Loss(
-                    claimed: proof.points ?? claimed, reason: verdict.reason ?? "",
+                    claimed: claimed, reason: verdict.reason ?? "",
                     remedy: isUnsealed
                         ? "kubarium run \(lab.label) --attempt \(proof.attempt)" : nil)
             }

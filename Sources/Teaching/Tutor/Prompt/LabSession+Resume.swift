@@ -96,7 +96,7 @@ extension LabSession {
         resumeWorkspace(remembering: attempt.mirror)
         putBack(attempt.files ?? [:], of: attempt)
         renewLabFiles(since: attempt.recording)
-        guard progress.points < seal.receipts(in: lab).earned(of: lab.points) else { return }
+        guard progress.points < seal.points(in: lab) else { return }
         carry(
             carriedSteps(of: seal, in: lab).filter { step in
                 !step.isShown && step.points > replayed.first { $0.step == step.name }?.earned ?? 0

@@ -26,8 +26,6 @@ extension LabSession {
         var fileProblem: String?
         /// Where the last proof is that the folder of state could not take; nil if it is nowhere.
         var sparePath: String?
-        /// The labs whose earlier proofs a seat has compared with today's points.
-        var revaluedLabs: Set<String> = []
         /// The drills of this run, where there is no store for them.
         var drills: [Practice.Outcome] = []
     }

@@ -67,20 +67,6 @@ extension LabSession {
             points: isRefused ? 0 : progress.points,
             steps: isRefused ? 0 : progress.book.doneSteps(of: lab))
         deliver(.proof(handIn, isAsked: false))
-        if kept.revaluedLabs.insert(lab.name).inserted, let raised = raisedHandIn(of: lab) {
-            deliver(.proof(raised, isAsked: false))
-        }
-    }
-
-    /// The best proof of `lab`, if the teacher has raised the points since it was saved.
-    ///
-    /// A class knows only the points that a proof had when it was handed in, so it would prefer a newer, worse one.
-    private func raisedHandIn(of lab: Lab) -> HandIn? {
-        guard let judge, let attempts = store?.attempts(at: lab),
-            attempts.proofs.contains(where: { attempts.claimedPoints(of: $0, in: lab) != $0.points }
-            )
-        else { return nil }
-        return attempts.best(of: lab, seed: seed(for: lab), judge: judge)?.handIn
     }
 
     /// In a class, such an exam would get a column in the gradebook, and raise everybody's maximum.
