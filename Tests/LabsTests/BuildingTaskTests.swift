@@ -113,7 +113,7 @@ struct BuildingTaskTests {
     func ownTasks() throws {
         let desk = try Desk()
         let page = try String(
-            contentsOfFile: BuiltProgram.root + "/docs/teach/writing-tasks.md", encoding: .utf8)
+            contentsOfFile: BuiltProgram.root + "/docs/write/tasks.md", encoding: .utf8)
         let good = String(try #require(page.firstMatch(of: /(?s)```text\n(.+?)```/)).1)
         let cases = [
             ("own", good, ""),

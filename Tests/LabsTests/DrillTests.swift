@@ -153,7 +153,7 @@ struct DrillTests {
     func ownFaults() throws {
         let desk = try Desk()
         let readme = try String(
-            contentsOfFile: BuiltProgram.root + "/docs/teach/writing-faults.md", encoding: .utf8)
+            contentsOfFile: BuiltProgram.root + "/docs/write/drills.md", encoding: .utf8)
         let good = String(try #require(readme.firstMatch(of: /```text\n([^`]+)```/)).1)
         let cases = [
             ("own", good.replacing("\n", with: "\r\n"), ""),

@@ -10,7 +10,7 @@ import Transcript
 @testable import Labs
 @testable import Simulation
 
-/// The worked example of `docs/teach/writing-labs.md`, laid into a folder of its own.
+/// The worked example of `docs/write/labs.md`, laid into a folder of its own.
 private struct ExampleLab: ~Copyable {
     let root = FileManager.default.temporaryDirectory.path + "/labs-" + UUID().uuidString
 
@@ -44,7 +44,7 @@ private struct ExampleLab: ~Copyable {
     /// The blocks that begin with four backticks and the name of a file.
     static func files() throws -> [(name: String, contents: String)] {
         let page = try String(
-            contentsOfFile: RealLab.root + "/docs/teach/writing-labs.md", encoding: .utf8)
+            contentsOfFile: RealLab.root + "/docs/write/labs.md", encoding: .utf8)
         var files: [(name: String, contents: String)] = []
         var isOpen = false
         for line in page.split(separator: "\n", omittingEmptySubsequences: false) {
@@ -91,7 +91,7 @@ struct LintTests {
         #expect(chinese.allSatisfy { $0.file.hasSuffix("/lab.zh.md") })
     }
 
-    @Test("the example of docs/teach/writing-labs.md is good")
+    @Test("the example of docs/write/labs.md is good")
     func example() throws {
         #expect(try ExampleLab.files().count == 4)
         #expect(try ExampleLab().findings(rehearsals: 2).map(\.description) == [])

@@ -13,7 +13,8 @@ from pages import ROOT, all_pages
 from references import Repository, dead_links
 
 PAGES = all_pages()
-GUIDES = [page for page in PAGES if page.name.startswith(("README", "CONTRIBUTING", "docs/learn/", "docs/teach/"))]
+GUIDE_NAMES = ("README", "CONTRIBUTING", "docs/learn/", "docs/teach/", "docs/write/")
+GUIDES = [page for page in PAGES if page.name.startswith(GUIDE_NAMES)]
 
 
 class ManualTests(unittest.TestCase):
