@@ -9,7 +9,7 @@ check() {
     bytes=$(du -sb "$2" | cut -f1)
     echo "$1: $((bytes / 1000000)).$((bytes / 100000 % 10)) MB"
     if [ "$bytes" -ge $(($3 * 1000000)) ]; then
-        echo "kubarium: $1 must stay below $3 MB. docs/reference/performance.md tells how to find what has grown." >&2
+        echo "kubarium: $1 must stay below $3 MB. docs/contribute/profiling.md tells how to find what has grown." >&2
         status=1
     fi
 }

@@ -113,8 +113,8 @@ struct BuildingTaskTests {
     func ownTasks() throws {
         let desk = try Desk()
         let page = try String(
-            contentsOfFile: BuiltProgram.root + "/docs/write/tasks.md", encoding: .utf8)
-        let good = String(try #require(page.firstMatch(of: /(?s)```text\n(.+?)```/)).1)
+            contentsOfFile: BuiltProgram.root + "/docs/write/drills.md", encoding: .utf8)
+        let good = String(try #require(page.firstMatch(of: /(?s)```text labs\S+\n(.+?)```/)).1)
         let cases = [
             ("own", good, ""),
             (

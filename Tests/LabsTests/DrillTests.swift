@@ -154,7 +154,7 @@ struct DrillTests {
         let desk = try Desk()
         let readme = try String(
             contentsOfFile: BuiltProgram.root + "/docs/write/drills.md", encoding: .utf8)
-        let good = String(try #require(readme.firstMatch(of: /```text\n([^`]+)```/)).1)
+        let good = String(try #require(readme.firstMatch(of: /```text my-\S+\n([^`]+)```/)).1)
         let cases = [
             ("own", good.replacing("\n", with: "\r\n"), ""),
             (
