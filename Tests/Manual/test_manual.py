@@ -13,6 +13,9 @@ from pages import ROOT, all_pages
 from references import Repository, dead_links
 
 PAGES = all_pages()
+MANUAL = [page for page in PAGES if page.name.startswith(("README", "CONTRIBUTING", "docs/"))]
+# These pages show forms that `--help` does not list: `kubarium 3`, `soak`, and the options of etcdutl.
+BEYOND_HELP = {"docs/reference/commands.md", "docs/reference/performance.md", "docs/reference/serve.md"}
 GUIDE_NAMES = ("README", "CONTRIBUTING", "docs/learn/", "docs/teach/", "docs/write/")
 GUIDES = [page for page in PAGES if page.name.startswith(GUIDE_NAMES)]
 
@@ -32,7 +35,7 @@ class ManualTests(unittest.TestCase):
         self.assertLessEqual(first_pages | {"docs/teach/README.md"}, names)
 
     def test_subcommands_options_and_make_targets_exist(self):
-        self.assert_no_problems(map(unknown_commands, GUIDES))
+        self.assert_no_problems(unknown_commands(page) for page in MANUAL if page.name not in BEYOND_HELP)
 
     def test_links_lead_to_files_and_headings(self):
         self.assert_no_problems(map(dead_links, PAGES))
@@ -43,7 +46,8 @@ class ManualTests(unittest.TestCase):
         subprocess.run([ROOT / "Scripts/package/docs.sh", folder], check=True)
         installed = all_pages(folder)
         manual = {page.name for page in PAGES if page.name.startswith(("README", "docs/"))}
-        self.assertLessEqual(manual, {page.name for page in installed})
+        for_contributors = {name for name in manual if name.startswith(("docs/internals/", "docs/contribute/"))}
+        self.assertEqual(manual - for_contributors, {page.name for page in installed})
         self.assert_no_problems(map(dead_links, installed))
 
     def test_named_files_exist(self):
