@@ -159,6 +159,24 @@ struct ReleaseTests {
         }
     }
 
+    @Test(
+        "a screen of release 2 may show another log of the API server, and other lines at a job's start",
+        arguments: [
+            "kubectl -n kube-system logs kube-apiserver-server4-master\n",
+            "httpd -f -p 81 &\n[1] 20\nhttpd: listening\n",
+        ])
+    func logsAndJobs(detour: String) throws {
+        let lab = try #require(workbench.library).lab("25")
+        let screen =
+            "[root@server4-master ~]$ " + detour + (try text("screens/25.txt", in: Self.second))
+        let console = try UnstampedText.console(for: lab, workbench)
+        guard
+            case .decided(let verdict) = SubmissionJudge(lab, texts: texts).strict(
+                screen, on: console, workbench)
+        else { throw LabError("the screen has failed") }
+        #expect(verdict.points == lab.points)
+    }
+
     @Test("release 2's folder of state gives its progress, its session and its proof, unchanged")
     func state() throws {
         #expect(Self.verdicts.count == 20)

@@ -105,8 +105,21 @@ struct OutputJudge {
         marks += CopyMark.marks(
             of: command, claimed: claim.shown, replayed: result.output, exitCode: result.exitCode,
             in: lab)
-        return finding.map { .differs($0) }
-            ?? .same(result)
+        guard let finding else { return .same(result) }
+        guard isFromPrompt, Self.showsLogOrJob(claim, result) else { return .differs(finding) }
+        mask.skip(commandAt: result.start)
+        return .same(result)
+    }
+
+    /// Whether the command reads a log of the control plane, whose components log other lines today, or starts a
+    /// job, whose number and first lines depend on all that ran before. The goals get today's output.
+    private static func showsLogOrJob(_ claim: ClaimedOutput, _ result: ConsoleResult) -> Bool {
+        claim.shown.contains { $0.wholeMatch(of: /\[\d+\] \d+/) != nil }
+            || result.record.runs.contains { run in
+                run.arguments.contains("logs")
+                    && (run.arguments.first == "crictl"
+                        || run.arguments.contains { $0.hasSuffix("kube-system") })
+            }
     }
 
     private mutating func run(_ line: ConsoleCommand) -> ConsoleResult {
