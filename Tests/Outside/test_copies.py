@@ -1,6 +1,7 @@
 """However a learner types, a recording of the terminal earns the points that the prompt gave."""
 
 import random
+import re
 import shlex
 import time
 
@@ -36,6 +37,16 @@ class CopyTests(InFolder):
         prompt.press("exit\r")
         prompt.expect("logout")
         self.assertIn("passed (1 point", self.run_program(KUBARIUM, "verify", "3", "copy"))
+
+    def test_an_answer_to_a_programs_question_is_input(self):
+        prompt = self.recorded()
+        for question, answer in [("Go on? [y/N]: ", "y"), ("Name:", "annabel"), ("Really? ", "")]:
+            prompt.wait_for_readline()
+            prompt.press(f"printf '%s' {shlex.quote(question)}; head -n 1\r")
+            prompt.expect("\n" + re.escape(question))
+            prompt.press(answer + "\r")
+            prompt.expect(PROMPT)
+        self.finish(prompt)
 
     def test_long_lines_count_after_any_editing(self):
         prompt, choice = self.recorded(), random.Random(1)

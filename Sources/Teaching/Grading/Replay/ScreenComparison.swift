@@ -78,9 +78,11 @@ struct ScreenComparison {
         if Self.isBinary(exchange.output) { return nil }
         let lines = SessionConsole.lines(exchange.output)
         let output = lines.flatMap(ScreenRows.visible)
-        let all = output + SessionConsole.lines(exchange.later).flatMap(ScreenRows.visible)
         let next = later.first
         let prompt = next.map { ScreenRows.visible($0.prompt) } ?? []
+        // A program that asks, as with `[y/N]:`, gets its answer in the row of its question.
+        let answer = prompt.isEmpty ? ScreenRows.visible(next?.typed ?? "") : []
+        let all = output + SessionConsole.lines(exchange.later).flatMap(ScreenRows.visible) + answer
         // In release 3, the terminal echoes the lines that are typed while a command runs.
         let ahead = later.prefix(Self.mostLinesAhead).lazy.map { ScreenRows.visible($0.typed) }
         let isInterrupted = lines.last?.hasSuffix("^C") == true

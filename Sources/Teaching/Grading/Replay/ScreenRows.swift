@@ -79,11 +79,11 @@ struct ScreenRows {
                 joined += (row.text + String(repeating: " ", count: isUnfilled ? 0 : gap)).utf8
             }
             joined += lines[last].utf8
-            // What stands before the line is a prompt, which ends with one blank.
+            // Before the line stands a prompt, which ends with one blank, or a program's question.
             var (line, left) = (joined[...], surplus)
             while left > 0 { left -= line.removeFirst() > 32 ? 1 : 0 }
             if surplus == 0 { return [joined] }
-            return line.first == 32 ? [Array(line.dropFirst())] : []
+            return [Array(line.first == 32 ? line.dropFirst() : line)]
         }
     }
 }
