@@ -30,11 +30,11 @@ class ReleaseTests(InFolder):
         seed = re.search(r"seed \d+", self.proof("b", "run", 0, "--learner", "b", "--class", "w"))[0]
         copy = re.sub(r"seed \d+", seed, own, count=1)
         word = ["--seed-per-learner", "w"]
-        self.write({"in/00-a.proof": own, "in/00-b.proof": copy.replace("session 4", "session 2")})
+        self.write({"in/00-a.proof": own, "in/00-b.proof": re.sub(r"session \d+", "session 2", copy)})
         self.assertIn("release 2 wrote no seal", self.rows(*word)["b"]["reason"])
         self.write({"in/00-b.proof": as_release(copy, 1)})
         self.assertIn("release 1, which did not have 00-first-steps", self.rows(*word)["b"]["reason"])
-        self.write({"in/00-b.proof": as_release(copy, 4)})
+        self.write({"in/00-b.proof": as_release(copy, 5)})
         self.assertEqual(self.rows(*word)["b"]["points"], "0")
 
         self.write({"in/00-b.proof": as_release(copy, 2)})
@@ -63,7 +63,7 @@ class ReleaseTests(InFolder):
         lab.write_text(lab.read_text().replace("configmap/coffee", "configmap/cocoa"))
         self.kubarium("course", "add", "spring")
         row = self.rows()["ann"]
-        self.assertEqual((row["outcome"], row["points"], row["release"]), ("passed", "10", "4"))
+        self.assertEqual((row["outcome"], row["points"], row["release"]), ("passed", "10", "5"))
         step = row["not_confirmed"]
         self.assertIn(step + "=", row["steps"])
         [entry] = json.loads(self.kubarium("grade", "in", "--format", "json"))["submissions"]
@@ -80,7 +80,7 @@ class ReleaseTests(InFolder):
         lab = ["run", "spring/labs/01-prices"]
         self.kubarium(*lab, typed=[FIRST, SECOND])
         for path in (self.folder / ".teacher/attempts").glob("*/*"):
-            path.write_text(re.sub(r"(?m)^seal .*\n", "", path.read_text()).replace("session 4", "session 3"))
+            path.write_text(re.sub(r"(?m)^seal .*\n", "", path.read_text()).replace("session 5", "session 3"))
         text = self.folder / "spring/labs/01-prices/lab.md"
         text.write_text(text.read_text().replace("configmap/coffee", "configmap/cocoa"))
         self.kubarium("course", "add", "spring")

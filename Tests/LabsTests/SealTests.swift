@@ -83,8 +83,7 @@ struct SealTests {
             edits: [
                 "its pod.\npoints: 3": "its pod.\npoints: 1",
                 "the pod.\npoints: 3": "the pod.\npoints: 5",
-            ],
-            unconfirmed: ["label"], isCarried: true),
+            ], isCarried: true),
         Change(
             testDescription: "a new step among the done ones",
             edits: [
@@ -289,14 +288,13 @@ struct SealTests {
             "kubectl create cm a", "kubectl create cm b")
         try write("dcba")
         let lab = try desk.library.lab("5")
-        let lacking = verdict(ofProof: short.labSession.proof.rendered, in: lab, desk.workbench)
-        #expect(
-            lacking.outcome == .failed
-                && lacking.steps.filter { !$0.isDone }.map(\.name) == ["d", "c"])
+        let whole = verdict(ofProof: short.labSession.proof.rendered, in: lab, desk.workbench)
+        #expect(whole.outcome == .passed && whole.points == 8)
         let window = try resumed(desk.workbench, at: lab)
         for (name, points) in [("d", 6), ("c", 8)] {
             window.type("kubectl create cm \(name)")
-            #expect(desk.best(of: lab)?.points == points)
+            let proof = window.labSession.proof.rendered
+            #expect(verdict(ofProof: proof, in: lab, desk.workbench).points == points)
         }
     }
 
@@ -411,20 +409,34 @@ struct SealTests {
         }
     }
 
-    @Test("forged receipts are not confirmed, and earn no more than the lab has")
+    @Test("forged receipts earn a teacher's points only as far as the replay reaches")
     func forged() throws {
         let lab = try desk.library.lab("5")
         let proof = try work().proof
         var seal = try #require(Seal(in: proof))
         seal.receipts[0].points = 1000
-        func judged() throws -> Verdict {
+        var workbench = desk.workbench
+        workbench.trust = .knownVersions
+        for version in [lab.version, LabVersion(1)] {
+            seal.version = version
             let text = RecordingText(try RecordingText.parse(proof), seal: seal.lines).rendered
-            return verdict(ofProof: text, in: lab, desk.workbench)
+            let forged = verdict(ofProof: text, in: lab, workbench)
+            #expect(forged.points == 7 && forged.unchecked != nil, "\(forged)")
         }
-        #expect(try judged().points == 0)
-        seal.version = LabVersion(1)
-        let forged = try judged()
-        #expect(forged.points == 10 && forged.unconfirmed == ["create"])
+    }
+
+    @Test("a share keeps its size in any total, and only the whole gives all points")
+    func shares() {
+        for total in 1...12 {
+            for earned in 0...total {
+                #expect(Share(earned, of: total).points(of: total) == earned)
+                for most in 1...12 {
+                    let points = Share(earned, of: total).points(of: most)
+                    #expect(abs(points * total - earned * most) < total)
+                    #expect((points == most) == (earned == total))
+                }
+            }
+        }
     }
 
     @Test("a lab has the same version in both languages and with other line ends")

@@ -56,6 +56,11 @@ package struct DrillName: Hashable, Sendable, CustomStringConvertible {
         guard description == text else { return nil }
     }
 
+    /// Whether `text` names a whole exam, as `exam-51c0` does.
+    package static func isExamName(_ text: String) -> Bool {
+        text.wholeMatch(of: /exam-[0-9a-f]{4}/) != nil
+    }
+
     /// The seed is part of it, so that nobody learns to read the codes.
     static func code(of fault: String, seed: UInt64) -> String {
         String(Digest.sha256.hex(Array("\(seed) \(fault)".utf8)).prefix(codeLength))

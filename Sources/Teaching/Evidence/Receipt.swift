@@ -1,3 +1,4 @@
+package import Labs
 package import Session
 package import Simulation
 
@@ -6,6 +7,13 @@ package struct Receipt: Hashable, Sendable {
     /// Stands in the place of a step's name for the partial credit of a building task, until the task is done.
     package static let part = "part"
 
+    /// The release, and the version of the lab, with which a step was done.
+    package struct Origin: Hashable, Sendable {
+        package let release: Int
+        /// Nil if it is not known.
+        package let version: LabVersion?
+    }
+
     package var step: String
     /// What the step was worth.
     package var points: Int
@@ -13,47 +21,69 @@ package struct Receipt: Hashable, Sendable {
     package var isShown: Bool
     /// The instant of the recording's entry that finished it.
     package var instant: SimulatedInstant
-    /// The release in which the step was done, if it was taken over from an earlier attempt.
-    package var carriedFrom: Int?
+    /// Set if the step was taken over from an earlier attempt.
+    package var carriedFrom: Origin?
 
-    package init(
-        step: String, points: Int, isShown: Bool, instant: SimulatedInstant, carriedFrom: Int? = nil
-    ) {
-        (self.step, self.points, self.isShown) = (step, points, isShown)
-        (self.instant, self.carriedFrom) = (instant, carriedFrom)
+    package init(step: String, points: Int, isShown: Bool, instant: SimulatedInstant) {
+        self.step = step
+        self.points = points
+        self.isShown = isShown
+        self.instant = instant
     }
 
     /// The receipt for the entry `step` at `instant`.
     package init(_ step: CarriedStep, at instant: SimulatedInstant) {
-        self.init(
-            step: step.name, points: step.points, isShown: step.isShown, instant: instant,
-            carriedFrom: step.release)
+        self.init(step: step.name, points: step.points, isShown: step.isShown, instant: instant)
+        carriedFrom = Origin(release: step.release, version: step.version.map { LabVersion($0) })
     }
 
     package var earned: Int { isShown ? 0 : points }
 }
 
 extension [Receipt] {
-    /// What these are worth in a lab of `most` points. A lab that has lost points since gives no more than it has.
-    package func earned(of most: Int) -> Int { Swift.min(most, reduce(0) { $0 + $1.earned }) }
+    /// The sum of what they have earned.
+    package var earned: Int { reduce(0) { $0 + $1.earned } }
+
+    /// What the receipts of an attempt at `lab` are worth. Carried ones may have the points of another version,
+    /// but all steps together are always worth the lab's total, and never more.
+    package func earned(in lab: Lab) -> Int {
+        let isComplete =
+            !isEmpty
+            && lab.steps.allSatisfy { step in contains { $0.step == step.name && !$0.isShown } }
+        return isComplete ? lab.points : Swift.min(lab.points, earned)
+    }
+
+    /// The same receipts with points in the same proportions, so that they earn `points` together.
+    package func earning(_ points: Int) -> [Receipt] {
+        let places = indices.filter { !self[$0].isShown }
+        var receipts = self
+        for (place, part) in zip(places, Share.spread(points, like: places.map { self[$0].points }))
+        {
+            receipts[place].points = part
+        }
+        return receipts
+    }
 }
 
 extension Receipt {
-    /// As a seal writes it: `create 3 done 1678918209120000000`, and the release of a carried step.
+    /// As a seal writes it: `create 3 done 1678918209120000000`, and the origin of a carried step.
     package var words: [String] {
         [step, String(points), isShown ? "shown" : "done", String(instant.nanosecondsSinceEpoch)]
-            + (carriedFrom.map { [String($0)] } ?? [])
+            + [carriedFrom?.release.description, carriedFrom?.version?.description]
+            .compactMap(\.self)
     }
 
     /// Nil if `words` are not those of a receipt.
     package init?(words: [String]) {
-        guard (4...5).contains(words.count), let points = Int(words[1]),
+        guard (4...6).contains(words.count), let points = Int(words[1]),
             (0...Session.Defaults.mostPoints).contains(points),
             ["done", "shown"].contains(words[2]), let nanoseconds = Int64(words[3])
         else { return nil }
         self.init(
             step: words[0], points: points, isShown: words[2] == "shown",
-            instant: SimulatedInstant(nanosecondsSinceEpoch: nanoseconds),
-            carriedFrom: words.dropFirst(4).first.flatMap { Int($0) })
+            instant: SimulatedInstant(nanosecondsSinceEpoch: nanoseconds))
+        guard words.count > 4, let release = Int(words[4]) else { return }
+        carriedFrom = Origin(
+            release: release, version: words.count > 5 ? LabVersion(parsing: words[5]) : nil)
     }
 }

@@ -5,6 +5,7 @@ import Session
 ///
 /// ```
 /// seal lab 03-downward-env 3fa9c1d2 3          the lab, its version and its own seed
+/// seal total 15                                the points of that version
 /// seal step create 3 done 1678918209120000000  a `Receipt`
 /// seal open source process self                the steps that are left
 /// seal understood 1 4 2                        questions understood, all questions, hints
@@ -23,6 +24,8 @@ package struct Seal: Hashable, Sendable {
     package var understanding: Understanding?
     /// The seed in that version's file; nil if it is not known.
     package var labSeed: UInt64?
+    /// What that version was worth; nil in a stamp, and in a seal of release 4.
+    package var total: Int?
     /// The keys of what is `Spent`.
     package var spent: [String] = []
 
@@ -58,22 +61,45 @@ package struct Seal: Hashable, Sendable {
         }
     }
 
-    /// The receipts with the points that their steps have in `lab`, if that earns more; otherwise as they are.
-    ///
-    /// If a lab of 10 points has become one of 20, the receipts of a finished attempt earn 20.
-    package func receipts(in lab: Lab) -> [Receipt] {
-        let points = lab.pointsOfSteps
-        let today = zip(receipts, places(in: lab)).map { receipt, place in
-            guard receipt.step != Receipt.part else { return receipt }
-            var receipt = receipt
-            receipt.points = place.map { points[$0] } ?? 0
-            return receipt
-        }
-        return today.earned(of: lab.points) > receipts.earned(of: lab.points) ? today : receipts
+    /// Where `receipt`, which is one of this seal's, comes from.
+    package func origin(of receipt: Receipt) -> Receipt.Origin { receipt.carriedFrom ?? origin }
+
+    /// The release and the version that have written the seal.
+    package var origin: Receipt.Origin { Receipt.Origin(release: release, version: version) }
+
+    /// What its version of `lab` was worth. If nothing tells, that is taken to be today's total.
+    package func total(in lab: Lab) -> Int {
+        total ?? version.flatMap { lab.knownVersions[$0] }
+            ?? (openSteps.isEmpty ? receipts.reduce(0) { $0 + $1.points } : lab.points)
     }
 
-    /// What the receipts earn in `lab`.
-    package func points(in lab: Lab) -> Int { receipts(in: lab).earned(of: lab.points) }
+    /// What the receipts earn in `lab`: the share of today's total that they had in their own version.
+    ///
+    /// If a lab of 10 points has become one of 5, receipts for 4 points earn 2, and those for all steps earn 5.
+    package func points(in lab: Lab) -> Int {
+        let isComplete =
+            openSteps.isEmpty && !receipts.isEmpty && !receipts.contains(where: \.isShown)
+        return isComplete
+            ? lab.points : Share(receipts.earned, of: total(in: lab)).points(of: lab.points)
+    }
+
+    /// The receipts with the points that they earn in `lab`.
+    package func receipts(in lab: Lab) -> [Receipt] { receipts.earning(points(in: lab)) }
+
+    /// The same seal without the receipts that `trust` refuses. Their steps are open.
+    package func accepted(by trust: ReceiptTrust, in lab: Lab) -> Seal {
+        var seal = self
+        seal.total = total(in: lab)
+        seal.receipts = []
+        for receipt in receipts {
+            if trust.accepts(origin(of: receipt), in: lab) {
+                seal.receipts.append(receipt)
+            } else {
+                seal.openSteps.append(receipt.step)
+            }
+        }
+        return seal
+    }
 
     /// The place of the step of `lab` at which the attempt goes on; the number of steps if it is finished.
     package func openPlace(in lab: Lab) -> Int {
@@ -83,13 +109,14 @@ package struct Seal: Hashable, Sendable {
 
     // MARK: - As text
 
-    private enum Line: String { case lab, step, open, understood, spent }
+    private enum Line: String { case lab, total, step, open, understood, spent }
 
     /// For `RecordingText.seal`.
     package var lines: [[String]] {
         let counts = understanding.map { [$0.understood, $0.questions, $0.hints].map(String.init) }
         let all: [(Line, [String])] =
             [(.lab, [lab, version?.description ?? "", labSeed?.description ?? ""])]
+            + [(.total, total.map { [String($0)] } ?? [])]
             + receipts.map { (.step, $0.words) }
             + [(.open, openSteps), (.understood, counts ?? []), (.spent, spent)]
         return all.filter { !$0.1.isEmpty }.map { [$0.0.rawValue] + $0.1 }
@@ -105,7 +132,7 @@ package struct Seal: Hashable, Sendable {
         }
         let receipts = all(.step).compactMap(Receipt.init(words:))
         guard let head = all(.lab).first, head.count == 3, receipts.count == all(.step).count,
-            let version = UInt32(head[1], radix: 16).map(LabVersion.init)
+            let version = LabVersion(parsing: head[1])
         else { return nil }
         let counts = all(.understood).joined().compactMap { UInt16($0) }.map(Int.init)
         self.init(
@@ -114,6 +141,9 @@ package struct Seal: Hashable, Sendable {
             understanding: counts.count == 3
                 ? Understanding(understood: counts[0], questions: counts[1], hints: counts[2]) : nil
         )
-        (labSeed, spent) = (UInt64(head[2]), Array(all(.spent).joined()))
+        labSeed = UInt64(head[2])
+        spent = Array(all(.spent).joined())
+        total = all(.total).joined().first.flatMap { Int($0) }
+        guard (0...Session.Defaults.mostPoints).contains(total ?? 0) else { return nil }
     }
 }

@@ -61,11 +61,26 @@ package struct Verdict: Sendable, Hashable {
     /// The names of the steps that count by their receipts alone.
     package var unconfirmed: [String] { steps.filter { !$0.isConfirmed }.map(\.name) }
 
-    /// Fails it for `reason`, and takes the points of the steps that `isRefused` chooses.
-    package mutating func refuse(_ reason: String, where isRefused: (StepVerdict) -> Bool) {
-        for index in steps.indices where isRefused(steps[index]) {
-            (steps[index].reason, steps[index].isConfirmed) = (reason, true)
+    /// Fails it for `reason`, and takes all its points.
+    package mutating func refuse(_ reason: String) {
+        for index in steps.indices {
+            steps[index].reason = reason
+            steps[index].isConfirmed = true
         }
-        (outcome, self.reason, line) = (.failed, reason, nil)
+        outcome = .failed
+        self.reason = reason
+        line = nil
+    }
+
+    /// Gives the done steps the same share of `total` that they have of `mostPoints`.
+    package mutating func scale(to total: Int) {
+        guard total != mostPoints else { return }
+        let earned = Share(points, of: mostPoints).points(of: total)
+        let done = steps.indices.filter { steps[$0].isDone }
+        for (place, part) in zip(done, Share.spread(earned, like: done.map { steps[$0].points })) {
+            steps[place].points = part
+        }
+        receipts = receipts.earning(earned)
+        limit = total
     }
 }

@@ -60,8 +60,14 @@ package struct FileJudge {
     }
 
     /// The judge of `kubarium submit`, and of the end of a lab.
+    ///
+    /// It has more time than a teacher's, so that a slow computer gives the same points. The prompt tells a
+    /// learner whose work takes long to judge.
     package static func ofProofs(_ library: LabLibrary?, _ texts: Texts) -> HandIn.Judge {
-        { FileJudge($1, LabWorkbench(library: library, texts: texts)).verdict(ofProof: $0) }
+        let workbench = LabWorkbench(library: library, texts: texts)
+        return {
+            FileJudge($1, workbench, seconds: 20 * Grader.secondsPerFile).verdict(ofProof: $0)
+        }
     }
 
     /// What `kubarium grade` gives the proof `text`, step by step.

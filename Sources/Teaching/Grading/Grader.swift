@@ -31,8 +31,6 @@ package struct Grader {
     package var expected: [String] = []
     /// Whether a console text earns nothing.
     package var takesOnlyProofs = false
-    /// Whether a step that the replay has not confirmed earns nothing.
-    package var takesOnlyConfirmed = false
     /// Whether the files are a class's own hand-ins. A class sets its exams with another word than its labs.
     package var isOfClass = false
     /// The work of an earlier release earns nothing.
@@ -91,6 +89,11 @@ package struct Grader {
                 verdicts[position] ?? Verdict(.broken, reason: whyNoLab(submission, in: folder))
             var row = GradeReport.Row(submission, verdict)
             if let doubt = submission.doubt { row.remark(doubt) }
+            if verdict.points == 0, case let shown = submission.label.labs, !shown.isEmpty,
+                !submission.label.isProof, let lab = submission.lab, !shown.contains(lab)
+            {
+                row.verdict.reason = texts.screenShows(shown)
+            }
             if verdict.points > 0, let model = models[submission.lab ?? ""],
                 model.isAll(of: (try? submission.text(in: folder)) ?? "")
             {
@@ -106,16 +109,14 @@ package struct Grader {
         return report
     }
 
-    /// `verdict` under `oldestRelease` and `takesOnlyConfirmed`.
+    /// `verdict` under `oldestRelease`.
     private func applyingRules(to verdict: Verdict) -> Verdict {
         var verdict = verdict
         // Release 2 was the last whose screens had no stamps.
         let release = verdict.release ?? (verdict.points > 0 ? 2 : oldestRelease)
         if release < oldestRelease {
-            verdict.refuse(texts.tooOld(verdict.release, since: oldestRelease)) { _ in true }
+            verdict.refuse(texts.tooOld(verdict.release, since: oldestRelease))
             verdict.unchecked = nil
-        } else if takesOnlyConfirmed, !verdict.unconfirmed.isEmpty {
-            verdict.refuse(texts.notConfirmed(verdict.unconfirmed)) { !$0.isConfirmed }
         } else if verdict.release == nil, verdict.points > 0 {
             verdict.unchecked = texts.hasNoStamps
         }
@@ -135,6 +136,7 @@ package struct Grader {
 
     /// Why it cannot be told which lab a file is of.
     private func whyNoLab(_ submission: Submission, in folder: String) -> String {
+        if let paper = submission.excludedBy { return texts.notOfPaper(paper) }
         do { _ = try submission.text(in: folder) } catch {
             return texts.refused(error)
         }
@@ -259,13 +261,15 @@ package struct Grader {
             return .decided(judge.lostAll(.failed, texts.otherLearnersSeed))
         }
         let claimed = RecordingText.seed(of: text)
-        let own = lab.with(seed: seed(of: job.submission, lab, claimed: claimed))
+        let own = lab.with(
+            seed: seed(of: job.submission, lab, label: HandInLabel(text, among: [lab.name])))
         let judge = judge.with(seed: own.seed)
         if let fault = job.fault {
             return .decided(judge.partial(text, after: fault, workbench, in: fresh?.session))
         }
         if var verdict = judge.exact(text, workbench, in: fresh) {
             if let claimed, claimed != own.seed, !lab.hasFixedSeed, verdict.receipts.isEmpty,
+                verdict.outcome != .broken,
                 RecordingText.lab(of: text) ?? lab.name == lab.name,
                 let advice = advice(onSeed: claimed, of: lab)
             {
@@ -297,17 +301,17 @@ package struct Grader {
         }
     }
 
-    /// Of the seeds that the spellings of a learner's name give, or a group's members have, `claimed` counts.
-    private func seed(of submission: Submission, _ lab: Lab, claimed: UInt64?) -> UInt64 {
-        if lab.hasFixedSeed { return lab.seed }
-        switch seeds {
-        case .lab: return lab.seed
-        case .roster(let roster):
-            let own = submission.owners.map { (roster.seeds[$0] ?? nil) ?? lab.seed }
-            return own.first { $0 == claimed } ?? own[0]
-        case .learner(let word):
-            let own = word.seeds(of: submission)
-            return own.first { $0 == claimed } ?? own[0]
-        }
+    /// Of the seeds that the spellings of a learner's name give, or a group's members have, the one that the
+    /// hand-in's `label` names.
+    private func seed(of submission: Submission, _ lab: Lab, label: HandInLabel) -> UInt64 {
+        let own: [UInt64] =
+            switch seeds {
+            case _ where lab.hasFixedSeed: [lab.seed]
+            case .lab: [lab.seed]
+            case .roster(let roster):
+                submission.owners.map { (roster.seeds[$0] ?? nil) ?? lab.seed }
+            case .learner(let word): word.seeds(of: submission)
+            }
+        return own.first(where: label.isMade(with:)) ?? own[0]
     }
 }

@@ -52,15 +52,38 @@ extension Texts {
     }
     // MARK: - Other releases and versions
 
-    /// The beginning of a sentence; `release` is nil for the running one.
-    func madeWith(release: Int?, isOtherLab: Bool) -> String {
+    /// The beginning of a sentence; `release` is nil for the running one, and `version` for today's lab.
+    func madeWith(release: Int?, version: (LabVersion, total: Int)?) -> String {
         let parts = [
             release.map { pick("release \($0)", "第 \($0) 版") },
-            isOtherLab ? pick("another version of the lab", "该实验的另一个版本") : nil,
+            version.map {
+                pick(
+                    "another version of the lab (\($0), worth \(counted($1, "point")))",
+                    "该实验的另一个版本（\($0)，满分 \($1) 分）")
+            },
         ].compactMap(\.self)
         return pick(
             "made with " + parts.joined(separator: " and "),
             "完成时使用的是" + parts.joined(separator: "和"))
+    }
+    func madeWithLater(_ release: Int) -> String {
+        pick(
+            "made with a newer Kubarium (release \(release)); update Kubarium, and grade it again",
+            "完成时使用的是更新的 Kubarium（第 \(release) 版）；请更新 Kubarium 后重新评分")
+    }
+    /// `counts` if such receipts count all the same.
+    func hasUnknownVersion(counts: Bool) -> String {
+        pick(
+            "it has receipts from a version of the lab that this computer has never had",
+            "其中的凭据来自这台电脑上从未有过的实验版本")
+            + (counts
+                ? ""
+                : pick(
+                    ", so only its replay counts; if that version was yours, grade with --any-version",
+                    "，因此只按重放计分；如果那是你自己的版本，请用 --any-version 评分"))
+    }
+    var onlyByReceipt: String {
+        pick("only a receipt says that it was done", "只有凭据表明它已完成")
     }
     var outputsNotCompared: String {
         pick(", so its outputs were not compared", "，因此未比对其输出")
@@ -111,7 +134,7 @@ extension Texts {
     }
     /// `release` is nil for a text without stamps.
     func tooOld(_ release: Int?, since oldest: Int) -> String {
-        (release.map { madeWith(release: $0, isOtherLab: false) }
+        (release.map { madeWith(release: $0, version: nil) }
             ?? pick("a text without stamps names no release", "没有 stamp 的文本未标明版本"))
             + pick("; only work of release \(oldest) or later counts", "；只有第 \(oldest) 版及之后的提交才计分")
     }
@@ -181,6 +204,33 @@ extension Texts {
         pick(
             "the name fits \(learners.joined(separator: " and ")), so it counts for neither",
             "该名字同时符合 \(learners.joined(separator: "、"))，因此不计入任何人")
+    }
+    func takenFromProof(over name: String) -> String {
+        pick(
+            "the file's name says \(name), but the proof has this learner's name and seed",
+            "文件名写的是 \(name)，但证明里是该学员的名字和种子")
+    }
+    func notOfPaper(_ paper: String) -> String {
+        pick("it is no task of \(paper), so it is left out", "它不是 \(paper) 的题目，因此不予计入")
+    }
+    func screenShows(_ labs: [String]) -> String {
+        pick(
+            "the screen shows the lab " + labs.joined(separator: ", "),
+            "屏幕上显示的是实验 " + labs.joined(separator: "、"))
+    }
+    /// `columns` are labs and papers, each with its number of learners.
+    package func choosePaper(among columns: [String]) -> String {
+        pick(
+            "not everybody has sat the same exam, so there is no total: \(columns.joined(separator: ", ")). Say with --lab what counts",
+            "并非所有人都参加了同一场考试，因此不计总分：\(columns.joined(separator: "、"))。请用 --lab 指定计分的内容")
+    }
+    package func noFile(of paper: String, among papers: [String]) -> String {
+        pick("no file is a task of \(paper)", "没有文件是 \(paper) 的题目")
+            + (papers.isEmpty
+                ? ""
+                : pick(
+                    "; there are files of " + papers.joined(separator: ", "),
+                    "；现有文件属于 " + papers.joined(separator: "、")))
     }
     func signedByOther(_ name: String) -> String {
         pick("the proof has the name of \(name)", "证明里写的是 \(name) 的名字")

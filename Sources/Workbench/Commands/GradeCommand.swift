@@ -1,4 +1,5 @@
 import Encoding
+import Evidence
 import Legacy
 import Session
 import UserFiles
@@ -16,13 +17,13 @@ struct GradeCommand: ParsableCommand {
         abstract: "Judge a folder of learners' proofs or console texts, with partial credit.",
         discussion: """
             Files are called LEARNER.proof, LEARNER.txt, NN-LEARNER.txt or LEARNER/NN.txt, with the lab's number NN. \
-            A download of Moodle or Canvas is read as it is. A proof says its own lab.
+            A download of Moodle or Canvas is read as it is. Proofs and screens say their own lab.
             Exit codes: 0 all passed, 1 some did not, 2 there is nothing to grade.
             """)
 
     @Argument(help: "The folder, or a zip archive.")
     var folder: String
-    @Option(help: "The lab that all files belong to.")
+    @Option(help: "The lab that all files belong to, or the exam that counts, as in exam-51c0.")
     var lab: String?
     @Option(
         help: "How to write the result: table, csv, excel (csv for a double click), json or junit.")
@@ -53,8 +54,10 @@ struct GradeCommand: ParsableCommand {
         help: ArgumentHelp(
             "Give no points for work of a release before this one.", valueName: "release"))
     var since: Int?
-    @Flag(help: "Give no points for a step that the replay has not confirmed.")
+    @Flag(help: "Give points only for the steps that the replay reaches in today's lab.")
     var confirmedOnly = false
+    @Flag(help: "Also count receipts from a version of a lab that this computer has never had.")
+    var anyVersion = false
     @Option(help: "How many files are judged in parallel; by default one per processor.")
     var jobs: Int?
     @Option(help: "The processor seconds that one file may take.")
@@ -75,6 +78,9 @@ struct GradeCommand: ParsableCommand {
         if fill != nil, roster != nil {
             throw ValidationError("--fill names the class list itself: leave out --roster")
         }
+        if confirmedOnly, anyVersion {
+            throw ValidationError("--confirmed-only and --any-version exclude one another")
+        }
         if column != nil, fill == nil { throw ValidationError("--column needs --fill") }
         if scale, fill == nil { throw ValidationError("--scale needs --fill") }
         if format == .junit, gradebook || fill != nil {
@@ -93,7 +99,8 @@ struct GradeCommand: ParsableCommand {
 
     func run() throws {
         let texts = language.texts
-        let named = try lab.map(language.lab)
+        let paper = lab.flatMap { DrillName.isExamName($0) ? $0 : nil }
+        let named = paper == nil ? try lab.map(language.lab) : nil
         var library = try named?.library ?? language.library()
         // The exercises that a class has made of its moments lie beside its hand-ins.
         let moments = folder + "/../" + Moment.courseFolder
@@ -103,14 +110,24 @@ struct GradeCommand: ParsableCommand {
         let (files, table) = (try files(), try fill.map(table))
         let list = try table?.roster ?? roster.map(readRoster)
         var (labs, submissions) = labs(of: files, in: library, forced: named?.lab)
-        submissions.assign(by: list, texts)
+        let word = classWord(in: files)
+        submissions.assign(by: list, word: word, texts)
         if submissions.all.isEmpty, list == nil { throw Failure("\(folder) holds no submissions") }
-        labs += drills(of: submissions.all, in: library)
+        if let paper {
+            guard submissions.papers.contains(paper) else {
+                throw Failure(texts.noFile(of: paper, among: submissions.papers))
+            }
+            submissions.exclude(allBut: paper)
+        }
+        if named == nil { labs += drills(of: submissions.all, in: library) }
+        var workbench = LabWorkbench(library: library, texts: texts)
+        workbench.trust = anyVersion ? .all : confirmedOnly ? .nothing : .knownVersions
         var grader = Grader(
-            LabWorkbench(library: library, texts: texts), labs: labs, seeds: seeds(files, list),
+            workbench, labs: labs,
+            seeds: word.map(Grader.Seeds.learner) ?? list.map(Grader.Seeds.roster) ?? .lab,
             isolation: .processes(jobs ?? ProcessInfo.processInfo.activeProcessorCount),
             secondsPerFile: seconds)
-        (grader.takesOnlyProofs, grader.takesOnlyConfirmed) = (proofsOnly, confirmedOnly)
+        grader.takesOnlyProofs = proofsOnly
         grader.isOfClass = ofClass || files.contains { $0.path == HandedFile.seedWord }
         grader.oldestRelease = try since ?? firstRelease(files) ?? 1
         grader.expected = list.map { Array($0.seeds.keys) } ?? (gradebook ? emptyFolders : [])
@@ -158,7 +175,7 @@ struct GradeCommand: ParsableCommand {
 
     private func drills(of submissions: [Submission], in library: LabLibrary) -> [Lab] {
         let names = Set(submissions.compactMap(\.lab)).sorted().compactMap(DrillName.init)
-        guard lab == nil, !names.isEmpty, let catalog = try? library.faultCatalog() else {
+        guard !names.isEmpty, let catalog = try? library.faultCatalog() else {
             return []
         }
         return names.compactMap {
@@ -182,12 +199,11 @@ struct GradeCommand: ParsableCommand {
         return release
     }
 
-    private func seeds(_ files: [HandedFile], _ list: Roster?) -> Grader.Seeds {
+    private func classWord(in files: [HandedFile]) -> LearnerSeed? {
         let word =
             seedPerLearner
             ?? files.first { $0.path == HandedFile.seedWord }.flatMap { try? $0.text().trimmed }
-        return word.map { .learner(LearnerSeed(secret: $0)) } ?? list.map(Grader.Seeds.roster)
-            ?? .lab
+        return word.map(LearnerSeed.init(secret:))
     }
 
     private func readRoster(_ path: String) throws(Failure) -> Roster {
@@ -216,9 +232,12 @@ struct GradeCommand: ParsableCommand {
         let book = Gradebook(report, labs: labs, texts)
         print(book.text(format) ?? "", terminator: "")
         guard let table, let fill else { return }
-        let (ending, filled) = (
-            URL(fileURLWithPath: fill).pathExtension, table.filled(from: book, texts)
-        )
+        fflush(nil)
+        let filled: (bytes: [UInt8], notes: [String])
+        do { filled = try table.filled(from: book, texts) } catch {
+            throw Failure(error.description)
+        }
+        let ending = URL(fileURLWithPath: fill).pathExtension
         let copy =
             ending.isEmpty
             ? fill + "-graded.csv" : fill.dropLast(ending.count + 1) + "-graded." + ending
@@ -227,7 +246,6 @@ struct GradeCommand: ParsableCommand {
         } catch {
             throw Failure("\(copy) cannot be written: \(error)")
         }
-        fflush(nil)
         for note in filled.notes + [texts.saved(copy)] { StandardError.write(note + "\n") }
     }
 }

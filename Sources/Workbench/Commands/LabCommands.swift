@@ -3,6 +3,7 @@ import Grading
 import Authoring
 import ArgumentParser
 import Cluster
+import Evidence
 import Foundation
 import Labs
 import Session
@@ -85,7 +86,8 @@ struct VerifyCommand: ParsableCommand {
         for index in labs.indices { labs[index] = labs[index].with(seed: seed ?? labs[index].seed) }
         let bar = ProgressBar("verify")
         bar.show(0, of: labs.count)
-        let workbench = LabWorkbench(library: library, texts: language.texts)
+        var workbench = LabWorkbench(library: library, texts: language.texts)
+        workbench.trust = .knownVersions
         // A lab that fails is replayed again, to report why.
         let passed =
             all ? ParallelReplay.passing(labs, on: workbench) { bar.show($0, of: labs.count) } : []

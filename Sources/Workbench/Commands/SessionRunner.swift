@@ -3,6 +3,7 @@ import Cluster
 import ArgumentParser
 import Foundation
 import Labs
+import Phrases
 import REPL
 import Session
 import Grading
@@ -25,13 +26,13 @@ struct SessionRunner {
 
     private let options: SessionOptions
     private let kept: KeptOptions
-    private let language: LanguageOptions
+    private var language: LanguageOptions
     private let isTerminal = isatty(STDIN_FILENO) == 1
 
     private let appearance: Appearance
     private let picture: PageOptions
     /// Without labs there is still a cluster to play with.
-    private let library: LabLibrary?
+    private var library: LabLibrary?
     private let profile: Profile?
     var door: DoorOptions?
     /// Set if the lab is done on real Kubernetes.
@@ -48,10 +49,28 @@ struct SessionRunner {
     }
 
     func run(lab: Lab?, from start: Start = .ask) throws {
-        let proof = kept.proof.map { OutputFile(path: $0, kind: .proof, texts: language.texts) }
         // A refusal at the end would cost the whole session.
         try proof?.checkPlace()
         try door?.check()
+        // A seat always begins with the learner's own cluster, and opens labs from there.
+        guard let lab, !picture.seat, let attempt = try attempt(at: lab, start) else {
+            return try run(lab: lab, continuing: nil)
+        }
+        // An attempt goes on in its own language, unless `--lang` names one.
+        var runner = self
+        runner.language.lang = language.lang ?? attempt.recording.language
+        runner.library?.language = runner.language.language
+        let isSame = runner.language.language == language.language
+        try runner.run(
+            lab: isSame ? lab : (try? runner.library?.lab(lab.name)) ?? lab, continuing: attempt)
+    }
+
+    /// The file of `--proof`.
+    private var proof: OutputFile? {
+        kept.proof.map { OutputFile(path: $0, kind: .proof, texts: language.texts) }
+    }
+
+    private func run(lab: Lab?, continuing attempt: Attempts.Kept?) throws {
         // Other threads, a kept cluster and a class's limits each rule out snapshots.
         if isTerminal, door?.kubeconfig == nil, real == nil, !options.isKept, !picture.seat {
             SnapshotKeeper.start()
@@ -60,10 +79,7 @@ struct SessionRunner {
         if let warning = kept.state.store?.load().warning {
             StandardError.write("kubarium: \(warning)\n")
         }
-        // A seat always begins with the learner's own cluster, and opens labs from there.
-        let first = picture.seat ? nil : lab
-        let attempt = try first.flatMap { lab throws(Failure) in try self.attempt(at: lab, start) }
-        let labSession = try open(attempt?.recording ?? recording(for: first))
+        let labSession = try open(attempt?.recording ?? recording(for: picture.seat ? nil : lab))
         labSession.wallClock = StateOptions.now
         labSession.judge = FileJudge.ofProofs(library, language.texts)
         labSession.trash = picture.seat && !picture.alone ? nil : .standard

@@ -50,7 +50,10 @@ package struct LanguageOptions: ParsableArguments {
     ) {
         if let file = LabLibrary.looseTranscript(for: word) {
             return (
-                LabLibrary(looseFile: file, language: language), [LabLibrary.name(ofFile: file)], []
+                LabLibrary(
+                    looseFile: file, language: language,
+                    environment: ProcessInfo.processInfo.environment),
+                [LabLibrary.name(ofFile: file)], []
             )
         }
         let library = try library()

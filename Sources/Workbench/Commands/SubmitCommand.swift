@@ -6,6 +6,7 @@ import ArgumentParser
 import Foundation
 import Labs
 import Session
+import UserFiles
 
 /// `kubarium submit N`: what a learner hands in.
 struct SubmitCommand: ParsableCommand {
@@ -23,11 +24,16 @@ struct SubmitCommand: ParsableCommand {
     )
     var lab: String
     @Argument(
-        help: "The file; without it, NN-name.proof here. For an exam, a folder; without it, exam.")
+        help:
+            "The file; without it, NN-name.proof here, or with --name NN-name-NAME.proof. For an exam, a folder; without it, exam."
+    )
     var file: String?
     @Option(help: "Choose among the attempts that were made with this seed.")
     var seed: UInt64?
-    @Option(help: "Your name, which goes into the proof. It is kept for later proofs.")
+    @Option(
+        help:
+            "Your name. It goes into the proof, chooses your attempts on a shared computer, and is kept for later proofs."
+    )
     var name: String?
     @OptionGroup var state: StateOptions
     @OptionGroup var language: LanguageOptions
@@ -47,7 +53,7 @@ struct SubmitCommand: ParsableCommand {
         }
         switch lab {
         case PromptWord.exam.rawValue: try submitExam(nil)
-        case _ where lab.wholeMatch(of: /exam-[0-9a-f]{4}/) != nil: try submitExam(lab)
+        case _ where DrillName.isExamName(lab): try submitExam(lab)
         case PromptWord.drill.rawValue:
             let library = try language.library()
             let last: Lab
@@ -61,14 +67,30 @@ struct SubmitCommand: ParsableCommand {
         }
     }
 
+    private var learner: String? { name ?? state.store?.learner }
+
+    /// The other learners who have worked on this computer with a class word; none if the learner never has.
+    private var classmates: [Enrolment] {
+        let all = state.store?.enrolments ?? []
+        let others = all.filter { !LearnerName.mayBeSame($0.learner, learner ?? $0.learner) }
+        return others.count < all.count ? others : []
+    }
+
+    private func isOwn(_ seed: UInt64?) -> Bool { !classmates.contains { $0.seed == seed } }
+
     /// Writes a proof for each task that has earned points into one folder. Without `paper`, the exam is the last one.
     private func submitExam(_ paper: String?) throws {
         let (library, folder) = (try language.library(), file ?? "exam")
-        let (desk, tasks): (ExamDesk, [Lab])
-        desk = try state.examDesk(library)
-        do { tasks = try desk.provedTasks(of: paper) } catch {
-            throw Failure(error.description, code: 1)
-        }
+        let desk = try state.examDesk(library)
+        var tasks: [Lab]
+        do {
+            tasks = try desk.provedTasks(of: paper)
+            // A classmate may have sat the same paper here since.
+            if let last = tasks.first?.drill?.name, !isOwn(last.seed) {
+                tasks = try desk.provedTasks(of: last.task?.examName)
+            }
+        } catch { throw Failure(error.description, code: 1) }
+        tasks.removeAll { !isOwn($0.drill?.name.seed) }
         let earlier = desk.earlierPapers.filter { $0 != paper }
         let others = earlier.isEmpty ? [] : [language.texts.earlierExams(earlier)]
         guard !tasks.isEmpty else {
@@ -79,7 +101,26 @@ struct SubmitCommand: ParsableCommand {
         for task in tasks {
             try submit(task, of: library, as: task.name, to: "\(folder)/\(task.name).proof")
         }
-        for line in folderAdvice(folder, for: tasks[0]) + others { print(line) }
+        let removed = try removeTasks(besides: tasks, from: folder)
+        for line in removed + folderAdvice(folder, for: tasks[0]) + others { print(line) }
+    }
+
+    /// Moves the proofs of other exams from `folder` to the trash, so that it holds one paper. Returns what to say.
+    private func removeTasks(besides tasks: [Lab], from folder: String) throws(Failure) -> [String]
+    {
+        let own = tasks[0].drill?.name
+        var keeper = FileKeeper(cause: "kubarium submit exam")
+        for file in PrivateFolder(folder).names where file.hasSuffix(".proof") {
+            guard let other = DrillName(String(file.dropLast(".proof".count))), other.task != nil,
+                other.task?.paper != own?.task?.paper || other.seed != own?.seed
+            else { continue }
+            do { try keeper.remove(FilePlace(path: folder + "/" + file)) } catch {
+                throw Failure(
+                    "\(folder)/\(file) is of another exam, and cannot be removed: \(error)", code: 1
+                )
+            }
+        }
+        return keeper.keptEntries.map { [language.texts.otherExamIsInTrash(folder, $0)] } ?? []
     }
 
     /// What the folder of the exam with this `task` must be called, and how the teacher must grade it.
@@ -100,7 +141,7 @@ struct SubmitCommand: ParsableCommand {
         _ text: String, than best: HandIn, among attempts: Attempts, _ judge: HandIn.Judge
     ) -> HandIn? {
         guard best.points < best.lab.points, RecordingText.withOwnLineEnds(text) != best.text,
-            let own = RecordingText.seed(of: text)
+            let own = RecordingText.seed(of: text), isOwn(own)
         else { return nil }
         // A teacher who gives out a class word takes no other seed.
         let mayBeOther =
@@ -131,7 +172,9 @@ struct SubmitCommand: ParsableCommand {
         throws
     {
         let texts = language.texts
-        let output = OutputFile(path: file ?? found.name + ".proof", kind: .proof, texts: texts)
+        let usualName = ([found.name] + [name].compactMap { $0.map(LearnerName.forFile) }).joined(
+            separator: "-")
+        let output = OutputFile(path: file ?? usualName + ".proof", kind: .proof, texts: texts)
         let store = try state.requiredStore()
         let attempts = store.attempts(at: found)
         let seeds = attempts.seeds(of: found)
@@ -144,16 +187,22 @@ struct SubmitCommand: ParsableCommand {
             else { return [] }
             return [texts.leftOpen(step.name, of: found, library)]
         }
-        guard let chosen = seed ?? seeds.first else {
-            let none = texts.noProofYet(lab, doneSteps: store.book.doneSteps(of: found))
-            throw Failure(([none] + wayOn(from: 0)).joined(separator: "\n"), code: 1)
+        let noProof =
+            [texts.noProofYet(lab, doneSteps: store.book.doneSteps(of: found))] + wayOn(from: 0)
+        let (own, begun) = (seeds.filter(isOwn), attempts.seedsOfOpenSessions.filter(isOwn))
+        guard let chosen = seed ?? own.first ?? begun.first else {
+            let others = classmates.filter { seeds.contains($0.seed) }.map(\.learner)
+            throw Failure(
+                others.isEmpty
+                    ? noProof.joined(separator: "\n")
+                    : texts.onlyOthersWorked(on: lab, others, than: learner ?? ""), code: 1)
         }
         try output.checkPlace()
         guard var (best, loss) = attempts.best(of: found, seed: chosen, judge: judge) else {
             throw Failure("no attempt at lab \(lab) has seed \(chosen); leave out --seed", code: 1)
         }
         var notes: [String] = []
-        let (learner, present) = (name ?? store.learner, output.text)
+        let present = output.text
         if let other = present.flatMap({ better($0, than: best, among: attempts, judge) }) {
             (best, loss) = (other, nil)
             notes.append(texts.fileIsBetter(output.path))
@@ -168,6 +217,11 @@ struct SubmitCommand: ParsableCommand {
                     texts.replacedOtherProof(
                         output.path, of: other.withoutControlCharacters, seed: seed))
             }
+        }
+        if best.steps == 0, best.points == 0, !seeds.contains(chosen) {
+            throw Failure(
+                (noProof + notes + [texts.holdsOpenWork(output.path)]).joined(separator: "\n"),
+                code: 1)
         }
         notes.append(texts.teacherSees(best.points, in: found))
         if best.points < found.points { notes += wayOn(from: best.steps) }

@@ -46,9 +46,11 @@ package enum Defaults {
     package static let workspaceFiles = 2000
     /// Counts the releases whose sessions show other texts or are written in another way; the first
     /// line of a recording has it. `docs/reference/releases.md` lists them.
-    package static let release = 4
+    package static let release = 5
     /// The first release whose proofs, sessions and stamps carry their result.
     package static let firstSealedRelease = 4
+    /// The first release whose receipts count only if the teacher has had their version of the lab.
+    package static let firstCheckedRelease = 5
     /// The most that a lab, or one of its steps, can be worth. It keeps sums from overflowing.
     package static let mostPoints = 1_000_000
     /// How many files are mirrored once the session has added its own.

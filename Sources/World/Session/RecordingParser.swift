@@ -18,11 +18,11 @@ extension RecordingText {
     /// Whether a text says that it is a recording.
     package static func isRecording(_ text: String) -> Bool { release(of: text) != nil }
 
-    /// The release that a first line names; nil for other lines, and for releases to come.
+    /// The release that a first line names, which may be a later one; nil for other lines.
     static func release(ofLine line: some Sequence<UInt8>) -> Int? {
         let line = String(decoding: Array(line.prefix(200)), as: UTF8.self)
         guard line.hasPrefix(magic), let release = Int(line.dropFirst(magic.count).trimmedEnd),
-            (1...Defaults.release).contains(release)
+            release > 0
         else { return nil }
         return release
     }
@@ -87,11 +87,11 @@ private struct RecordingParser {
         }
         guard hasBegun else {
             guard let release = RecordingText.release(ofLine: line.utf8) else {
-                let isNewer = line.hasPrefix(RecordingText.magic)
+                throw Problem(message: "not a recorded session")
+            }
+            guard release <= Defaults.release else {
                 throw Problem(
-                    message: isNewer
-                        ? "a later release of Kubarium wrote this session; install that one"
-                        : "not a recorded session")
+                    message: "a later release of Kubarium wrote this session; install that one")
             }
             (recording.release, hasBegun) = (release, true)
             return
@@ -205,14 +205,15 @@ private struct RecordingParser {
             return .courseTypes(rest == "begin")
         case "carried":
             let parts = fields(rest)
-            guard parts.count == 4, let points = Int(parts[1]),
+            guard (4...5).contains(parts.count), let points = Int(parts[1]),
                 (0...Defaults.mostPoints).contains(points), ["done", "shown"].contains(parts[2]),
                 let release = Int(parts[3]), (1...Defaults.release).contains(release)
-            else { throw Problem(message: "carried STEP POINTS done|shown RELEASE") }
+            else { throw Problem(message: "carried STEP POINTS done|shown RELEASE [VERSION]") }
             return .carried(
                 CarriedStep(
                     name: try unescaped(parts[0]), points: points, isShown: parts[2] == "shown",
-                    release: release))
+                    release: release,
+                    version: parts.dropFirst(4).first.flatMap { UInt32($0, radix: 16) }))
         case "knock":
             guard let knock = Knock(words: try fields(rest).map(unescaped)) else {
                 throw Problem(message: "not a request from outside")

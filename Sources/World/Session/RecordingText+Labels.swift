@@ -28,6 +28,11 @@ extension RecordingText {
         release(ofLine: text.utf8.prefix { $0 != 10 && $0 != 13 })
     }
 
+    /// Whether the recording `text` has digests of its outputs. A saved session has none.
+    package static func hasDigests(_ text: String) -> Bool {
+        SavedText.lines(withOwnLineEnds(text)).last != "end"
+    }
+
     /// The seed of the proof that begins with `text`.
     package static func seed(of text: String) -> UInt64? {
         text.prefix(100).firstMatch(of: /[\r\n]seed (\d+)/.matchingSemantics(.unicodeScalar))

@@ -8,7 +8,7 @@ import Simulation
 /// A recording as text, for files: one line for each entry.
 ///
 /// ```
-/// kubarium-session 4
+/// kubarium-session 5
 /// seed 3
 /// nodes 3
 /// etcd-members 5
@@ -152,6 +152,7 @@ package struct RecordingText: Sendable {
         case .courseTypes(let begins): "course-types " + (begins ? "begin" : "end")
         case .carried(let step):
             "carried \(escaped(step.name)) \(step.points) \(step.isShown ? "shown" : "done") \(step.release)"
+                + (step.version.map { " " + String($0, radix: 16) } ?? "")
         case .knock(let knock): "knock " + knock.words.map { escaped($0) }.joined(separator: " ")
         }
     }

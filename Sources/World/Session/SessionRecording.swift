@@ -57,6 +57,12 @@ package struct SessionRecording: Sendable, Hashable {
         if release < Defaults.firstSealedRelease { self.options = options }
     }
 
+    /// The language in which its last line was typed; nil if none was.
+    package var language: Language? {
+        for case .language(let language) in entries.reversed().lazy.map(\.input) { return language }
+        return entries.contains(where: \.input.isLine) ? .english : nil
+    }
+
     /// The names of the workspace's files whose content it holds, each once. **Order**: sorted.
     package var workspaceFiles: [String] {
         let paths = entries.compactMap { entry -> String? in
@@ -90,9 +96,15 @@ package struct CarriedStep: Sendable, Hashable, Codable {
     package var isShown: Bool
     /// The release in which it was done.
     package var release: Int
+    /// The version of the lab in which it was done; nil if that is not known.
+    package var version: UInt32?
 
-    package init(name: String, points: Int, isShown: Bool, release: Int) {
-        (self.name, self.points, self.isShown, self.release) = (name, points, isShown, release)
+    package init(name: String, points: Int, isShown: Bool, release: Int, version: UInt32? = nil) {
+        self.name = name
+        self.points = points
+        self.isShown = isShown
+        self.release = release
+        self.version = version
     }
 }
 

@@ -11,8 +11,9 @@ package import Tutor
 /// | made with | what counts | what the replay does |
 /// | --- | --- | --- |
 /// | this release and this version of the lab | the replay's receipts | must show the same bytes |
-/// | another release or version | the seal's receipts | confirms them, or not |
+/// | an earlier release or another version | the share of the seal's receipts, or that of the replay if it is larger | confirms them, or not |
 /// | release 1, 2 or 3 | the receipts of a replay in that release's lab | nothing more |
+/// | a later release | nothing: it is `broken` | |
 package struct ProofJudge {
     private let lab: Lab
     private let workbench: LabWorkbench
@@ -38,6 +39,11 @@ package struct ProofJudge {
     {
         if RecordingText.isRecording(text) { return try judge(text, in: fresh) }
         guard let screen = StampedScreen(text, of: lab) else { return nil }
+        if let release = screen.results.compactMap({ $0?.release }).max(),
+            release > workbench.release
+        {
+            return later(release)
+        }
         var judgement = try judge(ReplayedWork(screen, of: lab, workbench), in: fresh) { earlier in
             StampedScreen(text, of: earlier).map { ReplayedWork($0, of: earlier, workbench) }
         }
@@ -52,6 +58,9 @@ package struct ProofJudge {
     package func judge(_ text: String, in fresh: LabWorkbench.FreshSession? = nil)
         throws(ClusterError) -> Judgement
     {
+        if let release = RecordingText.release(of: text), release > workbench.release {
+            return later(release)
+        }
         let text = RecordingText.withOwnLineEnds(text)
         let work: ReplayedWork
         do { work = try ReplayedWork(proof: text, of: lab, release: workbench.release) } catch {
@@ -80,7 +89,7 @@ package struct ProofJudge {
             } else {
                 refused(Finding(line: work.end, message: texts.headDeparts, next: nil))
             }
-        let carried = judgement.verdict.receipts.compactMap(\.carriedFrom)
+        let carried = judgement.verdict.receipts.compactMap(\.carriedFrom?.release)
         judgement.verdict.release = (carried + [work.release]).min()
         judgement.verdict.marks = work.marks(in: lab)
         return judgement
@@ -91,23 +100,45 @@ package struct ProofJudge {
     {
         if let finding = refusal(of: work, in: lab) { return refused(finding) }
         let (core, departure) = try work.replay(in: lab, workbench, fresh: fresh)
-        guard let departure else {
-            // The replay of a screen ends at its last stamp, before any work at the open step.
-            let isWhole = if case .screen = work.source { false } else { true }
-            var judgement = replayed(core, of: lab, namesOpenGoal: isWhole, at: work.end)
-            let carried = judgement.verdict.receipts.filter {
-                $0.carriedFrom != nil && $0.earned > 0
-            }
-            if !carried.isEmpty {
-                judgement.doubt(Set(carried.map(\.step)), because: texts.wasRebuilt, texts)
-            }
+        guard let departure else { return agreeing(core, work) }
+        let finding = departure.finding
+        guard let step = departure.step else {
+            // A right checksum shows that nobody has edited the proof, so it is the replay that has changed.
+            guard let seal = work.seal else { return refused(finding) }
+            let reached = try reachedSteps(of: work, seal, in: nil)
+            var judgement = judgement(of: reached, at: work.end)
+            let origin = texts.madeWith(release: work.release, version: nil)
+            judgement.doubt([], because: origin + texts.outputsDiffer(from: finding.line))
             return judgement
         }
-        guard let step = departure.step else { return refused(departure.finding) }
-        let finding = departure.finding
         var judgement = replayed(
-            core, of: lab, refusing: [(step, finding.oneLine(texts))], at: finding.line)
+            core, of: lab, refusing: [lab.steps[step].name: finding.oneLine(texts)],
+            at: finding.line)
         judgement.fail(with: finding, texts)
+        return judgement
+    }
+
+    /// The judgement of `work`, whose replay in `core` has shown the same bytes.
+    private func agreeing(_ core: TutorCore, _ work: ReplayedWork) -> Judgement {
+        var carried: Set<String> = []
+        var withheld: [String: String] = [:]
+        var note = texts.wasRebuilt
+        for receipt in core.progress.receipts(of: lab) where receipt.earned > 0 {
+            guard let origin = receipt.carriedFrom else { continue }
+            if !origin.isKnown(to: lab) {
+                note = texts.hasUnknownVersion(counts: workbench.trust == .all)
+            }
+            if workbench.trust.accepts(origin, in: lab) {
+                carried.insert(receipt.step)
+            } else {
+                withheld[receipt.step] = texts.onlyByReceipt
+            }
+        }
+        // The replay of a screen ends at its last stamp, before any work at the open step.
+        let isWhole = if case .screen = work.source { false } else { true }
+        var judgement = replayed(
+            core, of: lab, refusing: withheld, namesOpenGoal: isWhole, at: work.end)
+        if !carried.isEmpty || !withheld.isEmpty { judgement.doubt(carried, because: note) }
         return judgement
     }
 
@@ -115,31 +146,63 @@ package struct ProofJudge {
         throws(ClusterError) -> Judgement
     {
         // Another version of the lab may have had another cluster, and another seed of its own.
-        let isOtherLab = seal.version != lab.version
         let finding = refusal(of: work, in: lab)
-        let hasWrongSeed = lab.hasLearnersSeed && work.recording.seed != lab.seed
-        if let finding, !isOtherLab || hasWrongSeed { return refused(finding) }
+        let seeds = lab.hasLearnersSeed ? [lab.seed] : [lab.seed, seal.labSeed]
+        if let finding, seal.version == lab.version || !seeds.contains(work.recording.seed) {
+            return refused(finding)
+        }
         if let finding = refusal(ofRelease: work.release) { return refused(finding) }
-        var (seal, check): (Seal, ReceiptCheck?) = (seal, nil)
-        seal.receipts = seal.receipts(in: lab)
-        _ = try work.replay(in: lab, workbench, fresh: finding == nil ? fresh : nil) { core in
+        let reached = try reachedSteps(of: work, seal, in: finding == nil ? fresh : nil)
+        let accepted = seal.accepted(by: workbench.trust, in: lab)
+        var judgement = judgement(of: reached, at: work.end)
+        var unconfirmed: Set<String> = []
+        if !accepted.receipts.isEmpty, accepted.points(in: lab) >= judgement.verdict.points {
+            let (steps, places) = (lab.steps, accepted.places(in: lab))
+            let open = zip(steps, lab.pointsOfSteps).enumerated()
+                .filter { !accepted.openSteps.isEmpty && !places.contains($0.offset) }
+            judgement = self.judgement(
+                of: accepted.receipts(in: lab), open: open.map { ($1.0.name, $1.1) },
+                of: lab, at: work.end)
+            for (receipt, place) in zip(accepted.receipts, places) where receipt.earned > 0 {
+                let name =
+                    receipt.step == Receipt.part ? receipt.step : place.map { steps[$0].name }
+                if !reached.contains(where: { $0.step == name && !$0.isShown }) {
+                    unconfirmed.insert(receipt.step)
+                }
+            }
+        }
+        judgement.verdict.understanding = seal.understanding
+        judgement.doubt(unconfirmed, because: note(on: seal, of: work, earning: judgement.verdict))
+        return judgement
+    }
+
+    /// What the teacher is told about a hand-in of another release or version.
+    private func note(on seal: Seal, of work: ReplayedWork, earning verdict: Verdict) -> String {
+        let total = seal.total(in: lab)
+        // An earlier release has computed versions in another way, so only a total shows that the lab was another.
+        let isOtherLab =
+            seal.release == workbench.release ? seal.version != lab.version : total != lab.points
+        let origin = texts.madeWith(
+            release: work.release == workbench.release ? nil : work.release,
+            version: isOtherLab ? seal.version.map { ($0, total) } : nil)
+        guard seal.receipts.contains(where: { !seal.origin(of: $0).isKnown(to: lab) }),
+            workbench.trust == .all || seal.points(in: lab) > verdict.points
+        else { return origin + texts.outputsNotCompared }
+        return origin + texts.pick("; ", "；")
+            + texts.hasUnknownVersion(counts: workbench.trust == .all)
+    }
+
+    /// Replays `work` in today's lab, and returns a receipt for each step that it reaches.
+    private func reachedSteps(
+        of work: ReplayedWork, _ seal: Seal, in fresh: LabWorkbench.FreshSession?
+    ) throws(ClusterError) -> [Receipt] {
+        var check: ReceiptCheck?
+        _ = try work.replay(in: lab, workbench, fresh: fresh) { core in
             let own = ReceiptCheck(seal, of: lab, on: core)
             check = own
             return own.take
         }
-        // A learner who has finished a version of fewer points has still not done today's other steps.
-        let isWhole =
-            seal.openSteps.isEmpty && seal.receipts.map(\.points).reduce(0, +) >= lab.points
-        let (places, points) = (seal.places(in: lab), lab.pointsOfSteps)
-        let open = lab.steps.indices.filter { !isWhole && !places.contains($0) }
-        var judgement = judgement(
-            of: seal.receipts, open: open.map { (lab.steps[$0].name, points[$0]) }, at: work.end)
-        judgement.verdict.understanding = seal.understanding
-        let origin = texts.madeWith(
-            release: work.release == workbench.release ? nil : work.release, isOtherLab: isOtherLab)
-        judgement.doubt(
-            check?.unconfirmed() ?? [], because: origin + texts.outputsNotCompared, texts)
-        return judgement
+        return check?.finish() ?? []
     }
 
     // MARK: - Releases without seals
@@ -160,8 +223,9 @@ package struct ProofJudge {
         do { goals = work.release > 2 ? (earlier, []) : try labs.release2(of: earlier) } catch {
             throw ClusterError(error.description)
         }
-        let then = try unsealed(
+        var then = try unsealed(
             earlierWork, in: earlier, goals: goals, fresh: earlier.start == lab.start ? fresh : nil)
+        then.verdict.scale(to: lab.points)
         if then.finding == nil { return then }
         let today = try unsealed(work, in: lab, goals: (lab, []), fresh: nil)
         return today.verdict.points > then.verdict.points ? today : then
@@ -180,13 +244,14 @@ package struct ProofJudge {
         }
         let refused = changed.refused(
             of: core.progress.receipts(of: lab).count, on: SessionConsole(core.session))
-        var judgement = replayed(core, of: lab, refusing: refused, at: work.end)
-        let origin = texts.madeWith(release: work.release, isOtherLab: false)
+        let reasons = Dictionary(refused.map { (lab.steps[$0].name, $1) }) { first, _ in first }
+        var judgement = replayed(core, of: lab, refusing: reasons, at: work.end)
+        let origin = texts.madeWith(release: work.release, version: nil)
         guard let line = departure?.finding.line else {
             judgement.verdict.unchecked = origin + texts.outputsAgree
             return judgement
         }
-        judgement.doubt([], because: origin + texts.outputsDiffer(from: line), texts)
+        judgement.doubt([], because: origin + texts.outputsDiffer(from: line))
         return judgement
     }
 
@@ -211,30 +276,43 @@ package struct ProofJudge {
             verdict: judge.lostAll(.failed, finding.oneLine(texts), line: finding.line))
     }
 
-    /// The steps that `core` has done in `lab`, without the `refused` ones. The file ends at `line`.
+    private func later(_ release: Int) -> Judgement {
+        let reason = texts.madeWithLater(release)
+        return Judgement(
+            finding: Finding(line: 1, message: reason, next: nil),
+            verdict: SubmissionJudge(lab, texts: texts).broken(reason))
+    }
+
+    /// The steps that `core` has done in `lab`. `refused` has, by a step's name, why it earns nothing all the same.
+    /// The file ends at `line`.
     private func replayed(
-        _ core: TutorCore, of lab: Lab, refusing refused: [(index: Int, goal: String)] = [],
+        _ core: TutorCore, of lab: Lab, refusing refused: [String: String] = [:],
         namesOpenGoal: Bool = true, at line: Int
     ) -> Judgement {
         let (progress, receipts) = (core.progress, core.progress.receipts(of: lab))
         let isOpen = progress.lab?.name == lab.name
-        var goals = Dictionary(refused.map { (lab.steps[$0].name, $1) }) { first, _ in first }
+        var goals = refused
         if namesOpenGoal, goals.isEmpty, isOpen, lab.format > 1, let step = progress.step,
             !receipts.contains(where: { $0.step == step.name })
         {
             goals[step.name] = progress.firstGap(texts, in: SessionConsole(core.session))
         }
-        let open = zip(lab.steps.map(\.name), lab.pointsOfSteps).filter { name, _ in
-            !receipts.contains { $0.step == name }
-        }
-        var judgement = judgement(of: receipts, open: open, missing: goals, at: line)
+        var judgement = judgement(
+            of: receipts.earning(receipts.earned(in: lab)), open: lab.steps(besides: receipts),
+            missing: goals, of: lab, at: line)
         if isOpen { judgement.verdict.understanding = progress.understanding }
         return judgement
     }
 
+    /// The judgement of `receipts` for steps of today's lab.
+    private func judgement(of receipts: [Receipt], at line: Int) -> Judgement {
+        judgement(of: receipts, open: lab.steps(besides: receipts), of: lab, at: line)
+    }
+
     /// `missing` has, by a step's name, the goal for which it earns nothing, even if it has a receipt.
     private func judgement(
-        of receipts: [Receipt], open: [(String, Int)], missing: [String: String] = [:], at line: Int
+        of receipts: [Receipt], open: [(String, Int)], missing: [String: String] = [:], of lab: Lab,
+        at line: Int
     ) -> Judgement {
         let lost = receipts.map(\.step).filter { missing[$0] != nil } + open.map(\.0)
         let finding = lost.first.map { name in
@@ -261,6 +339,15 @@ package struct ProofJudge {
     }
 }
 
+extension Lab {
+    /// The names and the points of the steps for which there is none of `receipts`.
+    fileprivate func steps(besides receipts: [Receipt]) -> [(String, Int)] {
+        zip(steps.map(\.name), pointsOfSteps).filter { name, _ in
+            !receipts.contains { $0.step == name }
+        }
+    }
+}
+
 extension ProofJudge.Judgement {
     /// Makes `new` the first thing that is wrong.
     fileprivate mutating func fail(with new: Finding, _ texts: Texts) {
@@ -273,7 +360,7 @@ extension ProofJudge.Judgement {
     }
 
     /// Notes what could not be checked, and that the steps called `names` count by their receipts alone.
-    fileprivate mutating func doubt(_ names: Set<String>, because reason: String, _ texts: Texts) {
+    fileprivate mutating func doubt(_ names: Set<String>, because reason: String) {
         for index in verdict.steps.indices where names.contains(verdict.steps[index].name) {
             verdict.steps[index].isConfirmed = false
         }

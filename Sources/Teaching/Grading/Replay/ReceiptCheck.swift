@@ -1,9 +1,10 @@
 import Evidence
 import Labs
 import Session
+import Simulation
 import Tutor
 
-/// Compares the receipts of another release, or of another version of the lab, with a replay on today's cluster.
+/// Finds the steps of today's lab that a hand-in of another release, or of another version of the lab, reaches.
 ///
 /// The receipts lead the replay. If today's goals of a step are not reached where its receipt was given, the replay
 /// goes on to the next step, so that one changed goal leaves the later steps confirmed. The step is still confirmed
@@ -17,6 +18,8 @@ final class ReceiptCheck {
     private var late: [Scorecard] = []
     /// The places of those whose goals have.
     private var reachedLate: Set<Int> = []
+    /// The place of the step that was open at the learner's last command.
+    private var lastWorkedStep: Int?
     private var texts: Texts { core.workbench.texts }
 
     init(_ seal: Seal, of lab: Lab, on core: TutorCore) {
@@ -26,6 +29,7 @@ final class ReceiptCheck {
     /// Takes an entry that the replay has just given, with its events.
     func take(_ entry: InputLogEntry, _ events: [TutorEvent]) {
         guard core.progress.lab?.name == lab.name, let ended = events.endedCommand else { return }
+        if ended.command?.isOwn == false { lastWorkedStep = ended.step }
         let peek = SessionConsole(core.session, isPeeking: true)
         for index in late.indices {
             late[index].take(ended.command, ended.result, written: ended.written, in: peek)
@@ -40,24 +44,37 @@ final class ReceiptCheck {
         }
     }
 
-    /// The names of the receipts with points that the replay has not earned. **Order**: after the last entry.
-    func unconfirmed() -> Set<String> {
+    /// A receipt with today's points for each step of the lab that the replay has reached, whether or not the
+    /// seal has one. **Order**: after the last entry.
+    func finish() -> [Receipt] {
+        guard core.progress.lab?.name == lab.name else { return [] }
         let console = SessionConsole(core.session)
-        // A proof ends with its last step, so that step's states get time to come true.
+        // The hand-in ends with its last command, so the states that this has set off get time to come true.
         if let last = late.last, last.onlyStatesAreLeft, let step = last.step,
             !step.isJudgedOnRequest
         {
             _ = console.unmetState(of: step, patience: .full)
         }
         noteReached(in: console)
-        let (replayed, points) = (core.progress.receipts(of: lab), lab.pointsOfSteps)
-        let doubted = zip(seal.receipts, places).filter { receipt, place in
-            guard let place, receipt.carriedFrom == nil else { return receipt.earned > 0 }
-            let today = replayed.first { $0.step == lab.steps[place].name && $0.carriedFrom == nil }
-            return receipt.earned
-                > (today?.earned ?? (reachedLate.contains(place) ? points[place] : 0))
+        if lastWorkedStep == core.progress.stepIndex, core.progress.waitsForStates,
+            let step = core.progress.step
+        {
+            _ = console.unmetState(of: step, patience: .full)
+            _ = core.progress.settle(texts, in: console)
         }
-        return Set(doubted.map(\.0.step))
+        let replayed = core.progress.receipts(of: lab).filter { $0.carriedFrom == nil }
+        // Kubarium has typed the solution of a step that was shown, or that a rebuilt attempt has taken over.
+        let typed = zip(seal.receipts, places).filter { $0.0.isShown || $0.0.carriedFrom != nil }
+            .map(\.1)
+        let (points, now) = (lab.pointsOfSteps, core.session.simulation.now)
+        let steps = lab.steps.enumerated().compactMap { place, step -> Receipt? in
+            if typed.contains(place) { return nil }
+            return replayed.first { $0.step == step.name }
+                ?? (reachedLate.contains(place)
+                    ? Receipt(step: step.name, points: points[place], isShown: false, instant: now)
+                    : nil)
+        }
+        return steps + replayed.filter { $0.step == Receipt.part }
     }
 
     private func noteReached(in view: any ClusterView) {

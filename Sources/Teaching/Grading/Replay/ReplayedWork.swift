@@ -73,7 +73,7 @@ struct ReplayedWork {
         case .proof(let text):
             let core = try TutorCore(workbench, for: recording, fresh: fresh, known: lab)
             core.replay(recording.entries, onEntry: follower(core))
-            return (core, Self.departure(of: text, from: core, texts))
+            return (core, departure(of: text, from: core, texts))
         case .screen(let screen):
             let replay = try ScreenReplay(screen, recording, of: lab, workbench, in: fresh)
             replay.run(onEntry: follower(replay.core))
@@ -95,13 +95,15 @@ struct ReplayedWork {
     }
 
     /// The first line at which the replay's own proof is another.
-    private static func departure(of text: String, from core: TutorCore, _ texts: Texts)
+    private func departure(of text: String, from core: TutorCore, _ texts: Texts)
         -> Departure?
     {
         func lines(_ text: String) -> [ArraySlice<UInt8>] {
             Array(text.utf8).split(separator: 10, omittingEmptySubsequences: false)
         }
-        let proof = core.replayedProof
+        var proof = core.replayedProof
+        // `submit` hands in the saved session of an unfinished attempt. Its checksum guards it.
+        if seal != nil, !RecordingText.hasDigests(text) { proof.outputs = nil }
         let (claimed, replayed) = (lines(text), lines(proof.rendered))
         let common = zip(claimed, replayed).prefix { $0 == $1 }.count
         if common == claimed.count, common == replayed.count { return nil }

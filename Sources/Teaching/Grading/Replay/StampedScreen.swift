@@ -88,24 +88,32 @@ struct StampedScreen {
                     points: points,
                     isShown: result.shown.contains(place), instant: found.link.instant))
         }
-        // A stamp has only the number of the open steps.
-        let open = names.suffix(max(0, result.stepCount - receipts.count))
+        // A stamp has only the number of the open steps. They are taken to be the last ones of today's lab.
+        let count = max(0, result.stepCount - receipts.count)
+        let open = names.suffix(count).filter { name in !receipts.contains { $0.step == name } }
         return Seal(
             release: result.release, lab: lab.name, version: result.version, receipts: receipts,
-            openSteps: open.filter { name in !receipts.contains { $0.step == name } },
+            openSteps: open.isEmpty && count > 0 ? [String(receipts.count + 1)] : open,
             understanding: result.understanding)
     }
 
     /// How many rows a stamp may fill, with the verdicts that follow it at a terminal.
     private static let mostRows = 100
 
-    private static func stamps(in lines: [String], of lab: Lab) -> [Found] {
-        var found: [Found] = []
-        for row in lines.indices.filter({ lines[$0].hasPrefix(Stamp.mark) }).prefix(mostStamps) {
+    /// The stamps in `lines`, each with its row and its letters.
+    static func encodedStamps(in lines: [String]) -> [(row: Int, letters: String, bytes: [UInt8])] {
+        lines.indices.filter { lines[$0].hasPrefix(Stamp.mark) }.prefix(mostStamps).compactMap {
+            row in
             // Kubarium or the window may have broken the line.
             let text = lines[row...].prefix(mostRows).lazy.joined().dropFirst(Stamp.mark.count)
             let letters = String(text.prefix { $0 != "." }.filter { $0 != " " && $0 != "#" })
-            guard let bytes = Stamp.bytes(of: letters) else { continue }
+            return Stamp.bytes(of: letters).map { (row, letters, $0) }
+        }
+    }
+
+    private static func stamps(in lines: [String], of lab: Lab) -> [Found] {
+        var found: [Found] = []
+        for (row, letters, bytes) in encodedStamps(in: lines) {
             for parent in found.indices.reversed().map(Optional.some) + [nil] {
                 var link = parent.map { found[$0].link } ?? Stamp.Link(lab: lab.name)
                 guard let stamp = Stamp(bytes, after: &link) else { continue }

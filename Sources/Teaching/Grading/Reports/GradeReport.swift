@@ -42,8 +42,9 @@ package struct GradeReport: Sendable {
 
     mutating func sort() {
         rows.sort {
-            ($0.submission.learner, $0.submission.path) < (
-                $1.submission.learner, $1.submission.path
+            let (one, other) = ($0.submission, $1.submission)
+            return (one.learner, one.path, one.lab ?? "") < (
+                other.learner, other.path, other.lab ?? ""
             )
         }
     }

@@ -12,6 +12,8 @@ package struct Gradebook {
     struct Column: Hashable {
         let name: String
         let most: Int
+
+        var isExam: Bool { DrillName.isExamName(name) }
     }
 
     struct Row {
@@ -39,6 +41,18 @@ package struct Gradebook {
 
     func learners(withPointsIn column: Column) -> Int {
         rows.count { $0.points[column.name] ?? 0 > 0 }
+    }
+
+    /// Why the columns must not be added up: one is an exam that not everybody has sat. Nil if they may.
+    func objectionToTotal(_ texts: Texts) -> String? {
+        let present = rows.filter { !$0.points.isEmpty }
+        guard columns.count > 1,
+            columns.contains(where: { column in
+                column.isExam && present.contains { $0.points[column.name] == nil }
+            })
+        else { return nil }
+        return texts.choosePaper(
+            among: columns.map { texts.lab($0.name, learners: learners(withPointsIn: $0)) })
     }
 
     package init(_ report: GradeReport, labs: [Lab], _ texts: Texts) {

@@ -34,6 +34,13 @@ package struct TeachersTable {
         }
         self.heading = heading
         target = try Self.target(column, in: heading)
+        if isGradedByScale {
+            throw Roster.Failure(
+                heading.line,
+                "this assignment is graded with a scale, and Moodle takes no points for it; "
+                    + "set its grade type to Point and download the worksheet again, or use --gradebook"
+            )
+        }
         if maximum == Self.readOnly {
             throw Roster.Failure(
                 heading.line,
@@ -70,7 +77,13 @@ package struct TeachersTable {
     }
 
     /// The copy's bytes, and what the teacher should know about it.
-    package func filled(from book: Gradebook, _ texts: Texts) -> (bytes: [UInt8], notes: [String]) {
+    ///
+    /// **Throws** if the table takes only a total, and the book has none.
+    package func filled(from book: Gradebook, _ texts: Texts) throws(LabError) -> (
+        bytes: [UInt8], notes: [String]
+    ) {
+        let objection = book.objectionToTotal(texts)
+        if let objection, target != nil { throw LabError(objection) }
         var titles = heading.cells
         let width = max(titles.count, roster.layout.rows.map(\.cells.count).max() ?? 0)
         func place(_ title: String) -> Int {
@@ -79,7 +92,7 @@ package struct TeachersTable {
             return titles.count - 1
         }
         let labs = target == nil ? book.columns.map { (column: $0, place: place($0.name)) } : []
-        let total = target ?? place("total")
+        let total = objection == nil ? target ?? place("total") : nil
         // A stray `2.png` names a lab, too, and must not lower everybody's share.
         let counted = book.columns.filter { !scales || book.learners(withPointsIn: $0) > 0 }
         let most = counted.reduce(0) { $0 + $1.most }
@@ -91,10 +104,9 @@ package struct TeachersTable {
             var cells =
                 row.cells + Array(repeating: "", count: max(0, titles.count - row.cells.count))
             if let result = owners[row.line].flatMap({ results[$0] }), !result.points.isEmpty {
-                let own = labs.map { ($1, result.points[$0.name].map(String.init)) }
-                for case (let place, let points?) in own + [
-                    (total, cell(result.total, of: most))
-                ] {
+                var own = labs.map { ($1, result.points[$0.name].map(String.init)) }
+                if let total { own.append((total, cell(result.total, of: most))) }
+                for case (let place, let points?) in own {
                     if !cells[place].isEmpty, Self.number(cells[place]) != Self.number(points) {
                         notes.append(
                             texts.replacedCell(
@@ -106,10 +118,11 @@ package struct TeachersTable {
             } else if row.cells.contains(Roster.pointsRow), target == nil {
                 for (column, place) in labs { cells[place] = String(column.most) }
                 // Canvas would count the labs twice.
-                cells[total] = Self.readOnly
+                if let total { cells[total] = Self.readOnly }
             }
             changed[row.line] = cells
         }
+        if let objection { notes.append(objection) }
         if let maximum, Self.number(maximum) != Double(most), most > 0 {
             let labs = counted.map { texts.lab($0.name, learners: book.learners(withPointsIn: $0)) }
             notes.append(
@@ -166,6 +179,17 @@ package struct TeachersTable {
     /// Nil unless `cell` is a number of points, with a decimal point or comma.
     private static func number(_ cell: String) -> Double? {
         Double(cell.replacing(",", with: ".")).flatMap { $0.magnitude < 1e9 ? $0 : nil }
+    }
+
+    /// Whether it is Moodle's worksheet of an assignment with a scale, which has the scale's words in place of a maximum.
+    private var isGradedByScale: Bool {
+        guard let target,
+            let words = MoodleWords.language(of: heading.cells.map { $0.lowercased() }),
+            heading[target].lowercased() == words.grade
+        else { return false }
+        // The words stand in one cell, each on a line of its own.
+        return heading[target + 1].lowercased() != words.maximum
+            && roster.layout.rows.first?[target + 1].contains(where: \.isNewline) == true
     }
 
     /// What the table says that the total's column is out of: Canvas in a row, Moodle in the next column.

@@ -18,10 +18,17 @@ package struct LearnerSeed: Sendable {
         return UInt64(digest.prefix(12), radix: 16) ?? 0
     }
 
-    /// A seed for each spelling of the submission's learner, with and without its accents and its punctuation.
-    /// A file's name often has a hyphen where the learner has typed a space.
+    /// The seeds that the submission's learner may have: by each spelling of the name, or by one word of it, as
+    /// when Ann Lee has typed `--learner ann`.
     func seeds(of submission: Submission) -> [UInt64] {
         let written = submission.spellings + [submission.learner]
+        let words = written.flatMap(LearnerName.words).filter { $0.contains(where: \.isLetter) }
+        return seeds(spelling: written) + seeds(spelling: words.map(String.init))
+    }
+
+    /// A seed for each of `written`, with and without its accents and its punctuation. A file's name often has a
+    /// hyphen where the learner has typed a space.
+    func seeds(spelling written: [String]) -> [UInt64] {
         let names = written + written.map { $0.filter { !$0.isPunctuation } }
         return (names + names.map(Roster.withoutAccents)).map(seed)
     }

@@ -43,7 +43,9 @@ package struct PastedText {
     /// Only the lines of a proof, if there is one among them.
     private static func withoutGreetings(_ lines: [String]) -> ArraySlice<String> {
         guard let first = lines.firstIndex(where: RecordingText.isRecording),
-            let end = lines[first...].firstIndex(where: { $0.hasPrefix("end ") })
+            let end = lines[first...].firstIndex(where: {
+                $0.hasPrefix("end ") || $0.trimmed == "end"
+            })
         else { return lines.drop { $0.trimmed.isEmpty } }
         return lines[first...end]
             + lines[(end + 1)...].prefix(1).filter { $0.hasPrefix("learner ") }

@@ -18,8 +18,10 @@ package struct Submission: Sendable, Hashable {
     var members: [String] = []
     /// Whether a class list has nobody for it, or several learners. Nobody gets its points then.
     var isUnassigned = false
-    /// The name in the proof.
-    var signature: String?
+    /// What the file says about itself.
+    var label = HandInLabel()
+    /// The exam that is being graded, if the file is none of its tasks.
+    var excludedBy: String?
     /// The file, if it was not named by hand.
     var file: HandedFile?
     /// What the teacher must know about whose file it is.
@@ -27,6 +29,13 @@ package struct Submission: Sendable, Hashable {
 
     package init(learner: String, path: String, lab: String? = nil) {
         (self.learner, self.path, self.lab) = (learner, path, lab)
+    }
+
+    /// Whose file it may be if `learner` is nobody's name: `ann` for `ann-1`, and the name in the proof. None if a
+    /// platform has named the file, because that knows who has uploaded it.
+    var otherNames: [String] {
+        upload == nil
+            ? [LearnerName.withoutCounter(learner), label.learner].compactMap(\.self) : []
     }
 
     /// The learners whose work it is.
@@ -83,7 +92,7 @@ package struct SubmissionName: Sendable, Hashable {
     }
 }
 
-/// Tells which lab a console text is of: the one whose commands it holds.
+/// Guesses the lab of a console text that names none: the one whose commands it holds.
 package struct LabGuess {
     /// Each lab's commands that no other lab has.
     private let commands: [(lab: String, lines: Set<String>)]
@@ -101,9 +110,8 @@ package struct LabGuess {
         commands = all.map { lab, lines in (lab, lines.filter { counts[$0] == 1 }) }
     }
 
-    /// Nil if no lab's commands stand in the text, or those of two equally. A proof says its lab.
+    /// Nil if no lab's commands stand in the text, or those of two equally.
     package func lab(of text: String) -> String? {
-        if RecordingText.isRecording(text) { return RecordingText.lab(of: text) }
         var best: (lab: String, count: Int)?
         var isTie = false
         let lines = Set(SavedText.lines(text).compactMap(Self.command))

@@ -1,3 +1,4 @@
+import Drills
 package import Labs
 import Session
 package import Tutor
@@ -8,40 +9,73 @@ package struct Submissions {
 
     /// `lab` is what all are of, if the teacher says so. `faulty` are the numbers of labs that cannot be used:
     /// a file with one of them is of no other lab.
+    ///
+    /// A screen that shows work in several labs counts for those that the other files are of, or else for each.
     package init(_ files: [HandedFile], lab: Lab?, of labs: [Lab], faulty: Set<Int> = []) {
-        let guess = LabGuess(labs)
-        all = files.filter { !HandedFile.classFiles.contains($0.path) }.map { file in
+        let (guess, names) = (LabGuess(labs), labs.map(\.name))
+        let read = files.filter { !HandedFile.classFiles.contains($0.path) }.map { file in
             let (name, text) = (SubmissionName(path: file.path), (try? file.text()) ?? "")
-            let inProof = RecordingText.isRecording(text) ? RecordingText.lab(of: text) : nil
+            let label = HandInLabel(text, among: names)
             let named =
                 labs.last {
                     $0.name == name.stem || $0.course != nil && name.stem.hasPrefix($0.name + "-")
                 }
                 ?? labs.first { $0.course == nil && $0.number == name.labNumber }
-            var submission = Submission(learner: name.learner, path: file.path)
-            (submission.file, submission.upload, submission.signature) = (
-                file, name.upload, RecordingText.learner(of: text)
-            )
             // In release 1 one session could hold several labs, and named only the first.
-            let isExact = !text.hasPrefix(RecordingText.magic + "1")
-            submission.lab =
-                lab?.name ?? (isExact ? inProof : nil) ?? named?.name
-                ?? (faulty.contains(name.labNumber ?? -1) ? nil : guess.lab(of: text))
-            if name.isFromStem, let named, named.course != nil, name.stem != named.name {
-                submission.learner = String(name.stem.dropFirst(named.name.count + 1))
-            }
-            guard let signature = submission.signature else { return submission }
-            // `submit` calls the file like its lab, and Canvas leaves a Chinese name out: neither says whose it is.
-            if name.isFromStem && name.stem == inProof
-                || name.learner == name.upload?.number?.digits
-            {
-                submission.learner = signature
-            } else if Roster.orders(of: signature).map(Roster.key).contains(
-                Roster.key(name.learner))
-            {
-                submission.spellings = [signature]
-            }
-            return submission
+            let isExact = RecordingText.release(of: text) != 1
+            let own: [String?] =
+                if let lab {
+                    [lab.name]
+                } else if let named,
+                    label.labs.isEmpty || label.openedLabs.contains(named.name) || !isExact
+                {
+                    [named.name]
+                } else if label.labs.isEmpty {
+                    [faulty.contains(name.labNumber ?? -1) ? nil : guess.lab(of: text)]
+                } else {
+                    label.labs
+                }
+            return own.map { Self.submission(of: file, name, label, lab: $0) }
+        }
+        let assigned = Set(read.filter { $0.count == 1 }.compactMap { $0[0].lab })
+        all = read.flatMap { ofOneFile in
+            let due = ofOneFile.filter { $0.lab.map(assigned.contains) == true }
+            return due.isEmpty ? ofOneFile : due
+        }
+    }
+
+    private static func submission(
+        of file: HandedFile, _ name: SubmissionName, _ label: HandInLabel, lab: String?
+    ) -> Submission {
+        let written =
+            name.upload == nil ? LearnerName.inFile(called: name.learner, ofLab: lab) : name.learner
+        var submission = Submission(
+            learner: written.isEmpty ? name.learner : written, path: file.path, lab: lab)
+        submission.file = file
+        submission.upload = name.upload
+        submission.label = label
+        guard let signature = label.learner else { return submission }
+        if LearnerName.isSame(signature, name.learner) {
+            submission.spellings = [signature]
+        } else if written.isEmpty || name.learner == name.upload?.number?.digits
+            || [written, LearnerName.withoutCounter(written)].contains(where: {
+                name.upload == nil && LearnerName.isSame(signature, $0)
+            })
+        {
+            // The file's name says nothing else. Canvas, for example, leaves a Chinese name out.
+            submission.learner = signature
+        }
+        return submission
+    }
+
+    /// The names of the exams of which there is a task. **Order**: sorted.
+    package var papers: [String] { Set(all.compactMap(\.paper)).sorted() }
+
+    /// Leaves the files without a lab that are no tasks of the exam `paper`.
+    package mutating func exclude(allBut paper: String) {
+        for index in all.indices where all[index].paper != paper {
+            all[index].lab = nil
+            all[index].excludedBy = paper
         }
     }
 
@@ -55,12 +89,15 @@ package struct Submissions {
         }?.learner
     }
 
-    /// Gives each file to its learner of `roster`. Without a roster, keeps two learners of one name apart.
-    package mutating func assign(by roster: Roster?, _ texts: Texts) {
+    /// Gives each file to its learner of `roster`. Without a roster, the seeds of the class `word` tell whose a
+    /// renamed file is, and two learners of one name are kept apart.
+    package mutating func assign(by roster: Roster?, word: LearnerSeed?, _ texts: Texts) {
         if let roster {
             for index in all.indices { assign(&all[index], by: roster, texts) }
             withdrawNamesakes(of: roster, texts)
         } else {
+            let learners = Set(all.map(\.learner))
+            for index in all.indices { rename(&all[index], among: learners, word, texts) }
             let shared = Dictionary(grouping: all, by: \.learner).filter {
                 Self.numbers(of: $1).count > 1
             }
@@ -70,25 +107,52 @@ package struct Submissions {
                 all[index].learner += all[index].upload?.number.map { " (\($0.digits))" } ?? ""
             }
         }
-        let others = Set(
-            all.map { Roster.key($0.learner) } + (roster?.members.flatMap(\.keys) ?? []))
         for (index, submission) in all.enumerated() {
-            guard let signature = submission.signature, case let key = Roster.key(signature),
-                others.contains(key),
-                !([submission.learner] + submission.spellings).map(Roster.key).contains(key)
+            guard let signature = submission.label.learner,
+                !([submission.learner] + submission.spellings).contains(where: {
+                    LearnerName.mayBeSame($0, signature)
+                })
             else { continue }
             all[index].doubt = submission.doubt ?? texts.signedByOther(signature)
         }
     }
 
+    /// Gives `submission` one of its `otherNames` if it has that name's seed. Without a class `word`, `ann-1` is
+    /// Ann's if she is among the `learners`.
+    private func rename(
+        _ submission: inout Submission, among learners: Set<String>, _ word: LearnerSeed?,
+        _ texts: Texts
+    ) {
+        guard let word else {
+            if let name = submission.otherNames.first, learners.contains(name),
+                submission.label.learner == nil
+            {
+                submission.learner = name
+            }
+            return
+        }
+        let label = submission.label
+        func fits(_ names: [String]) -> Bool {
+            word.seeds(spelling: names).contains(where: label.isMade(with:))
+        }
+        guard !fits([submission.learner] + submission.spellings),
+            let name = submission.otherNames.first(where: { fits([$0]) })
+        else { return }
+        if !LearnerName.mayBeSame(name, submission.learner) {
+            submission.doubt = texts.takenFromProof(over: submission.learner)
+        } else if name != LearnerName.withoutCounter(submission.learner) {
+            // The file has the fuller name, as `03-ann-lee.proof` of `--learner ann` has.
+            return submission.spellings.append(name)
+        }
+        submission.learner = name
+    }
+
     private func assign(_ submission: inout Submission, by roster: Roster, _ texts: Texts) {
         let (name, upload) = (submission.learner, submission.upload)
         var owner = roster.owner(called: name, upload: upload)
-        // A platform knows who has uploaded a file, whichever name is in it.
-        if case .unknown(let fitting) = owner, fitting.isEmpty, upload == nil,
-            let signature = submission.signature
-        {
-            owner = roster.owner(called: signature, upload: nil)
+        for other in submission.otherNames {
+            guard case .unknown(let fitting) = owner, fitting.isEmpty else { break }
+            owner = roster.owner(called: other, upload: nil)
         }
         switch owner {
         case .learner(let member), .learnerByNumber(let member):
@@ -135,6 +199,9 @@ package struct Submissions {
 }
 
 extension Submission {
+    /// The name of the exam of which it is a task.
+    fileprivate var paper: String? { lab.flatMap(DrillName.init)?.task?.examName }
+
     /// Also gives it a label that no learner of `roster` has, so that it joins nobody's row.
     fileprivate mutating func leaveUnassigned(because reason: String, _ roster: Roster) {
         (isUnassigned, doubt) = (true, reason)

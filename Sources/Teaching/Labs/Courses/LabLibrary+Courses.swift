@@ -160,7 +160,7 @@ extension LabLibrary {
             folder: course.folder.path(of: entry.path),
             label: course.isLoose
                 ? Self.quoted(namedFolder ?? "") : "\(course.name)/\(entry.number)")
-        return lab
+        return withKnownVersions(lab)
     }
 
     /// `path` as a shell needs it.

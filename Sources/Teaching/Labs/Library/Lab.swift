@@ -16,6 +16,8 @@ package struct Lab: Sendable {
     package var seed: UInt64
     package var points: Int
     package var version = LabVersion(0)
+    /// The totals of its other versions that Kubarium has released, or that this user has had.
+    package var knownVersions: [LabVersion: Int] = [:]
     /// The seed in the lab's file, if `seed` has taken its place.
     var replacedSeed: UInt64?
     /// By which rules its steps are judged: 1, by the commands of the transcript; 2, by goals; 3, by

@@ -62,9 +62,13 @@ extension LabLibrary {
     /// The lab of a drill, or of an exam's task.
     package func lab(of name: DrillName, in catalog: FaultCatalog) throws(LabError) -> Lab {
         let drill = try explaining { () throws(DrillError) in try Drill(name, in: catalog) }
-        var lab = try LabParser.parse(
-            drill.labText(in: language), file: name.description, name: name.description,
-            transcript: Transcript(), isLoose: true, profiles: profile)
+        func parse(in language: Language) throws(LabError) -> Lab {
+            try LabParser.parse(
+                drill.labText(in: language), file: name.description, name: name.description,
+                transcript: Transcript(), isLoose: true, profiles: profile)
+        }
+        var lab = try parse(in: language)
+        if language != .english { lab.version = try parse(in: .english).version }
         lab.drill = drill
         lab.blocks = lab.blocks.map { block in
             guard case .step(var step) = block else { return block }
@@ -75,7 +79,6 @@ extension LabLibrary {
             }
             return .step(step)
         }
-        lab.setVersion(texts: [drill.labText(in: .english)])
         return lab
     }
 

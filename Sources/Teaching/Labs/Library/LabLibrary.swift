@@ -22,15 +22,20 @@ package struct LabLibrary: Sendable {
     private var looseFile: String?
     /// The folder of a teacher's own faults: `$KUBARIUM_FAULTS`.
     package var ownFaults: String?
+    /// Nil if the versions of the labs are not kept.
+    var versionLog: VersionLog?
 
     package init(root: String, language: Language) {
         (self.root, home, self.language) = (root, root, language)
     }
 
     /// Only the lab whose transcript is the file at `looseFile`.
-    package init(looseFile: String, language: Language) {
-        let folder = URL(fileURLWithPath: looseFile).deletingLastPathComponent().path
-        (root, home, self.language, self.looseFile) = (folder, folder, language, looseFile)
+    package init(looseFile: String, language: Language, environment: [String: String] = [:]) {
+        self.init(
+            root: URL(fileURLWithPath: looseFile).deletingLastPathComponent().path,
+            language: language)
+        self.looseFile = looseFile
+        versionLog = VersionLog(environment: environment)
     }
 
     /// Finds the labs: at `$KUBARIUM_HOME`, below the working directory or one of its parents, or
@@ -60,6 +65,7 @@ package struct LabLibrary: Sendable {
         }
         var library = LabLibrary(root: root, language: language)
         library.home = ([root] + installed).first { has("page", $0) && has("labs", $0) } ?? root
+        library.versionLog = VersionLog(environment: environment)
         if let folder = environment["KUBARIUM_FAULTS"], !folder.isEmpty {
             library.ownFaults = folder.hasPrefix("/") ? folder : workingDirectory + "/" + folder
         }
@@ -187,7 +193,7 @@ package struct LabLibrary: Sendable {
         var lab = try lab(
             recordedAs: name, transcript: URL(fileURLWithPath: path).lastPathComponent, in: folder)
         (lab.transcriptFile, lab.isLoose) = (path, true)
-        return lab
+        return withKnownVersions(lab)
     }
 
     /// How the name of a recorded lab's text ends.
@@ -218,14 +224,12 @@ package struct LabLibrary: Sendable {
         let (text, head) = (
             name + Self.recordedEnding, String(name.reversed().drop { $0 != "/" }.reversed())
         )
-        let markdown = try folder.text(text)
         var lab = try LabParser.parse(
-            markdown, file: folder.path(of: text),
+            try folder.text(text), file: folder.path(of: text),
             name: String(name.dropFirst(head.count)),
             transcript: try transcript(file, in: folder), isLoose: true,
             profiles: { profile($0, beside: head, in: folder) })
         lab.transcriptFile = folder.path(of: file)
-        lab.setVersion(texts: [markdown, SavedText.text(try folder.bytes(file))])
         return lab
     }
 
@@ -237,43 +241,47 @@ package struct LabLibrary: Sendable {
     }
 
     func lab(named name: String) throws(LabError) -> Lab {
-        try lab(named: name, in: LabFolder(trusted: root))
+        withKnownVersions(try lab(named: name, in: LabFolder(trusted: root)))
     }
 
     /// The lab in `labs/NAME` of `folder`. One that has only exercises needs no transcript.
     func lab(named name: String, in folder: LabFolder) throws(LabError) -> Lab {
         let (head, transcriptFile) = ("labs/\(name)/", "transcripts/\(name).txt")
-        let file =
-            head + (language == .chinese && folder.has(head + "lab.zh.md") ? "lab.zh.md" : "lab.md")
-        let markdown = try folder.text(file)
+        let (english, chinese) = (head + "lab.md", head + "lab.zh.md")
+        let file = language == .chinese && folder.has(chinese) ? chinese : english
+        let (markdown, other) = (
+            try folder.text(file), try? folder.text(file == english ? chinese : english)
+        )
         var pictures = Pictures()
         pictures.read(namedIn: markdown, beside: head, in: folder)
+        var all = pictures
+        all.read(namedIn: other ?? "", beside: head, in: folder)
         var files: [String: [UInt8]] = [:]
-        for other in folder.files(below: head)
-        where !["lab.md", "lab.zh.md"].contains(other) && !("/" + other).hasPart("/.")
-            && !pictures.files.contains(head + other)
-        {
-            files[other] = try folder.bytes(head + other)
+        for name in folder.files(below: head)
+        where Self.isForLearner(name) && !all.files.contains(head + name) {
+            files[name] = try folder.bytes(head + name)
         }
         let hasTranscript = folder.has(transcriptFile) || folder.path == root
-        var lab = try LabParser.parse(
-            markdown, file: folder.path(of: file), name: name,
-            transcript: hasTranscript ? try transcript(transcriptFile, in: folder) : Transcript(),
-            files: files,
-            profiles: { profile($0, beside: head, in: folder) })
-        (lab.transcriptFile, lab.pictures) = (folder.path(of: transcriptFile), pictures)
-        // A picture that only one language shows is among the other's files.
-        var whole = lab
-        let texts = [head + "lab.md", head + "lab.zh.md", transcriptFile].map {
-            (try? folder.bytes($0)).map(SavedText.text) ?? ""
+        let transcript = hasTranscript ? try transcript(transcriptFile, in: folder) : Transcript()
+        func parse(_ text: String) throws(LabError) -> Lab {
+            try LabParser.parse(
+                text, file: folder.path(of: file), name: name, transcript: transcript, files: files,
+                profiles: { profile($0, beside: head, in: folder) })
         }
-        for text in texts.prefix(2) where text != markdown {
-            pictures.read(namedIn: text, beside: head, in: folder)
+        var lab = try parse(markdown)
+        lab.transcriptFile = folder.path(of: transcriptFile)
+        lab.pictures = pictures
+        if file == chinese, let other, let original = try? parse(other) {
+            lab.version = original.version
         }
-        whole.files = files.filter { !pictures.files.contains(head + $0.key) }
-        whole.setVersion(texts: texts)
-        lab.version = whole.version
         return lab
+    }
+
+    /// Whether a file of a lab's folder goes into the learner's home. The lab's own text does not, nor do hidden
+    /// files, and the copies that editors leave, such as `lab.md~`.
+    private static func isForLearner(_ name: String) -> Bool {
+        !name.hasPrefix("lab.md") && !name.hasPrefix("lab.zh.md") && !name.hasSuffix("~")
+            && !("/" + name).hasPart("/.")
     }
 
     /// The text of a profile: a file whose name begins with `head`, or one that comes with the labs.

@@ -32,6 +32,8 @@ package struct LabParser {
     private var questions: [LabQuestion] = []
     /// How many of `blocks` stand above `=== optional`; nil without that line.
     private var requiredCount: Int?
+    /// What a replay depends on in the steps and questions so far, for the lab's version.
+    private var judged: [String] = []
 
     /// The lines of the open ```` ```setup ```` fence.
     private var script: [String]?
@@ -46,6 +48,8 @@ package struct LabParser {
         "title", "section", "seed", "points", "etcd-members", "format", "nodes", "addons",
         "profile", "real",
     ]
+    /// The keys of the head on which no replay depends.
+    private static let wordingKeys = ["title", "section", "real"]
     /// The newest format of labs.
     static let newestFormat = 4
 
@@ -76,7 +80,19 @@ package struct LabParser {
         if let name = parser.head["profile"] { lab.files[name] = nil }
         lab.isForRealClusters = try parser.isForRealClusters
         try lab.checkForRealClusters()
+        lab.setVersion(texts: parser.judgedTexts(of: lab))
         return lab
+    }
+
+    /// All that a replay of `lab` depends on in its text and its transcript.
+    private func judgedTexts(of lab: Lab) -> [String] {
+        let settings = Self.keys.filter { !Self.wordingKeys.contains($0) }.map { head[$0] ?? "" }
+        // From format 4 on, a section is only a step's solution.
+        let transcript =
+            lab.format > 3
+            ? lab.steps.map(\.name).filter { lab.transcript.section($0) != nil }
+            : [lab.transcript.rendered]
+        return settings + judged + [functions.text, String(lab.steps.count)] + transcript
     }
 
     private init(file: String) { self.file = file }
@@ -163,8 +179,10 @@ package struct LabParser {
     }
 
     private mutating func closeStep() {
-        guard var closed = step.take()?.step else { return }
+        guard let parser = step.take() else { return }
+        var closed = parser.step
         closed.setUp = setUp.take()?.script
+        judged += ["step " + closed.name, closed.setUp ?? ""] + parser.judgedLines
         if !phrases.pairs.isEmpty { closed.phrasebook = Phrasebook(pairs: phrases.pairs) }
         blocks.append(.step(closed))
     }
@@ -177,6 +195,7 @@ package struct LabParser {
                 "each question has a name of its own, and at most one stands before a step")
         }
         questions.append(new)
+        judged.append("\(new.kind.rawValue) \(new.name)")
     }
 
     private mutating func closeProse() {

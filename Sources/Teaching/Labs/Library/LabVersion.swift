@@ -1,14 +1,22 @@
-import Digests
 import Cluster
+import Digests
 
-/// A digest of all that a lab is made from. Any edit gives another version; line ends and the language do not.
+/// A digest of all that a replay of a lab depends on: its cluster, files, set-ups, goals and points.
+///
+/// Wording does not count, so a lab keeps its version if a hint is reworded or a translation is added.
 package struct LabVersion: Hashable, Sendable, CustomStringConvertible {
     /// A stamp has room for no more bits.
     package let value: UInt32
 
     package init(_ value: UInt32) { self.value = value }
 
-    /// The version of a lab that is made from `sources`.
+    /// Nil unless `text` is a version's `description`.
+    package init?(parsing text: some StringProtocol) {
+        guard let value = UInt32(text, radix: 16) else { return nil }
+        self.value = value
+    }
+
+    /// The version of a lab that is made from `sources`. Their line ends do not count.
     init(of sources: [[UInt8]]) {
         let digests = sources.flatMap { Digest.sha256.bytes(of: $0.filter { $0 != 13 }) }
         value = Digest.sha256.bytes(of: digests).prefix(4).reduce(0) { $0 << 8 | UInt32($1) }
@@ -18,7 +26,7 @@ package struct LabVersion: Hashable, Sendable, CustomStringConvertible {
 }
 
 extension Lab {
-    /// Sets the version from `texts`, which the lab was parsed from, and from its files and its profile.
+    /// Sets the version from `texts` and `scripts`, and from the lab's files and its profile.
     mutating func setVersion(texts: [String], scripts: [[UInt8]] = []) {
         let own = files.sorted { $0.key < $1.key }.flatMap { [Array($0.key.utf8), $0.value] }
         version = LabVersion(

@@ -26,6 +26,8 @@ import Transcript
 /// `check:` is `goal:` with a state. A line that begins with two blanks goes on with the command above it.
 package struct StepParser {
     package private(set) var step: Lab.Step
+    /// The lines so far, as far as a replay depends on them: without what is only shown to the learner.
+    private(set) var judgedLines: [String] = []
     private let file: String
     /// The command above, which an indented line goes on with.
     private var open: Command?
@@ -51,13 +53,39 @@ package struct StepParser {
             let rest = String(line.dropFirst(2).trimmedEnd)
             switch open {
             case .solution: step.solution[step.solution.count - 1].input.append(rest)
-            case .trial: step.trial.append(rest)
+            case .trial:
+                step.trial.append(rest)
+                judgedLines.append(rest)
             }
             return
         }
         open = nil
         let text = line.trimmed
         if text.isEmpty { return }
+        try takeLine(text, number)
+        if let judged = judgedPart(of: text) { judgedLines.append(judged) }
+    }
+
+    /// What a replay depends on in the line that has just been taken; nil if on nothing.
+    private func judgedPart(of text: String) -> String? {
+        let word = String(text.prefix { $0 != " " && $0 != ":" })
+        let condition: Lab.HintCondition?
+        switch word {
+        case "do", "missing", "harmless", "guessed", "needs", "real": return nil
+        case "name": return word
+        case "solution": return step.solution.count == 1 ? word : nil
+        case "hint": condition = step.hints.last?.condition
+        case "blocked": condition = step.obstacles.last?.condition
+        default: return text
+        }
+        return switch condition {
+        case nil: word
+        case .holds(let state): "\(word) when \(state.description)"
+        case .fails(let state): "\(word) unless \(state.description)"
+        }
+    }
+
+    private mutating func takeLine(_ text: String, _ number: Int) throws(LabError) {
         if let rest = text.after("wait until ") {
             let wait = try wait(rest, number)
             step.waits.append(wait)

@@ -77,8 +77,8 @@ struct ScenarioReader {
             texts: lab.steps.flatMap { step -> [String] in
                 let checker =
                     if case .script(let script)? = step.checker { script.text } else { "" }
-                return [step.name, checker, step.solutionText] + step.hints.map(\.text)
-                    + step.solution.flatMap(\.input)
+                let hasSolution = !step.solutionText.isEmpty || !step.solution.isEmpty
+                return [step.name, checker, "\(step.hints.count) \(hasSolution)"]
             }, scripts: (lab.steps.flatMap(\.pages) + [lab.lastPage]).flatMap(\.sources))
         return lab
     }

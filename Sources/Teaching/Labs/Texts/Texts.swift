@@ -39,8 +39,11 @@ package struct Texts: Sendable {
             "step \(step) done (\(number) of \(count))", "步骤 \(step) 完成（\(number)/\(count)）")
     }
     package func labDone(_ lab: Lab, points: Int) -> String {
-        pick("lab \(lab.name) is done", "实验 \(lab.name) 已完成")
-            + pick(": ", "：") + self.points(points, of: lab.points)
+        labDone(named: lab.name) + self.points(points, of: lab.points)
+    }
+    /// The beginning of that sentence.
+    func labDone(named name: String) -> String {
+        pick("lab \(name) is done: ", "实验 \(name) 已完成：")
     }
     package func stepOpen(_ step: String) -> String {
         pick("step \(step) is not done yet", "步骤 \(step) 尚未完成")

@@ -70,7 +70,7 @@ package final class LabProgress: Sendable {
     package func receipts(of lab: Lab) -> [Receipt] { state.value.receipts[lab.name] ?? [] }
 
     /// What the open lab has earned in this attempt.
-    package var points: Int { lab.map { receipts(of: $0).earned(of: $0.points) } ?? 0 }
+    package var points: Int { lab.map { receipts(of: $0).earned(in: $0) } ?? 0 }
 
     /// Opens `lab`, and runs its first set-up.
     @discardableResult
@@ -356,7 +356,7 @@ package final class LabProgress: Sendable {
         }
         state.value.receipts[lab.name] = receipts
         state.value.book.note(receipt.isShown ? .shown : .done, receipt.step, of: lab.name)
-        state.value.book.noteEarned(receipts.earned(of: lab.points), in: lab.name)
+        state.value.book.noteEarned(receipts.earned(in: lab), of: lab.points, in: lab.name)
     }
 
     /// Goes from the step at `place`, which the scorecard has finished, to the next one.
@@ -433,7 +433,7 @@ package final class LabProgress: Sendable {
     }
 
     /// Whether only states of the cluster are missing from the open step of a lab with goals.
-    var waitsForStates: Bool {
+    package var waitsForStates: Bool {
         guard let scorecard = state.value.scorecard, scorecard.lab.format > 1 else { return false }
         return scorecard.onlyStatesAreLeft && scorecard.failedSetUp == nil
             && scorecard.step?.isJudgedOnRequest == false

@@ -1,5 +1,6 @@
 package import Labs
 package import Cluster
+package import Evidence
 import Machine
 package import Session
 import Simulation
@@ -14,6 +15,8 @@ package struct LabWorkbench: Sendable {
     package var topology: Topology
     /// The release whose proofs must replay exactly.
     package var release = Session.Defaults.release
+    /// Which receipts a judge believes.
+    package var trust = ReceiptTrust.all
     /// Hears how far each cluster is that this workbench starts.
     package var onBoot: Cluster.BootProgress = { _, _ in }
     /// Hears how many lines a learner's session has replayed, as for `--continue` or `undo`.

@@ -109,7 +109,9 @@ package final class TutorCore {
             openSteps: lab.steps.map(\.name).filter { name in !receipts.contains { $0.step == name }
             },
             understanding: progress.understanding)
-        (seal.labSeed, seal.spent) = (lab.ownSeed, progress.spent)
+        seal.labSeed = lab.ownSeed
+        seal.total = lab.points
+        seal.spent = progress.spent
         return seal
     }
 

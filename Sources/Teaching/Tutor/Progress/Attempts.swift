@@ -36,6 +36,8 @@ package struct Attempts: Sendable {
         package var hasLearnersSeed = false
         /// True if new stamps would not continue the ones that it has shown.
         var hasBrokenStamps: Bool?
+        /// True if the session is beyond a limit of a proof.
+        var hasExcess: Bool?
     }
 
     /// An attempt that can go on.
@@ -140,6 +142,13 @@ package struct Attempts: Sendable {
                 { (summary.steps, $0) },
                 files: files(of: number))
         } catch { throw ProgressStore.Failure(description: "\(path): \(error)") }
+    }
+
+    /// The recording of an attempt as it was saved; nil if it cannot be read.
+    func recordingText(of number: Int) -> String? {
+        let parts = (try? folder.read("\(number).session"))?
+            .split(separator: 10, maxSplits: 2, omittingEmptySubsequences: false)
+        return parts?.dropFirst(2).first.map { String(decoding: $0, as: UTF8.self) }
     }
 
     /// Saves the attempt with this `number`, or as a new one; returns its number. `text` is its recording.

@@ -79,34 +79,79 @@ extension Attempts {
 
     /// The proof from `seed` to which `judge` gives the most points; nil if there is none.
     ///
-    /// No proof is worth more than it claims, so usually only one is judged.
+    /// Of an unfinished attempt it takes the whole session, so that the work at the open step counts if the
+    /// teacher corrects that step's goal. No proof of today's lab is worth more than it claims, so usually only
+    /// one is judged.
     package func best(
         of lab: Lab, seed: UInt64, judge: HandIn.Judge
     ) -> (handIn: HandIn, loss: HandIn.Loss?)? {
-        let claims = proofs.filter { self.seed(of: $0) == seed }.map { proof in
-            (proof: proof, points: claimedPoints(of: proof, in: lab) ?? lab.points)
-        }
-        func rank(_ claim: (proof: Proof, points: Int)) -> (Int, Int, Int) {
-            (claim.points, claim.proof.steps ?? lab.steps.count, claim.proof.serial)
-        }
-        var (best, loss): (HandIn?, HandIn.Loss?)
-        for (proof, claimed) in claims.sorted(by: { rank($0) > rank($1) }) {
-            if let best, best.points >= claimed { break }
-            guard let text = text(of: proof) else { continue }
+        var best: HandIn?
+        var loss: HandIn.Loss?
+        let all = savedProofs(of: lab, seed: seed) + openSessions(at: lab, seed: seed)
+        for candidate in all.sorted(by: { $0.rank > $1.rank }) {
+            if let best, best.points >= candidate.mostPoints { continue }
+            guard let text = candidate.text() else { continue }
             let verdict = judge(text, lab.with(seed: seed))
-            let isBelieved = proof.points == nil || verdict.points >= claimed
+            let isBelieved = verdict.points >= candidate.claimed ?? 0
             if !isBelieved, loss == nil {
                 let isUnsealed =
                     RecordingText.release(of: text) ?? .max < Session.Defaults.firstSealedRelease
                 loss = HandIn.Loss(
-                    claimed: claimed, reason: verdict.reason ?? "",
+                    claimed: candidate.claimed ?? 0, reason: verdict.reason ?? "",
                     remedy: isUnsealed
-                        ? "kubarium run \(lab.label) --attempt \(proof.attempt)" : nil)
+                        ? "kubarium run \(lab.label) --attempt \(candidate.attempt)" : nil)
             }
-            let handIn = HandIn(text, lab, seed, verdict, steps: isBelieved ? proof.steps : nil)
+            let steps = verdict.points == candidate.claimed ? candidate.steps : nil
+            let handIn = HandIn(text, lab, seed, verdict, steps: steps)
             if handIn.isBetter(than: best) { best = handIn }
         }
         return best.map { best in (best, loss.flatMap { $0.claimed > best.points ? $0 : nil }) }
+    }
+
+    /// A text that could be handed in.
+    private struct Candidate {
+        let attempt: Int
+        /// What it should earn, and the steps that it has finished; nil for a proof of release 1 or 2.
+        let claimed: Int?
+        let steps: Int?
+        /// The most that a judge can give it.
+        let mostPoints: Int
+        /// The larger one is judged first: by points and steps, a session before a proof, and then the newer.
+        let rank: (Int, Int, Int, Int)
+        let text: () -> String?
+    }
+
+    private func savedProofs(of lab: Lab, seed: UInt64) -> [Candidate] {
+        proofs.filter { self.seed(of: $0) == seed }.map { proof in
+            let claimed = claimedPoints(of: proof, in: lab)
+            let most = claimed ?? lab.points
+            return Candidate(
+                attempt: proof.attempt, claimed: claimed, steps: proof.steps, mostPoints: most,
+                rank: (most, proof.steps ?? lab.steps.count, 0, proof.serial),
+                text: { text(of: proof) })
+        }
+    }
+
+    private func openSessions(at lab: Lab, seed: UInt64) -> [Candidate] {
+        numbers.compactMap { number in
+            guard let summary = summary(of: number), !summary.isFinished, !summary.isLook,
+                summary.hasExcess != true, let text = recordingText(of: number),
+                RecordingText.seed(of: text) == seed, let seal = Seal(in: text)
+            else { return nil }
+            let claimed = seal.points(in: lab)
+            let isOfEditedLab =
+                seal.release == Session.Defaults.release && seal.version != lab.version
+            return Candidate(
+                attempt: number, claimed: claimed, steps: summary.steps,
+                mostPoints: isOfEditedLab ? lab.points : claimed,
+                rank: (claimed, summary.steps, 1, number), text: { text })
+        }
+    }
+
+    /// The seeds of the unfinished attempts that are more than a look. **Order**: the newest first.
+    package var seedsOfOpenSessions: [UInt64] {
+        numbers.reversed().filter { summary(of: $0).map { !$0.isFinished && !$0.isLook } == true }
+            .compactMap { recordingText(of: $0).flatMap(RecordingText.seed) }
     }
 
     private func seed(of proof: Proof) -> UInt64? {

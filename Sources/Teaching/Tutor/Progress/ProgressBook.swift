@@ -2,6 +2,7 @@ import Drills
 import Evidence
 package import Labs
 import API
+import Session
 import Simulation
 
 /// Which steps of which labs a learner has done, and how.
@@ -10,7 +11,7 @@ import Simulation
 /// ```
 /// {"kubarium": 1, "labs": {"03-downward-env": {"create": "done", "source": "shown"}},
 ///  "understood": {"03-downward-env": ["divisor"]}, "seen": {"03-downward-env": ["source"]},
-///  "points": {"03-downward-env": 3}}
+///  "points": {"03-downward-env": 3}, "totals": {"03-downward-env": 15}}
 /// ```
 package struct ProgressBook: Sendable, Hashable {
     /// How a step was done.
@@ -29,13 +30,28 @@ package struct ProgressBook: Sendable, Hashable {
     /// The steps whose solution was seen before they were done, by the lab's name.
     private var seen: [String: Set<String>] = [:]
 
+    /// What an attempt has earned, and what its version of the lab was worth. Files of release 4 lack the total.
+    private struct Earned: Hashable {
+        let points: Int
+        let total: Int?
+
+        func points(of most: Int) -> Int { Share(points, of: total ?? most).points(of: most) }
+
+        /// Whether it is at least as large a share as `other`.
+        func reaches(_ other: Earned) -> Bool {
+            guard let total, let others = other.total else { return points >= other.points }
+            return points * others >= other.points * total
+        }
+    }
+
     /// The most that one attempt has earned, by the lab's name. It stays if the lab's steps change.
-    private var earned: [String: Int] = [:]
+    private var earned: [String: Earned] = [:]
 
     package init() {}
 
-    mutating func noteEarned(_ points: Int, in lab: String) {
-        if points > earned[lab] ?? 0 { earned[lab] = points }
+    mutating func noteEarned(_ points: Int, of total: Int?, in lab: String) {
+        let new = Earned(points: points, total: total)
+        if points > 0, earned[lab].map(new.reaches) ?? true { earned[lab] = new }
     }
 
     package var isEmpty: Bool { labs.isEmpty && understood.isEmpty && seen.isEmpty }
@@ -66,7 +82,7 @@ package struct ProgressBook: Sendable, Hashable {
     package mutating func merge(_ other: ProgressBook) {
         understood.merge(other.understood) { $0.union($1) }
         seen.merge(other.seen) { $0.union($1) }
-        earned.merge(other.earned, uniquingKeysWith: max)
+        earned.merge(other.earned) { $1.reaches($0) ? $1 : $0 }
         for (lab, steps) in other.labs {
             for (step, mark) in steps { note(mark, step, of: lab) }
         }
@@ -86,18 +102,18 @@ package struct ProgressBook: Sendable, Hashable {
         lab.steps.count { mark($0, of: lab) != nil }
     }
 
-    /// What the steps that were done without their solution are worth, or were in an earlier version of `lab`.
+    /// What the steps that were done without their solution are worth, or their share in an earlier version of `lab`.
     package func points(of lab: Lab) -> Int {
         let today = zip(lab.steps, lab.pointsOfSteps).reduce(0) { sum, pair in
             mark(pair.0, of: lab) == .done ? sum + pair.1 : sum
         }
-        return max(today, min(earned[lab.name] ?? 0, lab.points))
+        return max(today, earned[lab.name]?.points(of: lab.points) ?? 0)
     }
 
     /// The same for a drill or an exam's task, by its name alone.
     func points(ofDrill name: String) -> Int {
         let isDone = labs[name]?.contains { $0.key != Receipt.part && $0.value == .done } == true
-        return isDone ? Drill.points : min(earned[name] ?? 0, Drill.points)
+        return isDone ? Drill.points : earned[name]?.points(of: Drill.points) ?? 0
     }
 
     /// Receipts for an attempt of release 3 that had done so many `steps` for so many `points`, in what may have been
@@ -113,7 +129,7 @@ package struct ProgressBook: Sendable, Hashable {
         }
         if let last = receipts.lastIndex(where: { !$0.isShown }) {
             receipts[last].points += max(
-                0, min(points, lab.points) - receipts.earned(of: lab.points))
+                0, min(points, lab.points) - receipts.earned)
         }
         return receipts
     }
@@ -141,8 +157,10 @@ package struct ProgressBook: Sendable, Hashable {
                 Object(sets.sorted { $0.key < $1.key }.map { ($0, Value(texts: $1.sorted())) }))
         }
         if !earned.isEmpty {
-            book["points"] = .object(
-                Object(earned.sorted { $0.key < $1.key }.map { ($0, Value(count: $1)) }))
+            let sorted = earned.sorted { $0.key < $1.key }
+            book["points"] = .object(Object(sorted.map { ($0, Value(count: $1.points)) }))
+            book["totals"] = .object(
+                Object(sorted.compactMap { lab, one in one.total.map { (lab, Value(count: $0)) } }))
         }
         return .object(book)
     }
@@ -164,8 +182,9 @@ package struct ProgressBook: Sendable, Hashable {
             return Dictionary(pairs) { $0.union($1) }
         }
         (understood, seen) = (sets("understood"), sets("seen"))
+        func clamped(_ points: Int) -> Int { max(0, min(points, Session.Defaults.mostPoints)) }
         for (lab, points) in value["points"].object ?? Object() {
-            noteEarned(points.int ?? 0, in: lab)
+            noteEarned(clamped(points.int ?? 0), of: value["totals"][lab].int.map(clamped), in: lab)
         }
         for (lab, steps) in all {
             guard case .object(let marks) = steps else {

@@ -117,6 +117,24 @@ extension Texts {
                 + "使用 --cluster、--data-dir 或 --store 时也不生成证明。请在完成实验的电脑上重新导出，或重做一次：kubarium run \(lab)"
         )
     }
+    package func holdsOpenWork(_ path: String) -> String {
+        pick(
+            "\(path) has your work so far. It earns points only if your teacher corrects the step's goal",
+            "\(path) 中是你目前的操作。只有老师更正了该步骤的目标，它才会得分")
+    }
+    package func onlyOthersWorked(on lab: String, _ others: [String], than learner: String)
+        -> String
+    {
+        pick(
+            "\(learner) has no attempt at lab \(lab) here, but \(others.joined(separator: ", ")) has; --name says who you are",
+            "这里没有 \(learner) 对实验 \(lab) 的尝试，只有 \(others.joined(separator: "、")) 的；请用 --name 说明你是谁"
+        ).withoutControlCharacters
+    }
+    package func otherExamIsInTrash(_ folder: String, _ entries: String) -> String {
+        pick(
+            "\(folder) held proofs of another exam, which are now in the trash; to get them back: kubarium restore \(entries)",
+            "\(folder) 中原有另一场考试的证明，现已放入回收站；如需恢复：kubarium restore \(entries)")
+    }
     package func replacedOtherProof(_ path: String, of lab: String, seed: UInt64) -> String {
         pick(
             "\(path) held a proof of lab \(lab) with seed \(seed), which is now in the trash (kubarium restore). If you made that one with a class word, bring it back: your teacher may take no other",

@@ -70,6 +70,8 @@ extension LabSession {
         var seal = Seal(
             release: recording.release, lab: lab.name, version: nil, receipts: receipts,
             openSteps: Array(open), understanding: nil)
+        // The judge has given the receipts their share of today's total.
+        seal.total = lab.points
         // A replay that has drifted may have taken `solution` for another step than the learner did.
         let solutions = Set(lab.steps.map { Spent.solution($0.name).key(in: lab) })
         seal.spent = progress.spent.filter { !solutions.contains($0) } + recording.spent
@@ -99,7 +101,7 @@ extension LabSession {
         guard progress.points < seal.points(in: lab) else { return }
         carry(
             carriedSteps(of: seal, in: lab).filter { step in
-                !step.isShown && step.points > replayed.first { $0.step == step.name }?.earned ?? 0
+                !step.isShown && step.points != replayed.first { $0.step == step.name }?.earned ?? 0
             })
     }
 
@@ -146,7 +148,7 @@ extension LabSession {
         replay(start.entries, until: nil)
         (state.attempt.goesOn, state.attempt.hasBrokenStamps) = (true, true)
         let solved = silently { solve(lab, upTo: seal.openPlace(in: lab), carrying: steps) }
-        let points = steps.map { Receipt($0, at: session.simulation.now) }.earned(of: lab.points)
+        let points = steps.map { Receipt($0, at: session.simulation.now) }.earned(in: lab)
         say(texts.rebuilt(keeping: points, history: Self.historyFile))
         if let edits { say(texts.editsInTrash(edits)) }
         if case let missed = added.filter({ $0.points > 0 }).map(\.name), !missed.isEmpty {
@@ -164,15 +166,13 @@ extension LabSession {
         return true
     }
 
-    /// The receipts of `seal` under today's names.
+    /// The receipts of `seal` under today's names, with the points that they earn today.
     private func carriedSteps(of seal: Seal, in lab: Lab) -> [CarriedStep] {
-        let points = lab.pointsOfSteps
-        return zip(seal.receipts, seal.places(in: lab)).map { receipt, place in
-            CarriedStep(
-                name: place.map { lab.steps[$0].name } ?? receipt.step,
-                points: max(receipt.points, place.map { points[$0] } ?? 0),
-                isShown: receipt.isShown,
-                release: receipt.carriedFrom ?? seal.release)
+        zip(seal.receipts(in: lab), seal.places(in: lab)).map { receipt, place in
+            let origin = seal.origin(of: receipt)
+            return CarriedStep(
+                name: place.map { lab.steps[$0].name } ?? receipt.step, points: receipt.points,
+                isShown: receipt.isShown, release: origin.release, version: origin.version?.value)
         }
     }
 

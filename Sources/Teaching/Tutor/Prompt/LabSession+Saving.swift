@@ -157,6 +157,7 @@ extension LabSession {
             && typed.allSatisfy { !$0.isLine || $0.text == "exit" || !$0.mayHaveChanged }
         summary.hasLearnersSeed = state.attempt.hasLearnersSeed
         summary.hasBrokenStamps = state.attempt.hasBrokenStamps ? true : nil
+        summary.hasExcess = draft.excess == nil ? nil : true
         let number = try attempts.save(
             draft.text, summary, mirror: state.mirror?.memory, as: state.attempt.number)
         state.attempt.number = number

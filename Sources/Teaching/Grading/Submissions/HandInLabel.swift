@@ -1,0 +1,52 @@
+import Drills
+import Labs
+import Session
+import Tutor
+
+/// What a proof or a copied screen says about itself, before any replay: its lab, its learner and its seed.
+struct HandInLabel: Hashable, Sendable {
+    /// The labs in which it shows work. If it shows none, the lab that it opens last.
+    private(set) var labs: [String] = []
+    /// These, and the labs that it only opens.
+    private(set) var openedLabs: Set<String> = []
+    /// The name from `submit --name`.
+    private(set) var learner: String?
+    private(set) var isProof = false
+    private var seed: UInt64?
+    /// `Stamp.checksum(seed:)` of the seeds that its stamps name.
+    private var stampedSeeds: Set<Int> = []
+
+    /// The label of a file that says nothing.
+    init() {}
+
+    /// `names` are those of the known labs. A stamp names its lab only by a checksum of the name.
+    init(_ text: String, among names: [String]) {
+        if RecordingText.isRecording(text) {
+            isProof = true
+            labs = [RecordingText.lab(of: text)].compactMap(\.self)
+            openedLabs = Set(labs)
+            learner = RecordingText.learner(of: text)
+            seed = RecordingText.seed(of: text)
+            return
+        }
+        guard text.contains(Texts.mark) else { return }
+        let lines = CopiedText.lines(of: text)
+        let mentions = LabMentions(in: lines)
+        let titled = mentions.titled.filter { names.contains($0) || DrillName($0) != nil }
+        var worked = Set(mentions.done)
+        for (_, _, bytes) in StampedScreen.encodedStamps(in: lines) {
+            for name in names {
+                var link = Stamp.Link(lab: name)
+                guard let first = Stamp(bytes, after: &link) else { continue }
+                worked.insert(name)
+                if let seed = first.result?.seed { stampedSeeds.insert(seed) }
+            }
+        }
+        labs = worked.isEmpty ? titled.suffix(1) : worked.sorted()
+        openedLabs = worked.union(titled)
+    }
+
+    func isMade(with seed: UInt64) -> Bool {
+        self.seed == seed || stampedSeeds.contains(Stamp.checksum(seed: seed))
+    }
+}

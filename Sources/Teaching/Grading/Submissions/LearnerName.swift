@@ -1,0 +1,82 @@
+import Encoding
+
+/// Finds a learner's name in the name of a file, and compares spellings of a name.
+package enum LearnerName {
+    /// The words that people, browsers and file managers put around a name. A number may follow, as in `lab3`.
+    private static let fillers: Set = [
+        "lab", "hw", "homework", "assignment", "exercise", "drill", "exam", "proof", "txt", "log",
+        "screen", "terminal", "final", "copy", "kopie", "copie", "copia", "实验", "作业", "副本",
+    ]
+
+    /// `name` without the name of its `lab`, and without the words and separators at its ends that name nobody.
+    ///
+    /// ```
+    /// 03-downward-env-ann     ann
+    /// lab3_Ann Lee - Copy     Ann Lee
+    /// homework 3              (empty)
+    /// student-2               student-2
+    /// ```
+    static func inFile(called name: String, ofLab lab: String?) -> String {
+        var name = name
+        if let lab {
+            // `spring.01-prices` may be written as `01-prices`, or as `prices`.
+            let numbered = lab.splitOnce(".")?.1 ?? lab
+            let plain = String(numbered.drop { $0.isNumber || $0 == "-" })
+            let part = [lab, numbered, plain].first {
+                !$0.isEmpty && name.contains($0) && words(of: name).contains(words(of: $0))
+            }
+            if let part {
+                name = name.replacing(part, with: "-", maxReplacements: 1)
+            }
+        }
+        var kept = words(of: name)[...]
+        while let first = kept.first, isFiller(first) || kept.count > 1 && isCounter(first) {
+            kept.removeFirst()
+        }
+        while let last = kept.last {
+            let before = kept.dropLast().last
+            guard isFiller(last) || isCounter(last) && (before.map(isFiller) ?? (last != name))
+            else {
+                break
+            }
+            kept.removeLast()
+        }
+        guard let first = kept.first, let last = kept.last else { return "" }
+        return String(name[first.startIndex..<last.endIndex])
+    }
+
+    /// `name` without the short number at its end, as in `ann-1`. Whether that number is a part of the name, as in
+    /// `student-1`, only something else can tell.
+    static func withoutCounter(_ name: String) -> String {
+        let words = words(of: name)
+        guard words.count > 1, isCounter(words[words.count - 1]) else { return name }
+        return String(name[..<words[words.count - 2].endIndex])
+    }
+
+    /// Whether two spellings have the same letters, in either order of first and last name.
+    static func isSame(_ one: String, _ other: String) -> Bool {
+        Roster.orders(of: one).map(Roster.key).contains(Roster.key(other))
+    }
+
+    /// Whether one person may have written both: they are the same, or one is a part of the other, like `ann` of `Ann Lee`.
+    package static func mayBeSame(_ one: String, _ other: String) -> Bool {
+        func parts(_ name: String) -> Set<String> {
+            Set(words(of: name).map { Roster.key(String($0)) })
+        }
+        return isSame(one, other) || parts(one).isSubset(of: parts(other))
+            || parts(other).isSubset(of: parts(one))
+    }
+
+    /// `name` as a part of a file's name.
+    package static func forFile(_ name: String) -> String { words(of: name).joined(separator: "-") }
+
+    static func words(of name: String) -> [Substring] {
+        name.split { !$0.isLetter && !$0.isNumber }
+    }
+
+    private static func isFiller(_ word: Substring) -> Bool {
+        fillers.contains(word.lowercased().filter { !$0.isASCII || !$0.isNumber })
+    }
+
+    private static func isCounter(_ word: Substring) -> Bool { word.count <= 2 && Int(word) != nil }
+}

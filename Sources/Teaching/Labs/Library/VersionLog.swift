@@ -1,0 +1,65 @@
+import Encoding
+import UserFiles
+
+/// The versions of the labs that this user has had, each with its total of points.
+///
+/// `grade` believes a receipt only if its version is here. Kubarium's own labs are listed in
+/// `labs/released-versions.txt`. Any other lab is entered in the folder of state whenever it is read.
+/// Both files have the same lines:
+///
+/// ```
+/// 03-downward-env 3fa9c1d2 15
+/// ```
+struct VersionLog: Sendable {
+    /// The file in `labs` that lists the released versions of Kubarium's own labs.
+    static let releasedFile = "released-versions.txt"
+    private static let file = "lab-versions.txt"
+
+    private let state: PrivateFolder
+
+    /// Nil if there is no folder of state.
+    init?(environment: [String: String]) {
+        guard let path = StateFolder.path(environment: environment) else { return nil }
+        state = PrivateFolder(path)
+    }
+
+    /// Enters the version of `lab`, and returns the totals of all its versions that have been entered.
+    func enter(_ lab: Lab) -> [LabVersion: Int] {
+        let known = Self.totals(of: lab, in: bytes)
+        if known[lab.version] == nil {
+            let line = "\(lab.name) \(lab.version) \(lab.points)\n"
+            // If this fails, `grade` reports the version's receipts later, and says how to count them.
+            state.whileLocked { try? state.write(bytes + line.utf8, to: Self.file) }
+        }
+        return known
+    }
+
+    /// The totals that a file of such lines has for the versions of `lab`.
+    static func totals(of lab: Lab, in file: [UInt8]) -> [LabVersion: Int] {
+        let head = Array((lab.name + " ").utf8)
+        var totals: [LabVersion: Int] = [:]
+        for line in file.split(separator: 10) where line.starts(with: head) {
+            let rest = String(decoding: line.dropFirst(head.count), as: UTF8.self).trimmed
+            if let (text, total) = rest.splitOnce(" "), let version = LabVersion(parsing: text) {
+                totals[version] = Int(total)
+            }
+        }
+        return totals
+    }
+
+    private var bytes: [UInt8] { (try? state.read(Self.file)) ?? [] }
+}
+
+extension LabLibrary {
+    /// `lab` with its `knownVersions`. **Order**: the lab has its final name.
+    func withKnownVersions(_ lab: Lab) -> Lab {
+        var lab = lab
+        let isInstalled = root == home && lab.course == nil && !lab.isLoose
+        let released = try? LabFolder(trusted: home).bytes("labs/" + VersionLog.releasedFile)
+        lab.knownVersions = VersionLog.totals(of: lab, in: released ?? [])
+        if !isInstalled, let entered = versionLog?.enter(lab) {
+            lab.knownVersions.merge(entered) { $1 }
+        }
+        return lab
+    }
+}

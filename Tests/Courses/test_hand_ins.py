@@ -1,0 +1,155 @@
+"""`grade` takes the lab and the learner from what a hand-in says, and `submit` writes the right learner's work."""
+
+import csv
+import io
+import re
+
+from teacher import FIRST, SECOND, InFolder
+
+OWN_WAY = ["alias k=kubectl", "check", "k create -f shop/tea.yaml", "k create cm coffee --from-literal price=12"]
+ANN = ["--learner", "ann", "--class", "w"]
+WORD = ["--seed-per-learner", "w"]
+RENAMED = [
+    "01-ann-1.proof",
+    "01_ann.proof",
+    "ann-01.proof",
+    "01-ann - Copy.proof",
+    "01-ann (2).proof",
+    "01-ann.proof.txt",
+    "spring.01-prices-1.proof",
+    "lab1_ann.proof",
+    "homework 1.proof",
+    "作业/spring.01-prices.proof",
+]
+
+
+class HandInTests(InFolder):
+    def setUp(self):
+        super().setUp()
+        self.kubarium("course", "new", "spring")
+        self.kubarium("course", "add", "spring")
+
+    def rows(self, *words, folder="in"):
+        shown = self.kubarium("grade", folder, "--format", "csv", *words, code=None)
+        return list(csv.DictReader(io.StringIO(shown)))
+
+    def results(self, *words, **more):
+        return sorted((row["learner"], row["lab"], row["points"]) for row in self.rows(*words, **more))
+
+    def proof(self, *options, name="ann"):
+        self.kubarium("run", "spring/1", *options, typed=[FIRST, SECOND])
+        self.kubarium("submit", "spring/1", "made.proof", "--name", name)
+        return (self.folder / "made.proof").read_text()
+
+    def test_the_title_or_a_stamp_names_the_lab_of_a_screen(self):
+        screen = self.kubarium("run", "spring/1", typed=OWN_WAY)
+        begun = screen.split("## step exercise done")[0]
+        self.write(
+            {
+                "in/ann.txt": screen,
+                "in/bob.txt": begun[begun.index("[root@") :],
+                "in/03-cy.txt": screen,
+                "in/dan.txt": self.kubarium("run", "spring/1", "--lang", "zh", typed=["check"]),
+            }
+        )
+        points = {"ann": "10", "bob": "4", "cy": "10", "dan": "0"}
+        self.assertEqual(self.results(), [(name, "spring.01-prices", own) for name, own in points.items()])
+
+    def test_a_drills_screen_is_taken_for_no_lab(self):
+        self.write({"in/ann.txt": self.kubarium("drill", "--fault", "selector", "--seed", 1, typed=["check"])})
+        [row] = self.rows()
+        self.assertRegex(row["lab"], "^drill-1-")
+        self.assertIn("proof", row["reason"])
+
+    def test_a_screen_of_two_labs_counts_for_the_one_that_the_others_have_handed_in(self):
+        earlier = self.kubarium("run", 0, typed=["kubectl run hello --image=nginx", "sleep 5"])
+        screen = self.kubarium("run", "spring/1", typed=OWN_WAY)
+        self.write({"in/ann.txt": earlier + screen})
+        self.assertEqual([lab for _, lab, _ in self.results()], ["00-first-steps", "spring.01-prices"])
+        self.write({"in/bob.txt": screen})
+        self.assertEqual(self.results(), [(name, "spring.01-prices", "10") for name in ["ann", "bob"]])
+
+    def test_a_renamed_proof_goes_to_its_learner_with_or_without_a_class_word_or_a_list(self):
+        self.write({"list.csv": "name\nann\nbob\n"})
+        for folder, options, word in [("plain", [], []), ("word", ANN, WORD)]:
+            proof = self.proof(*options)
+            self.write({f"{folder}/{name}": proof for name in RENAMED})
+            self.assertEqual(self.results(*word, folder=folder), [("ann", "spring.01-prices", "10")] * len(RENAMED))
+            shown = self.kubarium("grade", folder, *word, "--fill", "list.csv", code=1)
+            self.assertEqual(shown.count("-> line 2, ann: 10/10"), len(RENAMED))
+
+    def test_the_seed_decides_whose_a_proof_with_a_strange_name_is_and_a_note_says_so(self):
+        self.write({"in/kubernetes.proof": self.proof(*ANN)})
+        [row] = self.rows(*WORD)
+        self.assertEqual((row["learner"], row["points"]), ("ann", "10"))
+        self.assertIn("the file's name says kubernetes", row["reason"])
+
+    def test_a_screen_with_a_class_word_counts_under_the_names_that_people_give_it(self):
+        screen = self.kubarium("run", "spring/1", *ANN, typed=["kubectl get ns default -o yaml", *OWN_WAY])
+        self.write({f"in/{name}": screen for name in ["ann-1.txt", "Ann Lee_11_assignsubmission_file/x.txt"]})
+        self.write({"in/bob.txt": screen})
+        self.assertEqual(
+            [(name, points) for name, _, points in self.results(*WORD)], [("Ann Lee", "10"), ("ann", "10"), ("bob", "6")]
+        )
+
+    def test_numbers_in_the_learners_names_stay(self):
+        screen = self.kubarium("run", "spring/1", typed=OWN_WAY)
+        self.write({f"in/{name}.txt": screen for name in ["student-1", "student-2", "20240017"]})
+        self.assertEqual([name for name, _, _ in self.results()], ["20240017", "student-1", "student-2"])
+
+    def test_a_proof_of_a_newer_release_is_reported_and_puts_no_zero_into_the_gradebook(self):
+        self.write({"in/ann.proof": re.sub(r"session \d+", "session 99", self.proof()), "list.csv": "name\nann\n"})
+        [row] = self.rows()
+        self.assertEqual((row["outcome"], row["lab"]), ("broken", "spring.01-prices"))
+        self.assertIn("newer Kubarium (release 99); update", row["reason"])
+        self.kubarium("grade", "in", "--fill", "list.csv", code=1)
+        self.assertNotIn("0", (self.folder / "list-graded.csv").read_text().splitlines()[1])
+
+    def test_submit_takes_the_attempts_of_the_learner_that_it_names(self):
+        self.kubarium("run", "spring/1", *ANN, typed=[FIRST, SECOND])
+        self.kubarium("run", "spring/1", "--learner", "bob", "--class", "w", typed=[FIRST])
+        self.kubarium("run", 0, "--learner", "cy", "--class", "w")
+        (self.folder / "in").mkdir()
+        for name in ["ann", "Bob"]:
+            self.assertNotIn("warning", self.kubarium("submit", "spring/1", "--name", name, cwd="in"))
+        self.assertIn("cy has no attempt", self.kubarium("submit", "spring/1", "--name", "cy", cwd="in", code=1))
+        self.assertEqual(sorted(self.files("in")), ["spring.01-prices-Bob.proof", "spring.01-prices-ann.proof"])
+        self.assertEqual(self.results(*WORD), [("Bob", "spring.01-prices", "4"), ("ann", "spring.01-prices", "10")])
+
+    def test_an_attempt_goes_on_in_its_language_unless_another_is_named(self):
+        self.kubarium("run", "spring/1", "--lang", "zh", typed=[FIRST])
+        self.assertIn("尚未完成", self.kubarium("run", "spring/1", "--continue", typed=["check"]))
+        self.assertIn("not done yet", self.kubarium("run", "spring/1", "--continue", "--lang", "en", typed=["check"]))
+
+    def test_a_worksheet_with_a_scale_is_refused(self):
+        sheet = 'Identifier,Full name,Grade,Scale\nParticipant 11,Ann Lee,,"Not yet competent\nCompetent"\n'
+        self.write({"sheet.csv": sheet, "in/ann.proof": self.proof()})
+        self.assertIn("graded with a scale", self.kubarium("grade", "in", "--fill", "sheet.csv", code=2))
+
+
+class PaperTests(InFolder):
+    def sit(self, who, *options):
+        """Solves an exam of one task, hands it in, and returns the paper's name."""
+        exam = ["exam", "new", "--class", "fall", "--learner", who, "--tasks", 1, "--level", 1, *options]
+        task = re.search(r"(exam-\w+)-1of1(\S+):", self.kubarium(*exam, who=who))
+        self.kubarium("run", "drill" + task[2], "--no-state", "--proof", "model", typed=["skip"])
+        lines = re.findall(r"(?m)^@\d+ \S+ line ?(.*)", (self.folder / "model").read_text())[1:]
+        typed = [line.replace("\\20;", " ").replace("\\5c;", "\\") for line in lines]
+        self.assertIn("10/10", self.kubarium("exam", typed=[*typed, "exam end"], who=who))
+        return task[1], self.kubarium("submit", "exam", f"in/{who}", who=who)
+
+    def test_one_learners_extra_exam_changes_nobodys_grade(self):
+        self.write({"sheet.csv": "Identifier,Full name,Grade,Maximum grade\nParticipant 1,ann,,100\nParticipant 2,bob,,100\n"})
+        paper, _ = self.sit("ann")
+        self.sit("bob")
+        first = self.files("in/bob")
+        extra, shown = self.sit("bob", "--minutes", 61)
+        self.assertRegex(shown, "another exam.*kubarium restore")
+        self.assertEqual([name[:9] for name in self.files("in/bob")], [extra])
+
+        self.write({f"in/bob/{name}": text for name, text in first.items()})
+        grade = ["grade", "in", "--seed-per-learner", "fall", "--fill", "sheet.csv", "--scale"]
+        self.assertRegex(self.kubarium(*grade, code=2), rf"no total: .*{extra} \(1 learner\).*--lab")
+        self.assertFalse((self.folder / "sheet-graded.csv").exists())
+        self.kubarium(*grade, "--lab", paper, code=1)
+        self.assertEqual(re.findall(r",(\d+),100", (self.folder / "sheet-graded.csv").read_text()), ["100", "100"])
