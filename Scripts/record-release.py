@@ -3,16 +3,19 @@
     KUBARIUM_HOME=CHECKOUT python3 Scripts/record-release.py KUBARIUM FOLDER
 
 CHECKOUT has the labs and the routes of the release's commit. FOLDER gets a proof and a screen for the first honest
-routes of each lab in routes/, a proof for each fault in faults/, and in points.csv what the release gives each file.
+routes of each lab in routes/, a proof for each fault in faults/ and for each building task in tasks/, and in points.csv
+what the release gives each file. Standard output gets the lines to append to labs/released-versions.txt.
 """
 
 import csv
 import io
 import os
+import re
 import subprocess
 import sys
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from pathlib import Path
 
 ROUTES_PER_LAB = 4
@@ -41,32 +44,43 @@ def record_routes(file: Path) -> None:
         sys.exit(f"no route of {file.stem} has earned all points")
 
 
-def record_fault(seed: int, fault: str) -> None:
-    """Types the repair that `skip` types in another run of the same drill."""
-    proof = FOLDER / "faults" / f"{fault}.proof"
-    drill = ["drill", "--fault", fault, "--seed", seed, "--level", 1 + seed % 2, "--proof", proof]
+def record_drill(kind: str, seed: int, name: str) -> None:
+    """Types the solution that `skip` types in another run of the same drill. `kind` is `fault` or `task`."""
+    proof = FOLDER / f"{kind}s" / f"{name}.proof"
+    level = 1 + seed % 2 if kind == "fault" else 1
+    drill = ["drill", f"--{kind}", name, "--seed", seed, "--level", level, "--proof", proof]
     kubarium(*drill, typed="skip\n")
     entries = [entry.split(" ", 3) for entry in proof.read_text().splitlines()]
     lines = [entry[3] if len(entry) > 3 else "" for entry in entries if entry[2:3] == ["line"]][1:]
     proof.unlink()
     typed = "".join(line.replace("\\20;", " ").replace("\\5c;", "\\") + "\n" for line in lines)
     if "is done: 10/10" not in kubarium(*drill, typed=typed):
-        sys.exit(f"the repair of {fault} has not passed")
+        sys.exit(f"the solution of {name} has not passed")
+
+
+def print_versions(totals: dict[str, str]) -> None:
+    """Prints the name, the version and the total of each lab, by the seals of its proofs."""
+    seals = (re.search(r"(?m)^seal lab (\S+) (\S+)", file.read_text()) for file in FOLDER.glob("routes/*.proof"))
+    for lab, version in sorted({seal.groups() for seal in seals if seal}):
+        print(lab, version, totals[lab])
 
 
 def main() -> None:
-    for name in ["routes", "faults"]:
+    for name in ["routes", "faults", "tasks"]:
         (FOLDER / name).mkdir(parents=True, exist_ok=True)
     for file in sorted(CHECKOUT.glob("Tests/LabsTests/routes/*.txt")):
         record_routes(file)
-    faults = sorted(file.stem for file in CHECKOUT.glob("labs/drills/faults/*/*.txt"))
-    with ThreadPoolExecutor(os.cpu_count()) as pool:
-        list(pool.map(record_fault, range(1, len(faults) + 1), faults))
+    for kind in ["fault", "task"]:
+        names = sorted(file.stem for file in CHECKOUT.glob(f"labs/drills/{kind}s/**/*.txt"))
+        with ThreadPoolExecutor(os.cpu_count()) as pool:
+            list(pool.map(partial(record_drill, kind), range(1, len(names) + 1), names))
+    graded = csv.DictReader(io.StringIO(kubarium("grade", FOLDER, "--format", "csv", "--seconds", 600)))
+    rows = [row for row in graded if row["lab"]]
     with (FOLDER / "points.csv").open("w") as table:
         print("file,lab,points,of", file=table)
-        for row in csv.DictReader(io.StringIO(kubarium("grade", FOLDER, "--format", "csv", "--seconds", 600))):
-            if row["lab"]:
-                print(row["file"], row["lab"], row["points"], row["of"], sep=",", file=table)
+        for row in rows:
+            print(row["file"], row["lab"], row["points"], row["of"], sep=",", file=table)
+    print_versions({row["lab"]: row["of"] for row in rows})
 
 
 main()

@@ -6,72 +6,21 @@ scenario.tar.gz has a proof, a screen and an unfinished session of a scenario wh
 
 import csv
 import io
-import os
 import re
 import shutil
-import subprocess
-import tarfile
-import tempfile
-import unittest
-from pathlib import Path
 
-HERE = Path(__file__).resolve().parent
-KUBARIUM = os.environ.get("KUBARIUM", str(HERE.parents[1] / ".build/quick/release/kubarium"))
-IS_ALL = os.environ.get("ALL") == "1"
+from stored import HERE, StoredWork
 
 
-def unpack(name, folder):
-    with tarfile.open(HERE / "release-3" / name) as archive:
-        archive.extractall(folder, **({"filter": "data"} if hasattr(tarfile, "data_filter") else {}))
-
-
-class Release3Tests(unittest.TestCase):
-    def setUp(self):
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        unpack("stored.tar.gz", folder.name)
-        self.folder = Path(folder.name) / "release-3"
-        self.home = ""
-
-    def kubarium(self, *words, typed=(), state="state", code=0):
-        variables = {"KUBARIUM_STATE": str(self.folder / state), "LANG": "C", "TMPDIR": str(self.folder)}
-        variables["KUBARIUM_HOME"] = str(self.home)
-        result = subprocess.run(
-            [KUBARIUM, *map(str, words)],
-            input="".join(line + "\n" for line in typed),
-            cwd=self.folder,
-            env=variables,
-            capture_output=True,
-            text=True,
-            check=False,
-        )
-        if code is not None:
-            self.assertEqual(result.returncode, code, result.stdout + result.stderr)
-        return result.stdout
-
-    def graded(self, folder):
-        shown = self.kubarium("grade", folder, "--format", "csv", "--seconds", 600, code=None)
-        return {row["file"]: row for row in csv.DictReader(io.StringIO(shown)) if row["file"]}
-
-    def assert_points(self, expected, step):
-        """`expected` has the points by a path below the folder. A sample is every `step`th file."""
-        chosen = dict(list(expected.items())[:: 1 if IS_ALL else step])
-        for path in chosen:
-            (self.folder / "chosen" / path).parent.mkdir(parents=True, exist_ok=True)
-            (self.folder / path).rename(self.folder / "chosen" / path)
-        rows = self.graded("chosen")
-        self.assertGreater(len(rows), 5)
-        self.assertEqual({path: rows[path] for path in chosen if int(rows[path]["points"]) < int(chosen[path])}, {})
-
-    def points(self, table):
-        return {row["file"]: row["points"] for row in csv.DictReader(io.StringIO(table.read_text()))}
+class Release3Tests(StoredWork):
+    release = 3
 
     def test_the_routes_and_the_faults_keep_their_points(self):
-        unpack("recorded.tar.gz", self.folder)
+        self.unpack("recorded.tar.gz", self.folder)
         self.assert_points(self.points(self.folder / "points.csv"), step=19)
 
     def test_proofs_screens_and_sessions_keep_their_points_after_the_labs_have_changed(self):
-        unpack("recorded.tar.gz", self.folder)
+        self.unpack("recorded.tar.gz", self.folder)
         self.home = self.folder / "home"
         for name in ["labs", "transcripts"]:
             shutil.copytree(HERE.parents[1] / name, self.home / name)
@@ -91,7 +40,7 @@ class Release3Tests(unittest.TestCase):
         self.assertIn("will see: 6/15", self.kubarium("submit", 3))
 
     def test_a_stamped_screen_that_shows_etcd_s_raw_bytes_is_graded(self):
-        unpack("recorded.tar.gz", self.folder)
+        self.unpack("recorded.tar.gz", self.folder)
         (self.folder / "one").mkdir()
         (self.folder / "routes/22-registry-1-1.txt").rename(self.folder / "one/22-ann.txt")
         self.assertEqual(self.graded("one")["22-ann.txt"]["points"], "20")
@@ -100,16 +49,7 @@ class Release3Tests(unittest.TestCase):
         self.assert_points(self.points(HERE / "release-3/stored-points.csv"), step=7)
 
     def test_the_data_folders_open_with_all_that_was_in_them(self):
-        typed = [
-            "kubectl -n shop get configmap settings -o jsonpath={.data.colour}",
-            "kubectl get ship ever -o jsonpath={.spec.length}",
-            "sleep 60; kubectl -n shop exec keeper -- cat /data/stock.txt",
-            "cat home.txt; helm list -A -q",
-            "kubectl run own --image=registry.local/own:1; kubectl wait --for=condition=Ready pod/own",
-        ]
-        shown = self.kubarium("--data-dir", "data-prompt", typed=typed)
-        self.assertRegex(shown, r"(?s)\nblue.*\n400.*\nforty crates.*\nkept at home.*\nsite.*condition met")
-        self.assertIn("\nblue", self.kubarium("--data-dir", "data-serve", typed=typed[:1]))
+        self.assert_data_folders_open()
 
     def test_progress_trash_and_attempts_open_and_an_attempt_goes_on_with_stamps(self):
         self.assertRegex(self.kubarium("progress"), r"03-downward-env +1/5 steps +3/15")
@@ -125,7 +65,7 @@ class Release3Tests(unittest.TestCase):
         self.assertIn("will see: 10/10", self.kubarium("submit", "exam", state="exam-state"))
 
     def test_an_unfinished_drill_whose_fault_has_moved_to_another_cluster_keeps_the_learner_s_files(self):
-        unpack("recorded.tar.gz", self.folder)
+        self.unpack("recorded.tar.gz", self.folder)
         summary = (
             '{"commands":1,"hasLearnersSeed":false,"isFinished":false,"isLook":false,"kubarium":1,"steps":0}\nnull\n'
         )
@@ -146,7 +86,7 @@ class Release3Tests(unittest.TestCase):
         self.assertEqual([row["points"] for row in self.graded("class/hand-ins").values()], ["15"])
 
     def test_work_at_a_scenario_keeps_the_large_node_that_it_began_on(self):
-        unpack("scenario.tar.gz", self.folder.parent)
+        self.unpack("scenario.tar.gz", self.folder.parent)
         table = self.kubarium("grade", "large/hand-ins", "--lab", "large/large", "--format", "csv", code=None)
         self.assertEqual([row["points"] for row in csv.DictReader(io.StringIO(table)) if row["file"]], ["10", "10"])
         typed = ["kubectl exec big -- touch /tmp/a", "check"]
@@ -154,7 +94,7 @@ class Release3Tests(unittest.TestCase):
         self.assertIn("will see: 10/10", self.kubarium("submit", "large/large", state="large/state"))
 
     def test_work_that_used_a_chart_is_graded_with_the_charts_of_its_release(self):
-        unpack("scenario.tar.gz", self.folder.parent)
+        self.unpack("scenario.tar.gz", self.folder.parent)
         (self.folder / "large/large/run.sh").write_text(
             "helm pull apache --repo https://charts.bitnami.com/bitnami && ls apache-2.0.0.tgz &&\n"
             "helm template m metrics-server --repo https://kubernetes-sigs.github.io/metrics-server | grep insecure\n"

@@ -1,0 +1,65 @@
+"""What release 4 has written keeps its points and opens whole.
+
+recorded.tar.gz is made by Scripts/record-release.py. stored.tar.gz has work typed at a terminal, and stored folders;
+its README.txt describes them.
+"""
+
+import csv
+import io
+import re
+import shutil
+
+from stored import HERE, StoredWork
+
+
+class Release4Tests(StoredWork):
+    release = 4
+
+    def test_the_routes_the_faults_and_the_tasks_keep_their_points(self):
+        self.unpack("recorded.tar.gz", self.folder)
+        self.assert_points(self.points(self.folder / "points.csv"), step=31)
+
+    def test_work_with_detours_and_typos_keeps_its_points(self):
+        self.assert_points(self.points(HERE / "release-4/stored-points.csv"), step=9)
+
+    def test_each_version_that_it_has_sealed_is_listed_with_its_total(self):
+        self.unpack("recorded.tar.gz", self.folder)
+        listed = (HERE.parents[1] / "labs/released-versions.txt").read_text().splitlines()
+        rows = list(csv.DictReader(io.StringIO((self.folder / "points.csv").read_text())))
+        proofs = [row for row in rows if re.fullmatch(r"routes/.*\.proof", row["file"])]
+        self.assertEqual(len({row["lab"] for row in proofs}), 43)
+        for row in proofs:
+            version = re.search(r"(?m)^seal lab \S+ (\S+)", (self.folder / row["file"]).read_text())[1]
+            self.assertIn(f"{row['lab']} {version} {row['of']}", listed)
+
+    def test_an_unfinished_attempt_keeps_its_share_after_the_labs_total_has_changed(self):
+        self.home = self.folder / "home"
+        for name in ["labs", "transcripts"]:
+            shutil.copytree(HERE.parents[1] / name, self.home / name)
+        lab = self.home / "labs/03-downward-env/lab.md"
+        text = re.sub(r"(?m)^points: .*\n", "", lab.read_text())
+        lab.write_text("points: 5\n" + text)
+        self.assertIn("will see: 1/5", self.kubarium("submit", 3))
+
+    def test_the_data_folders_open_with_all_that_was_in_them(self):
+        self.assert_data_folders_open()
+
+    def test_progress_trash_and_attempts_open_and_an_attempt_goes_on_with_stamps(self):
+        self.assertRegex(self.kubarium("progress"), r"03-downward-env +1/5 steps +3/15")
+        self.assertEqual(self.kubarium("restore", 1, "--to", "-"), "my notes\n")
+        self.assertIn("will see: 3/15", self.kubarium("submit", 3))
+        shown = self.kubarium("run", 3, "--continue", typed=["cat todo.txt", "kubectl exec downward -- env"])
+        self.assertRegex(shown, r"(?s)half done.*step environment done.*\n## stamp ")
+        self.assertIn("will see: 6/15", self.kubarium("submit", 3))
+
+    def test_the_exam_and_its_folder_of_state_keep_their_points(self):
+        rows = self.graded("exam", "--seed-per-learner", "frost").values()
+        self.assertEqual([(row["learner"], row["points"]) for row in rows], [("ines", "10")])
+        self.assertIn("will see: 10/10", self.kubarium("submit", "exam", "again", state="exam-state"))
+
+    def test_the_course_and_the_class_s_hand_ins_keep_their_points(self):
+        self.kubarium("course", "add", "course-winter")
+        points = sorted(int(row["points"]) for row in self.graded("course-work").values())
+        self.assertEqual(points, [10, 10, 10, 10, 15, 15])
+        book = self.kubarium("grade", "class/hand-ins", "--gradebook", "--format", "csv", code=None)
+        self.assertEqual(sorted(int(row["total"]) for row in csv.DictReader(io.StringIO(book))), [4, 10, 13])
