@@ -92,6 +92,20 @@ final class FileKeeperTests {
         #expect(try texts(in: two) == ["a"])
     }
 
+    @Test("entries of both folders have different numbers, which stay as they were listed")
+    func twoFolders() throws {
+        for (folder, text) in [("trash", "a"), ("trash", "b"), ("spare", "c"), ("spare", "d")] {
+            var keeper = FileKeeper(cause: "", trash: Trash(folders: [base + "/" + folder]))
+            try keeper.remove(put(text, text))
+        }
+        let both = Trash(folders: [base + "/trash", base + "/spare"])
+        #expect(both.entries.map(\.number) == [1, 2, 3, 4])
+        var keeper = FileKeeper(cause: "", trash: both)
+        try keeper.remove(put("e", "e"))
+        #expect(keeper.keptEntries == "5")
+        #expect(try texts(in: both) == ["a", "b", "c", "d", "e"])
+    }
+
     @Test("a link, a pipe and a folder are neither replaced nor removed")
     func others() throws {
         _ = try put("secret", "target")

@@ -52,9 +52,23 @@ package struct Trash: Sendable {
     package var paths: [String] { folders.map(\.path) }
 
     /// **Order**: oldest first.
+    ///
+    /// Several folders of state share the folder for temporary files, so a number may be in use twice. The entry of
+    /// the later folder then gets a new number, and keeps it.
     package var entries: [Entry] {
-        folders.filter(\.isOwn).flatMap { folder in
+        let all = folders.filter(\.isOwn).flatMap { folder in
             Self.numbers(in: folder).compactMap { Self.entry($0, in: folder) }
+        }
+        var taken: Set<Int> = []
+        var last = all.map(\.number).max() ?? 0
+        return all.map { entry in
+            let name = String(entry.number)
+            guard !taken.insert(entry.number).inserted, let bytes = try? entry.folder.read(name),
+                let number = try? entry.folder.add(bytes, from: last + 1, name: { String($0) })
+            else { return entry }
+            try? entry.folder.place(name).unlink()
+            last = number
+            return Self.entry(number, in: entry.folder) ?? entry
         }.sorted { $0.number < $1.number }
     }
 
