@@ -117,10 +117,10 @@ struct ExamTests {
             "\(solved)")
         let proof = second.labSession.proof.rendered
         second.type("next")
-        try repair(in: second, at: desk)
         let task = try #require(second.labSession.progress.lab)
+        let late = try solution(in: second, at: desk).joined(separator: "; ")
         now.withLock { $0 += 360 }
-        let report = second.type("check")
+        let report = second.type(late)
         #expect(
             report.contains("time is up\n## The exam is over: 1 of 2 tasks solved."), "\(report)")
         #expect(
@@ -137,11 +137,134 @@ struct ExamTests {
         #expect(table.contains(/EXAM \w{4} +SOLVED +\S+\nann +1\/2 +1\/1\n/), "\(table)")
     }
 
-    private func repair(in window: Desk.Window, at desk: Desk) throws {
+    /// The lines that solve the open task.
+    private func solution(in window: Desk.Window, at desk: Desk) throws -> [String] {
         let name = try #require(window.labSession.progress.lab?.drill?.name)
-        for command in try desk.library.lab(name.asPractice.description).steps[0].solution {
-            window.type(command.input[0])
+        return try desk.library.lab(name.asPractice.description).steps[0].solution.flatMap(\.input)
+    }
+
+    private func repair(in window: Desk.Window, at desk: Desk) throws {
+        for line in try solution(in: window, at: desk) { window.type(line) }
+    }
+
+    /// A window whose clock is `now`, in the first task of the exam of `order`.
+    private func sit(_ order: ExamDesk.Order, at desk: Desk, now: Locked<Int>) throws -> Desk.Window
+    {
+        let window = try desk.window(hasWorkspace: false)
+        window.labSession.wallClock = { now.withLock { $0 } }
+        window.labSession.exam(.begin(order))
+        return window
+    }
+
+    /// Runs the program, for which an exam that began in 1970 is over.
+    private func kubarium(_ words: String..., at desk: Desk) throws -> String {
+        try BuiltProgram.run(words, environment: ["KUBARIUM_STATE": desk.state]).0
+    }
+
+    enum Ending: CaseIterable { case word, timeLimit, runningCommand, laterReport, laterSubmit }
+
+    @Test(
+        "a repair without `check` has its points in the report, in `submit` and in `grade`",
+        arguments: Ending.allCases)
+    func unchecked(ending: Ending) throws {
+        let desk = try Desk(root: BuiltProgram.root)
+        let now = Locked(1000)
+        let window = try sit(order(of: "ann"), at: desk, now: now)
+        if ending == .runningCommand {
+            let lines = try solution(in: window, at: desk) + ["kubectl get pods -w"]
+            window.kill(typing: lines.joined(separator: "; "))
+        } else {
+            try repair(in: window, at: desk)
         }
+        if ending == .timeLimit { now.withLock { $0 += 3600 } }
+        let report: String? =
+            switch ending {
+            case .word: window.type("exam end")
+            case .timeLimit: window.type("ls")
+            case .runningCommand: try kubarium("exam", at: desk)
+            case .laterReport: try kubarium("exam", "report", at: desk)
+            case .laterSubmit: nil
+            }
+        #expect(report?.contains("1 of 1 task solved") != false, "\(report ?? "")")
+        let submitted = try kubarium("submit", "exam", desk.folder + "/in/ann", at: desk)
+        #expect(submitted.contains("your teacher will see: 10/10"), "\(submitted)")
+        let table = try kubarium("grade", desk.folder + "/in", "--seed-per-learner", "w", at: desk)
+        #expect(table.contains(/ann +\S+ +passed +10\/10/), "\(table)")
+    }
+
+    @Test("a building task that is partly done earns at the end what `check` would have given it")
+    func partialCredit() throws {
+        let reports = try [["check"], []].map { last -> String in
+            let desk = try Desk(root: BuiltProgram.root)
+            var paper = ExamDesk.Order()
+            paper.curriculum = "cka"
+            let window = try sit(paper, at: desk, now: Locked(1000))
+            let undo = "kubectl -n bakery rollout undo deploy tickets --to-revision=3"
+            for line in ["exam 7", "echo 3 > /root/revision.txt", undo] + last { window.type(line) }
+            let report = window.type("exam end")
+            let points = try #require(report.firstMatch(of: /In all: ([1-9]) of 200/), "\(report)")
+                .1
+            let submitted = try kubarium("submit", "exam", desk.folder + "/out", at: desk)
+            #expect(submitted.contains("your teacher will see: \(points)/10"), "\(submitted)")
+            return report
+        }
+        #expect(reports[0] == reports[1])
+    }
+
+    @Test("what an editor saves after the end earns nothing, even if the same line types `check`")
+    func lateEditor() throws {
+        let desk = try Desk(root: BuiltProgram.root)
+        let now = Locked(1000)
+        let window = try sit(order(of: "ann"), at: desk, now: now)
+        let script = try solution(in: window, at: desk).joined(separator: "\n") + "\n"
+        window.labSession.useEditor { _ in
+            now.withLock { $0 += 3600 }
+            return Array(script.utf8)
+        }
+        window.type("vi fix.sh; sh fix.sh; check")
+        #expect(window.labSession.progress.points == 10)
+        #expect(window.type("ls").contains("0 of 1 task solved"))
+        #expect(try kubarium("submit", "exam", desk.folder + "/out", at: desk).contains("no task"))
+    }
+
+    @Test("a class's report waits until its time, and more time after the end reopens the task")
+    func moreTime() throws {
+        let desk = try Desk(root: BuiltProgram.root)
+        let now = Locked(1000)
+        var set = order(of: "ann", end: 2000)
+        set.reportTime = 2180
+        let window = try sit(set, at: desk, now: now)
+        window.type("touch mine")
+        now.withLock { $0 = 2010 }
+        let waiting = window.type("ls", "exam report", "exam new", "drill", "lab 0")
+        #expect(waiting.matches(of: /the report comes when/).count == 5, "\(waiting)")
+        #expect(!waiting.contains("task 1:") && window.labSession.progress.lab == nil)
+
+        set.end = 2600
+        set.reportTime = 2780
+        window.labSession.exam(.begin(set))
+        #expect(window.type("ls").contains("mine"))
+        try repair(in: window, at: desk)
+        // The teacher ends the exam, and then the session reads the earlier order once more.
+        now.withLock { $0 = 2100 }
+        try SeatFolder(desk.store).reschedule(examWith: "w", end: 2100, reportTime: 2100)
+        window.labSession.exam(.begin(set))
+        #expect(window.type().contains("1 of 1 task solved"))
+        #expect(!SeatFolder(desk.store).awaitsJudge(at: 2100))
+    }
+
+    @Test(
+        "an exam in a record of release 4 is judged, unless it has had its report",
+        arguments: [true, false])
+    func earlierRecord(isReported: Bool) throws {
+        let desk = try Desk(root: BuiltProgram.root)
+        let paper = #"{"level":1,"minutes":60,"tasks":1,"word":"frost"}"#
+        let exam =
+            #"{"end":9,"isOfClass":false,"isReported":\#(isReported),"paper":\#(paper),"task":1,"#
+            + #""tasks":["exam-b516-1of3-157800178492611-1-90cf0b"]}"#
+        try desk.write(#"{"drills":[],"exams":[\#(exam)],"kubarium":1}"#, "state/practice.json")
+        #expect(try desk.store.practice().exams.count == 1)
+        #expect(SeatFolder(desk.store).awaitsJudge(at: 10) == !isReported)
     }
 
     private func order(of learner: String, end: Int? = nil) -> ExamDesk.Order {

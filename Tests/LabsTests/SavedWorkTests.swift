@@ -236,7 +236,12 @@ struct SavedWorkTests {
             "touch keep", "lab 1", "kubectl create configmap one", "kubectl create configmap two")
         #expect(points == [2, 4])
         let window = try sitDown()
-        #expect(window.type("kubectl create configmap three").contains("each step is handed in"))
+        window.labSession.judge = { [workbench = desk.workbench] in
+            verdict(ofProof: $0, in: $1, workbench)
+        }
+        // Only the class knows whether it has saved the points.
+        let end = window.type("kubectl create configmap three")
+        #expect(end.contains("the class takes each finished step") && !end.contains("will see"))
         #expect(points.last == 6)
         #expect(window.type("exit", "ls").hasSuffix("keep\n"))
         #expect(try sitDown().type("ls") == "keep\n")

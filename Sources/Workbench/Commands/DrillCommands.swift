@@ -98,6 +98,9 @@ struct ExamCommand: ParsableCommand {
     var minutes: Int?
     @Option(help: "The level of its repairs; without it 2, or 1 with --for.")
     var level: Int?
+    /// `kubarium class` judges the ended exams of a learner's folder with this, and shows what it prints to the teacher.
+    @Flag(help: .private)
+    var judgeOnly = false
     @OptionGroup var session: SessionOptions
     @OptionGroup var language: LanguageOptions
     @OptionGroup var terminal: TerminalOptions
@@ -109,15 +112,24 @@ struct ExamCommand: ParsableCommand {
             session, try KeptOptions.parse([]), self.language, terminal
         )
         let library = try language.library()
+        if judgeOnly {
+            ReplayCommand.limitProcessorTime(replays: 5)
+            let judge = ExamJudge(library, try kept.state.requiredStore(), now: StateOptions.now())
+            return judge.judgeEndedExams().forEach { print($0) }
+        }
         var order = ExamDesk.Order()
         (order.tasks, order.minutes, order.level) = (tasks, minutes, level)
         (order.seed, order.word) = (options.chosenSeed, options.classWord)
         order.curriculum = curriculum
         let answer: ExamDesk.Answer
         let desk = try kept.state.examDesk(library)
-        do { answer = try desk.answer(ExamDesk.Request(word: word, order, language.texts)) } catch {
-            throw Failure(error.description)
-        }
+        do throws(LabError) {
+            let request = try ExamDesk.Request(word: word, order, language.texts)
+            if isatty(STDOUT_FILENO) == 1, let note = desk.note(before: request) {
+                print(Texts.mark + note)
+            }
+            answer = try desk.answer(request)
+        } catch { throw Failure(error.description) }
         for line in answer.lines { print(Texts.mark + line) }
         guard let task = answer.task else { return }
         try MainActor.assumeIsolated {

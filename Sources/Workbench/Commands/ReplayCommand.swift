@@ -16,9 +16,9 @@ struct ReplayCommand: ParsableCommand {
     @OptionGroup var language: LanguageOptions
 
     /// What a learner has typed may never end.
-    static func limitProcessorTime() {
-        var limit = rlimit(
-            rlim_cur: rlim_t(Grader.secondsPerFile), rlim_max: rlim_t(Grader.secondsPerFile))
+    static func limitProcessorTime(replays: Int = 1) {
+        let seconds = rlim_t(replays * Grader.secondsPerFile)
+        var limit = rlimit(rlim_cur: seconds, rlim_max: seconds)
         setrlimit(Int32(RLIMIT_CPU.rawValue), &limit)
     }
 

@@ -9,6 +9,7 @@ import Phrases
 /// 1. The time runs by the clock on the wall, also while no window is open.
 /// 2. A task can be opened only while its exam runs. So the progress says which were solved in time.
 /// 3. A learner sits each exam once.
+/// 4. `ExamJudge` has judged the opened tasks before a report is made, or proofs are listed.
 package struct ExamDesk {
     /// What follows the word `exam`.
     package enum Request {
@@ -47,6 +48,8 @@ package struct ExamDesk {
         package var word: String?
         /// Set by a class, whose exam ends for all at once. **Unit**: seconds since 1970.
         package var end: Int?
+        /// Set by a class: the report, which names the faults, waits until then. **Unit**: seconds since 1970.
+        package var reportTime: Int?
 
         package init() {}
     }
@@ -72,13 +75,25 @@ package struct ExamDesk {
 
     private var last: Sitting? { (try? store.practice())?.exams.last }
     private var running: Sitting? { last.flatMap { now < $0.end ? $0 : nil } }
+    private var awaitsReport: Bool { last?.awaitsReport(at: now) == true }
+    private var judge: ExamJudge { ExamJudge(library, store, now: now) }
 
     /// Whether the running exam has this task.
     func admits(_ lab: Lab) -> Bool { running?.tasks.contains(lab.name) == true }
 
     /// Why nothing else can be begun now; nil if no exam runs.
     package var busy: String? {
-        running.map { $0.isOfClass ? texts.classExamIsRunning : texts.examIsRunning }
+        if awaitsReport { return texts.reportComesLater }
+        return running.map { $0.isOfClass ? texts.classExamIsRunning : texts.examIsRunning }
+    }
+
+    /// What to tell a person before `request` is answered, if that judges tasks and so takes a while.
+    package func note(before request: Request) -> String? {
+        switch request {
+        case .begin(let order) where order.end == nil: return nil
+        case .end where running?.isOfClass == false: return texts.judgingTasks
+        default: return last?.awaitsJudge(at: now) == true ? texts.judgingTasks : nil
+        }
     }
 
     /// Whether `lab` is a task of an exam that the learner has begun, not a class.
@@ -89,7 +104,7 @@ package struct ExamDesk {
 
     /// Why `lab` cannot be opened now; nil if it can.
     package func refusal(toOpen lab: Lab) -> String? {
-        guard let name = lab.drill?.name, lab.isExam else { return busy }
+        guard let name = lab.drill?.name, lab.isExam, !awaitsReport else { return busy }
         return admits(lab) ? nil : texts.examIsOver(practice: name.asPractice)
     }
 
@@ -125,6 +140,9 @@ package struct ExamDesk {
     /// The tasks that have a proof, of the exam called `paper`, as in `exam-51c0`; without a name, of the last exam.
     package func provedTasks(of paper: String?) throws(LabError) -> [Lab] {
         if last == nil, earlierPapers.isEmpty { throw LabError(texts.noExamYet) }
+        // The report names a task that cannot be judged. It must not keep the others from being handed in.
+        _ = judge.judgeEndedExams()
+        _ = running.map(judge.judge)
         let names =
             paper == nil
             ? last?.tasks ?? [] : store.attemptedLabs.filter { Self.paper(of: $0) == paper }
@@ -151,6 +169,7 @@ package struct ExamDesk {
         if case .begin(let order) = request, order.end != nil {
             return try follow(order, open: open)
         }
+        if let last, awaitsReport { return try report(on: last) }
         guard let sitting = running else {
             switch request {
             case .plain where last == nil: return try begin(Order())
@@ -208,7 +227,7 @@ package struct ExamDesk {
             task: first.task)
     }
 
-    /// A class sends its exam at each start of a seat, and again if the teacher ends it early.
+    /// A class sends its exam at each start of a seat, and again if the teacher changes its times.
     private func follow(_ order: Order, open: String?) throws(LabError) -> Answer {
         let set = try sitting(for: order)
         guard let last, last.tasks == set.tasks else {
@@ -216,7 +235,12 @@ package struct ExamDesk {
             return isNew && now < set.end ? try begin(order) : Answer(lines: [])
         }
         if last.isReported { return Answer(lines: []) }
-        try change { $0.exams[$0.exams.count - 1].end = min(last.end, set.end) }
+        // An order may have waited behind an open editor. It must not reopen an exam that is over for all.
+        if now < last.reportTime ?? last.end {
+            try change {
+                $0.exams[$0.exams.count - 1].reschedule(end: set.end, reportTime: set.reportTime)
+            }
+        }
         return try answer(.plain, open: open)
     }
 
@@ -236,7 +260,7 @@ package struct ExamDesk {
                 paper: paper, tasks: items.map(\.name.description),
                 domains: paper.curriculum.map { _ in items.compactMap(\.domain) },
                 isOfClass: order.end != nil,
-                end: order.end ?? now + paper.minutes * 60)
+                end: order.end ?? now + paper.minutes * 60, reportTime: order.reportTime)
         }
     }
 
@@ -251,8 +275,22 @@ package struct ExamDesk {
             task: try library.lab(sitting.tasks[number - 1]))
     }
 
-    /// Ends the exam, if it still runs. What was missed comes up more often in practice.
+    /// Ends the exam, if it still runs, and judges its tasks.
     private func report(on sitting: Sitting) throws(LabError) -> Answer {
+        try change { record in
+            guard let index = record.exams.lastIndex(where: { $0.tasks == sitting.tasks }),
+                !sitting.isOfClass
+            else { return }
+            record.exams[index].end = min(now, sitting.end)
+        }
+        let problems = judge.judge(sitting)
+        let lines =
+            sitting.awaitsReport(at: now) ? [texts.reportComesLater] : try results(of: sitting)
+        return Answer(lines: problems + lines)
+    }
+
+    /// The lines of the report. What was missed comes up more often in practice.
+    private func results(of sitting: Sitting) throws(LabError) -> [String] {
         let (catalog, book) = (try library.faultCatalog(), store.load().book)
         let results = sitting.tasks.compactMap(DrillName.init).enumerated().map { index, name in
             ExamResult(
@@ -261,12 +299,10 @@ package struct ExamDesk {
                 points: book.points(ofDrill: name.description))
         }
         try change { record in
-            guard let index = record.exams.lastIndex(of: sitting), !sitting.isReported else {
-                return
-            }
-            (record.exams[index].end, record.exams[index].isReported) = (
-                min(now, sitting.end), true
-            )
+            guard let index = record.exams.lastIndex(where: { $0.tasks == sitting.tasks }),
+                !record.exams[index].isReported
+            else { return }
+            record.exams[index].isReported = true
             record.drills.insert(
                 contentsOf: results.map {
                     Practice.Outcome(name: $0.name.asPractice.description, isSolved: $0.isSolved)
@@ -275,10 +311,9 @@ package struct ExamDesk {
         }
         guard let name = sitting.paper.curriculum, let curriculum = try? catalog.curriculum(name)
         else {
-            return Answer(lines: texts.report(on: results) + [texts.offerExam])
+            return texts.report(on: results) + [texts.offerExam]
         }
-        return Answer(
-            lines: texts.report(on: results, by: curriculum) + [texts.offerExam + " --for " + name])
+        return texts.report(on: results, by: curriculum) + [texts.offerExam + " --for " + name]
     }
 
     /// The numbers of the tasks. **Order**: ascending.

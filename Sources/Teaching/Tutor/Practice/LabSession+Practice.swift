@@ -100,6 +100,7 @@ extension LabSession {
         refusing(as: .exam) { () throws(LabError) in
             guard let desk = examDesk else { throw LabError(texts.examNeedsState) }
             save()
+            if isAtTerminal, let note = desk.note(before: request) { say(note) }
             let answer = try desk.answer(request, open: progress.lab?.name)
             say(lines: answer.lines)
             if let task = answer.task, task.name != progress.lab?.name { switchTo(task) }
@@ -111,7 +112,7 @@ extension LabSession {
         }
     }
 
-    /// Whether the open lab is a task of an exam that no longer runs. Nothing may be typed there.
+    /// Whether the open lab is a task of an exam that no longer runs. Nothing may be typed or saved there.
     package var isExamOverdue: Bool {
         guard let lab = progress.lab, lab.isExam, let desk = examDesk else { return false }
         return !desk.admits(lab)

@@ -19,6 +19,28 @@ package struct PracticeRecord: Codable, Equatable, Sendable {
         var task = 1
         /// Whether the learner has seen its report.
         var isReported = false
+        /// The tasks that `ExamJudge` has judged since the end. Nil in a record of release 3 or 4.
+        var judgedTasks: [String]? = []
+        /// When a class's exam is over for all, and its report may be shown. **Unit**: seconds since 1970.
+        var reportTime: Int?
+
+        /// An exam that an earlier release has reported keeps its result.
+        var unjudgedTasks: [String] {
+            let judged = judgedTasks ?? (isReported ? tasks : [])
+            return tasks.filter { !judged.contains($0) }
+        }
+
+        func awaitsJudge(at now: Int) -> Bool { end <= now && !unjudgedTasks.isEmpty }
+
+        /// Whether the learner's time is up, while the teacher can still give more, or others still work.
+        func awaitsReport(at now: Int) -> Bool { end <= now && now < reportTime ?? end }
+
+        /// Takes the times that a class has set. With more time, all tasks are judged again at the new end.
+        mutating func reschedule(end: Int, reportTime: Int?) {
+            if end > self.end { judgedTasks = [] }
+            self.end = end
+            self.reportTime = reportTime
+        }
     }
 
     /// The version of the file's layout.

@@ -48,15 +48,31 @@ extension Texts {
     }
     var examRules: String {
         pick(
-            "Each task has a cluster of its own, which waits as you leave it. A task counts once it has passed `check`. "
+            "Each task has a cluster of its own, which waits as you leave it. At the end, every task is judged as you have left it; `check` judges it earlier. "
                 + "`next` or `exam N` goes to another, and `exam` shows the time left. That also runs while this window is closed.",
-            "每道题都有自己的集群，离开时保持原样。题目通过 `check` 后才算解出。`next` 或 `exam N` 切换题目，`exam` 显示剩余时间。关闭窗口后，时间仍在继续。"
+            "每道题都有自己的集群，离开时保持原样。考试结束时，每道题都按你离开时的状态评分；`check` 可以提前评分。`next` 或 `exam N` 切换题目，`exam` 显示剩余时间。关闭窗口后，时间仍在继续。"
         )
     }
     var partialCreditRule: String {
         pick(
-            "A building task earns the share of its goals that its best `check` has found, so type `check` before you leave it.",
-            "搭建任务按最好的一次 `check` 所达成目标的比例得分，所以离开一道题之前请先输入 `check`。")
+            "A building task earns the share of its goals that you have reached at the end, or at your best `check`.",
+            "搭建任务按所达成目标的比例得分，取考试结束时和各次 `check` 中最好的一次。")
+    }
+    var judgingTasks: String { pick("judging the tasks that you have opened", "正在给你打开过的题目评分") }
+    func taskNotJudged(_ number: Int, reason: String) -> String {
+        pick(
+            "task \(number) could not be judged; to try again, type `exam report`. The reason: \(reason)",
+            "第 \(number) 题无法评分；输入 `exam report` 可以重试。原因：\(reason)")
+    }
+    var reportComesLater: String {
+        pick(
+            "your work counts as you have left it; the report comes when the exam is over for all",
+            "你的成果按离开时的状态计分；所有人的考试都结束后会显示报告")
+    }
+    var classShowsHandIn: String {
+        pick(
+            "the class takes each finished step while hand-ins are open; the top of the page shows the points that it has saved",
+            "提交开放期间，课堂会收下每个完成的步骤；页面顶部显示课堂已保存的分数")
     }
     var teacherEndsExam: String {
         pick("a class's exam ends for all at once; the report comes then", "课堂考试对所有人同时结束；届时会显示报告")
@@ -64,8 +80,8 @@ extension Texts {
     var offerExam: String { pick("for another exam, type: exam new", "再考一场请输入：exam new") }
     func endIsNear(minutes: Int) -> String {
         pick(
-            "the exam ends in \(counted(minutes, "minute")); work counts only once check has seen it",
-            "考试还剩 \(minutes) 分钟；成果须经过 check 才算数")
+            "the exam ends in \(counted(minutes, "minute")); save the file in an open editor before then",
+            "考试还剩 \(minutes) 分钟；请在此之前保存编辑器中打开的文件")
     }
     var examNeedsState: String {
         pick("an exam must be saved; start without --no-state", "考试需要保存进度；请不带 --no-state 启动")

@@ -39,11 +39,6 @@ extension Texts {
             "注意：按文件名或文件中的名字，这份作业属于“\(other)”，那样将不得分，因为你是以“\(name)”的名字完成实验的。如需生成相符的文件，请输入：\(command)"
         ).withoutControlCharacters
     }
-    var handedInByItself: String {
-        pick(
-            "each step is handed in when it is done; your best attempt counts",
-            "每完成一步都会自动提交；以最好的一次尝试为准")
-    }
     var keptClusterHasNoProof: String {
         pick(
             "a lab on a kept cluster cannot be handed in; do it without --data-dir and --store",

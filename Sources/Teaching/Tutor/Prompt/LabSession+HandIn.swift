@@ -78,6 +78,8 @@ extension LabSession {
                     file.text.map { (HandIn(judging: $0, of: lab, seed: seed, with: judge), nil) }
                 }
         }
+        // Only the class knows what it has saved, so it names the points itself.
+        if seat?.deliver != nil { return lines + [texts.classShowsHandIn] }
         guard let attempts = store?.attempts(at: lab) else { return lines }
         func points(with seed: UInt64) -> [String] {
             pointLines(of: lab, seed: seed) { attempts.best(of: lab, seed: seed, judge: $0) }
@@ -86,7 +88,6 @@ extension LabSession {
             reason != nil
             || isOpen && state.attempt.unsavedSteps != nil && wayOut != nil && kept.sparePath == nil
         if isLost || isOpen && state.excess != nil { return lines + points(with: seed) }
-        if seat?.deliver != nil { return lines + [texts.handedInByItself] + points(with: seed) }
         // The advice must not replace work with the class word by work for which the word was forgotten.
         if seed == lab.seed, !lab.hasFixedSeed, let own = attempts.seeds(of: lab).first,
             attempts.isLearners(own)

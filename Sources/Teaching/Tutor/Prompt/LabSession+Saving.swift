@@ -42,6 +42,8 @@ extension LabSession {
     /// Writes all that the last command has changed.
     package func save() {
         giveFilesOut()
+        // `ExamJudge` judges what is on disk, and an editor may have stayed open past the end.
+        if isExamOverdue { return }
         var problems = session.cluster.saveDisks().map { [$0] } ?? []
         let draft = draft
         noteExcess(draft?.excess)
@@ -62,7 +64,9 @@ extension LabSession {
 
     /// Keeps what an open editor has saved. The next `save` reports a failure.
     func saveWhileEditing() {
-        guard let draft, let attempts = store?.attempts(at: progress.lab) else { return }
+        guard !isExamOverdue, let draft, let attempts = store?.attempts(at: progress.lab) else {
+            return
+        }
         _ = try? saveSession(draft, to: attempts)
     }
 

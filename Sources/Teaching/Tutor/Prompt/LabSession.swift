@@ -240,6 +240,8 @@ package final class LabSession {
         shutDownDropped()
         if isExamOverdue { return closeExam() }
         guard case .line(let line) = input else { return _ = feed(input, to: terminal) }
+        // An exam may end while this line runs.
+        defer { if progress.lab?.isExam == true { saveWhileEditing() } }
         takeFilesIn()
         if session.control.language != texts.language { feed(.language(texts.language), to: "") }
         guard let standing = session.existingTerminal(terminal), let prompt = standing.prompt,

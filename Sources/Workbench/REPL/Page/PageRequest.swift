@@ -57,6 +57,7 @@ package enum PageRequest {
                 value["tasks"].int, value["minutes"].int, value["level"].int
             )
             (order.word, order.end) = (value["word"].string, value["end"].int)
+            order.reportTime = value["reportTime"].int
             order.curriculum = value["curriculum"].string
             order.seed = value["seed"].string.flatMap { UInt64($0) }
             self = .exam(order)

@@ -1,0 +1,58 @@
+import Drills
+
+/// A seat's folder of state, as the class reads it and corrects it while the seat's session may not be running.
+package struct SeatFolder {
+    /// A saved proof, with what the prompt has given it.
+    package struct Work {
+        package let points: Int
+        package let steps: Int
+        /// Reads the proof; nil if its file cannot be read.
+        package let text: () -> String?
+    }
+
+    private let store: ProgressStore
+
+    /// `store` is the one that the seat's session uses.
+    package init(_ store: ProgressStore) { self.store = store }
+
+    private var exams: [PracticeRecord.Sitting] { (try? store.practice())?.exams ?? [] }
+
+    /// The names of the labs, and of the tasks of the class's exams, that may have a proof. Practice is left out.
+    package var assignedLabs: [String] {
+        let tasks = Set(exams.filter(\.isOfClass).flatMap(\.tasks))
+        return store.attemptedLabs.filter { DrillName($0) == nil || tasks.contains($0) }
+    }
+
+    /// How many proofs of the lab called `lab` have been saved so far.
+    package func proofCount(of lab: String) -> Int { Attempts(name: lab, in: store).proofs.count }
+
+    /// The proof with the most points among the first `count` of the lab called `lab`; of equal ones, the newest.
+    ///
+    /// A proof of release 2 does not say its points, and is left out.
+    package func bestWork(of lab: String, amongFirst count: Int) -> Work? {
+        let attempts = Attempts(name: lab, in: store)
+        let all = attempts.proofs.prefix(count).reversed().compactMap { proof -> Work? in
+            guard let points = proof.points, let steps = proof.steps else { return nil }
+            return Work(points: points, steps: steps) { attempts.text(of: proof) }
+        }
+        return all.max { ($0.points, $0.steps) < ($1.points, $1.steps) }
+    }
+
+    /// Whether an exam has ended, and `ExamJudge` has not judged all of its tasks. `now` is in seconds since 1970.
+    package func awaitsJudge(at now: Int) -> Bool { exams.contains { $0.awaitsJudge(at: now) } }
+
+    /// Gives the class's exam with this `word` new times, if the learner has begun it. **Unit**: seconds since 1970.
+    ///
+    /// A session takes no message while an editor is open, but reads these times before it saves anything.
+    package func reschedule(examWith word: String, end: Int, reportTime: Int)
+        throws(ProgressStore.Failure)
+    {
+        guard exams.contains(where: { $0.paper.word == word }) else { return }
+        try store.changePractice { record in
+            guard let index = record.exams.lastIndex(where: { $0.paper.word == word }) else {
+                return
+            }
+            record.exams[index].reschedule(end: end, reportTime: reportTime)
+        }
+    }
+}
