@@ -35,6 +35,8 @@ package struct Grader {
     package var isOfClass = false
     /// The work of an earlier release earns nothing.
     package var oldestRelease = 1
+    /// These are judged with the seed that they name.
+    package var accepted = AcceptedProofs()
 
     /// Which seed a submission was made with.
     package enum Seeds: Sendable {
@@ -261,6 +263,11 @@ package struct Grader {
             return .decided(judge.lostAll(.failed, texts.otherLearnersSeed))
         }
         let claimed = RecordingText.seed(of: text)
+        if let claimed, accepted.contains(text, at: job.submission.path),
+            let verdict = judge.with(seed: claimed).exact(text, workbench)
+        {
+            return .decided(verdict)
+        }
         let own = lab.with(
             seed: seed(of: job.submission, lab, label: HandInLabel(text, among: [lab.name])))
         let judge = judge.with(seed: own.seed)

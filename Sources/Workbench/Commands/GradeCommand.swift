@@ -129,6 +129,7 @@ struct GradeCommand: ParsableCommand {
             secondsPerFile: seconds)
         grader.takesOnlyProofs = proofsOnly
         grader.isOfClass = ofClass || files.contains { $0.path == HandedFile.seedWord }
+        grader.accepted = AcceptedProofs(among: files)
         grader.oldestRelease = try since ?? firstRelease(files) ?? 1
         grader.expected = list.map { Array($0.seeds.keys) } ?? (gradebook ? emptyFolders : [])
         let bar = ProgressBar("grade")

@@ -26,7 +26,9 @@ package struct HandedFile: Sendable, Hashable {
     package static let seedWord = ".seed-word"
     /// The hidden file in which a class leaves the release that it began with.
     package static let firstRelease = ".first-release"
-    static let classFiles = [seedWord, firstRelease]
+    /// The hidden file in which a class leaves its `AcceptedProofs`.
+    package static let acceptedProofs = ".accepted-proofs"
+    static let classFiles = [seedWord, firstRelease, acceptedProofs]
 
     package func text() throws(SubmissionReader.Refusal) -> String {
         if SubmissionName(path: path).upload.map({
