@@ -31,6 +31,8 @@ let personalCode = "";
 let lesson;
 /** @type {import("./messages.js").HandIn[]} */
 let handIns = [];
+/** @type {import("./messages.js").LabKey[]} */
+let closedLabs = [];
 const showPane = tabs($("#panes"), $("main"));
 
 /** @param {boolean} isJoined */
@@ -41,9 +43,10 @@ function setJoined(isJoined) {
   if (!isJoined) $("#join input").focus();
 }
 
-/** @param {{code?: string, name: string, personalCode: string}} [form] Without it, this asks for the seat that this browser had last. */
+/** @param {{code?: string, name: string, personalCode: string, isNew?: boolean}} [form] Without it, this asks for the seat that this browser had last. */
 function join(form) {
   $("#join button").disabled = true;
+  $("#join-new").hidden = true;
   connection.open(isAlone ? keyFromAddress : () => (ownToken ? { tokens: [ownToken] } : { ...form, tokens: tokens() }));
 }
 
@@ -66,6 +69,7 @@ function showScore() {
     own && say("{0} of {1} points", own.points, own.of),
     own?.questions && say("understood {0} of {1}", own.understood, own.questions),
     handIn && say("Handed in: {0}", score(handIn)),
+    lesson && closedLabs.includes(lesson.lab) && say("Hand-ins are closed"),
   ]
     .filter(Boolean)
     .join(" · ");
@@ -135,6 +139,13 @@ link.on({
   points(value) {
     handIns = value;
     showScore();
+  },
+  closed(labs) {
+    closedLabs = labs;
+    showScore();
+  },
+  namesake() {
+    $("#join-new").hidden = false;
   },
   held(isHeld) {
     if (!isHeld) return;
@@ -211,5 +222,9 @@ if (!needsCode) $("#code").parentElement.remove();
 onSubmit("#join", () =>
   join({ code: $("#code")?.value, name: $("#name").value, personalCode: $("#personal-code").value }),
 );
+$("#join-new").onclick = () => join({ code: $("#code")?.value, name: $("#name").value, personalCode: "", isNew: true });
+$("#name").oninput = () => {
+  $("#join-new").hidden = true;
+};
 if (isAlone || (tokens().length && !localStorage.asksName)) join();
 else setJoined(false);

@@ -264,6 +264,10 @@ export type Learner = {
     hasHandUp?: boolean;
   };
   points: HandIn[];
+  /** The labs of the hand-ins that could not be saved yet. */
+  unsaved: LabKey[];
+  /** How much later than for all the exam ends for this learner; null if no more time can be given. */
+  extraMinutes: number | null;
 };
 
 export type Incoming = {
@@ -301,8 +305,12 @@ export type Incoming = {
   /** The table of `kubarium grade`. */
   grades: string;
   learners: Learner[];
-  /** `seconds` are those that are left. */
-  exam: { tasks: number; seconds: number };
+  /** `seconds` are those that are left, and `reportSeconds` those until the reports. */
+  exam: { tasks: number; seconds: number; reportSeconds: number };
+  /** The labs whose hand-ins are closed. */
+  closed: LabKey[];
+  /** Comes before `refused`: the name of a seat that differs from the given name only in accents. */
+  namesake: string;
   refused: string;
   /** The seat is open in too many other tabs. */
   replaced: string;
@@ -342,7 +350,7 @@ export type Incoming = {
 
 export type Outgoing = {
   keys: string;
-  /** A piece of a long paste; `keys` has the last one. */
+  /** A piece of a long paste; `keys` has the last one. From a teacher, a piece of a file in Base64. */
   part: string;
   size: Size;
   ping: undefined;
@@ -355,6 +363,11 @@ export type Outgoing = {
   tell: { name: string; text: string };
   exam: { tasks: number; minutes: number; level: number; curriculum?: string };
   "end-exam": undefined;
+  "more-time": { name: string; minutes: number };
+  "close-hand-ins": LabKey;
+  "open-hand-ins": LabKey;
+  /** The learner whose proof the parts before it are. */
+  "add-proof": string;
   grade: undefined;
   lab: LabKey;
   grid: LabKey;

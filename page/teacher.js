@@ -4,6 +4,7 @@ import { Connection, keyFromAddress } from "./connection.js";
 import { score } from "./course.js";
 import { $, el, notice, onSubmit, place as stepText, sentence, showLabs, update } from "./dom.js";
 import { chosenLab, offerMoment, showGrid } from "./grid.js";
+import { addProof, showClosing } from "./handins.js";
 import { Past } from "./past.js";
 import { showProjector } from "./remote.js";
 import { Screens } from "./screens.js";
@@ -43,15 +44,23 @@ function handInsText(points) {
 
 let examTimer;
 
-function showExam({ tasks, seconds }) {
-  const end = new Date(Date.now() + seconds * 1000).toLocaleTimeString(language === "zh" ? language : [], { timeStyle: "short" });
-  $("#end-exam").hidden = seconds <= 0;
-  $("#exam-state").textContent = seconds > 0 ? say("{0} tasks, until {1}", tasks, end) : say("The exam is over.");
+function showExam({ tasks, seconds, reportSeconds }) {
+  const after = (wait) => new Date(Date.now() + wait * 1000).toLocaleTimeString(language === "zh" ? language : [], { timeStyle: "short" });
+  $("#end-exam").hidden = reportSeconds <= 0;
+  $("#exam-state").textContent = seconds > 0 ? say("{0} tasks, until {1}", tasks, after(seconds))
+    : reportSeconds > 0 ? say("The time is up. You can give more until {0}; then the reports come.", after(reportSeconds))
+    : say("The exam is over.");
   clearTimeout(examTimer);
-  if (seconds > 0) examTimer = setTimeout(() => showExam({ tasks, seconds: 0 }), seconds * 1000);
+  const wait = seconds > 0 ? seconds : reportSeconds;
+  if (wait > 0) examTimer = setTimeout(() => showExam({ tasks, seconds: 0, reportSeconds: reportSeconds - wait }), wait * 1000);
 }
 
-function row({ name, place, presence, activity, points }) {
+function giveMoreTime(name) {
+  const minutes = prompt(say("How many more minutes does {0} get?", name), "10");
+  if (minutes !== null) connection.send("more-time", { name, minutes: Number(minutes) });
+}
+
+function row({ name, place, presence, activity, points, unsaved, extraMinutes }) {
   const { task, command, minutes, failures, isStuck, hasHandUp } = activity;
   const button = (label, onclick) => el("button", { onclick, ariaLabel: `${say(label)}: ${name}` }, say(label));
   const confirmed = (type, question) => () => confirm(question) && connection.send(type, name);
@@ -59,12 +68,15 @@ function row({ name, place, presence, activity, points }) {
     el("strong.bad", say("⚠ stuck: {0} min, {1} failed commands", minutes, failures)), el("p", sentence(task)));
   return el("tr", { key: name },
     el("th", { scope: "row" }, name),
-    el("td", place ? `${labText(place.lab)}, ${stepText(place)}` : say("no lab")),
+    el("td", place ? `${labText(place.lab)}, ${stepText(place)}` : say("no lab"),
+      extraMinutes > 0 && el("p", el("strong", say("exam: {0} min more", extraMinutes)))),
     el("td", hasHandUp && el("p", el("strong", say("✋ hand raised"))), stuck || say(presence === "free" ? "name is free" : presence)),
     el("td", el("code", command)),
-    el("td", handInsText(points)),
+    el("td", handInsText(points), unsaved.map((lab) => el("p", el("strong.bad", say("⚠ not saved: {0}", labText(lab)))))),
     el("td.actions",
       button("Watch", () => watch(name)),
+      extraMinutes !== null && presence !== "removed" && button("More time", () => giveMoreTime(name)),
+      button("Add a proof", () => addProof(connection, name)),
       presence !== "free" && button("Free name", confirmed("free", say("Sign {0} out? The next to join with that name gets the seat and its work.", name))),
       presence !== "removed" && button("Remove", confirmed("remove", say("End the session of {0}? All work stays, and the name is taken until you free it.", name)))));
 }
@@ -142,6 +154,7 @@ onSubmit("#tell", () => {
   $("#remark").value = "";
 });
 showGrid(connection);
+showClosing(connection);
 showBars(connection, watch);
 const past = new Past(connection);
 new Screens(connection, past, false);

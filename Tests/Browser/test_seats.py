@@ -53,6 +53,14 @@ class SeatTests(unittest.TestCase):
             page.sees(".xterm-rows", "mine-42")
             self.assertEqual(page.errors(), [])
 
+    def test_a_name_with_other_accents_gets_a_seat_of_its_own(self):
+        with Class() as room, Browser(room.url) as page:
+            Client(room.url, {"name": "Lê Thị Thúy"}).message("welcome")
+            join(page, "Lê Thị Thủy")
+            page.sees("#notice", "A seat is called “Lê Thị Thúy”")
+            page.press("Join as a new learner")
+            page.sees("#who", "Lê Thị Thủy")
+
     def test_leaving_while_the_class_is_down_also_signs_out_another_tab(self):
         with Class() as room, Browser(room.url) as page:
             join(page, "ann")

@@ -1,3 +1,4 @@
+import Drills
 import Foundation
 import Session
 import TestSupport
@@ -48,9 +49,49 @@ struct RestartTests {
     func accents(spelling: String) throws {
         var record = ClassRecord()
         let token = try #require(try record.claim("José").token)
-        #expect(refusal { try record.claim(spelling) }.contains("taken"))
+        #expect(throws: Refusal.self) { try record.claim(spelling) }
         #expect(try record.claim(spelling, tokens: [token]).name == "José")
         #expect(record.seats.count == 1)
+    }
+
+    @Test(
+        "a learner whose name has other accents is told the seat's name, and gets a seat of her own",
+        arguments: [false, true])
+    func namesakes(isFreed: Bool) throws {
+        var record = ClassRecord()
+        _ = try record.claim("Lê Thị Thúy")
+        if isFreed { record.change("Lê Thị Thúy") { $0.owner = .firstClaimant } }
+        let first = record.seats[0]
+        #expect(refusal { try record.claim("Lê Thị Thủy") }.contains("is called “Lê Thị Thúy”"))
+        #expect(try record.claim("Lê Thị Thủy", isNew: true).name == "Lê Thị Thủy")
+        #expect(record.seats[0] == first)
+        #expect(record.seat(called: "lê thị thủy")?.name == "Lê Thị Thủy")
+    }
+
+    @Test("more time counts from a learner's end or from now, until the reports are out")
+    func moreTime() throws {
+        let lesson = try Lesson()
+        var record = try ClassFolder(lesson.path).load()
+        let paper = try ExamPaper(word: "w", tasks: 1, minutes: 10, level: 1)
+        var exam = ClassExam(paper: paper, now: 0)
+        try exam.give(5, to: "Ann", now: 100)
+        try exam.give(10, to: "Bob", now: 700)
+        #expect(refusal { try exam.give(0, to: "Bob", now: 700) }.contains("from 1 to"))
+        record.exam = exam
+        try ClassFolder(lesson.path).save(record)
+        exam = try #require(try ClassFolder(lesson.path).load().exam)
+        #expect(["Ann", "Bob", "Cem"].map(exam.end(of:)) == [900, 1300, 600])
+        #expect(exam.reportTime == 1480)
+        exam.finish(now: 1000)
+        #expect(["Ann", "Bob", "Cem"].map(exam.end(of:)) == [900, 1000, 600])
+        #expect(refusal { try exam.give(5, to: "Ann", now: 1000) }.contains("exam is over"))
+    }
+
+    @Test("an exam in a record of release 4 has its report at its end")
+    func earlierExam() throws {
+        let text = #"{"end": 600, "paper": {"level": 1, "minutes": 10, "tasks": 1, "word": "w"}}"#
+        let exam = try JSONDecoder().decode(ClassExam.self, from: Data(text.utf8))
+        #expect(exam.reportTime == 600 && exam.end(of: "Ann") == 600)
     }
 
     @Test("a removed learner's name stays taken until the teacher frees it")

@@ -8,9 +8,10 @@ import UserFiles
 ///
 /// ```
 /// class.json        the `ClassRecord`
-/// learners/NAME/    the learner's `KUBARIUM_STATE`, which only the learner's process writes
+/// learners/NAME/    the learner's `KUBARIUM_STATE`, which the class changes only for an exam
 /// attempts/NAME/    see `HandIns`
-/// hand-ins/NAME/    and beside them, for `kubarium grade`, the word of the seeds and the first release
+/// hand-ins/NAME/    and beside them, for `kubarium grade`, the word of the seeds, the first release and
+///                   the `AcceptedProofs`
 /// stumbles/         see `StepGrid`
 /// moments/          a course; see `Moment`
 /// ```

@@ -16,10 +16,24 @@ struct ClassRecord: Codable, Equatable, Sendable {
     var announcement = ""
     var lab: LabKey?
     var exam: ClassExam?
+    /// Nil until the teacher has closed the hand-ins of a lab.
+    var closedLabs: [ClosedLab]?
     /// With a learner's name it gives that learner's seed. Nil in a class whose learners all have the labs' own.
     var seedWord: String?
     /// **Order**: as they were first taken.
     var seats: [SeatRecord] = []
+}
+
+/// A lab whose hand-ins the teacher has closed.
+struct ClosedLab: Codable, Equatable, Sendable {
+    let lab: LabKey
+    /// **Shape**: a learner to the number of proofs that the seat had saved by then. Only those can still be collected.
+    let proofCounts: [String: Int]
+}
+
+extension [ClosedLab] {
+    /// Nil if the hand-ins of `lab` are open.
+    subscript(lab lab: LabKey) -> ClosedLab? { first { $0.lab == lab } }
 }
 
 /// One learner's entry in a `ClassRecord`.

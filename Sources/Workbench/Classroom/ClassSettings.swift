@@ -68,6 +68,8 @@ struct Refusal: Error, CustomStringConvertible {
     let description: String
     /// The same for a page.
     let phrase: Phrase
+    /// The name of a seat that differs from the refused name only in accents. The page then offers a new seat.
+    var namesake: String?
 
     init(_ description: String) { self.init(description, description) }
 

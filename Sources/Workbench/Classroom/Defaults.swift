@@ -1,3 +1,5 @@
+import Session
+
 /// The limits of a class that have no option.
 enum Defaults {
     /// How often the learners' processes are measured. **Unit**: milliseconds.
@@ -16,6 +18,14 @@ enum Defaults {
     static let voteBytes = 600
     /// The largest paste. **Unit**: bytes.
     static let pasteBytes = 250_000
+    /// The largest upload: a proof of the largest size in Base64. **Unit**: bytes.
+    static let uploadBytes = (Session.Defaults.proofBytes + 2) / 3 * 4
+    /// How often a hand-in that could not be saved is tried again. **Unit**: seconds.
+    static let retrySeconds = 5
+    /// How long after the last learner's end the teacher can still give more time. **Unit**: seconds.
+    static let reportDelaySeconds = 180
+    /// The most minutes that a learner can be given at once.
+    static let extraMinutes = 1440
     /// How often waiting keys are offered to a terminal. **Unit**: milliseconds.
     static let keyMillis: Int64 = 10
     /// For how many such rounds Ctrl-C waits at most, until the end of a paste has been read.

@@ -7,6 +7,13 @@ import UserFiles
 
 /// Runs `kubarium grade`. Each call blocks, and uses one processor so that the class has the others.
 struct GradeProgram: Sendable {
+    /// What `kubarium grade` says of one file.
+    struct Verdict: Sendable {
+        let score: Score
+        /// Why points are missing, or what could not be checked.
+        let reason: String?
+    }
+
     let settings: ClassSettings
     var seedWord: String?
 
@@ -41,14 +48,21 @@ struct GradeProgram: Sendable {
     }
 
     /// What `proof` gets for `lab`; nil if `grade` gives no verdict, as for an unknown lab.
-    ///
-    /// **Order**: one call at a time, because all use the same folder.
     func score(_ proof: [UInt8], lab: LabKey, of learner: String) -> Score? {
-        let (folder, name) = (PrivateFolder(settings.path("judging")), "0-\(learner).txt")
-        defer {
-            var keeper = FileKeeper(cause: "kubarium class")
-            try? keeper.remove(folder.place(name), superseding: proof)
-            try? keeper.removeEmptyFolder(PrivateFolder(settings.path("")).place("judging"))
+        verdict(on: proof, lab: lab, of: learner, isAccepted: false)?.score
+    }
+
+    /// The same with the reason. A proof that `isAccepted` counts whichever seed it has.
+    func verdict(on proof: [UInt8], lab: LabKey, of learner: String, isAccepted: Bool) -> Verdict? {
+        let temporary = PrivateFolder(NSTemporaryDirectory()).folder(
+            "kubarium-judging-" + Door.newKey())
+        defer { temporary.removeWhole() }
+        // `grade` also reads what lies beside its folder.
+        let folder = temporary.folder("hand-ins")
+        let name = "0-\(learner).txt"
+        if isAccepted {
+            let line = AcceptedProofs.line(for: String(decoding: proof, as: UTF8.self), at: name)
+            try? folder.write(Array(line.utf8), to: HandedFile.acceptedProofs)
         }
         guard (try? folder.write(proof, to: name)) != nil,
             let output = try? run(
@@ -59,8 +73,9 @@ struct GradeProgram: Sendable {
             let points = verdict["points"].int, let most = verdict["of"].int
         else { return nil }
         let steps = verdict.list("steps").count { $0["done"].bool == true }
-        return Score(
+        let score = Score(
             points: points, most: most, steps: steps, understood: verdict["understood"].int ?? 0)
+        return Verdict(score: score, reason: verdict["reason"].string)
     }
 
     private func run(_ arguments: [String], showsErrors: Bool = false) throws -> [UInt8] {

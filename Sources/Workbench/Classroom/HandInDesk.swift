@@ -3,12 +3,16 @@ import API
 import Drills
 import Labs
 import Phrases
+import Tutor
 import UserFiles
 
 /// Takes the proofs that sessions send, and knows each learner's points.
 ///
 /// Judging takes seconds, so the caller does it elsewhere: it takes `nextCase()` and reports to
 /// `close(_:score:)`.
+///
+/// **Invariant**: a learner is told that a lab is handed in only after it is on disk. A hand-in that cannot be saved
+/// waits for `retry()`, and after a restart `collect` finds it in the seat's folder.
 struct HandInDesk {
     /// A file in `hand-ins` whose points are not known.
     struct Case: Sendable {
@@ -16,11 +20,28 @@ struct HandInDesk {
         let proof: [UInt8]
     }
 
+    /// A proof of a seat, with the points that its prompt has given it.
+    private struct Delivery {
+        let handIns: HandIns
+        let proof: [UInt8]
+        let score: Score
+
+        init(_ proof: String, score: Score, to handIns: HandIns) {
+            self.handIns = handIns
+            self.proof = Array(RecordingText.naming(handIns.learner, in: proof).utf8)
+            self.score = score
+        }
+    }
+
     private let folder: PrivateFolder
     private let library: LabLibrary?
     /// **Shape**: learner to lab to the score that counts, which is nil while it is not known.
     private var scores: [String: [LabKey: Score?]] = [:]
     private var waiting: [HandIns] = []
+    /// For each learner and lab, the best delivery that could not be saved.
+    private var unsaved: [Delivery] = []
+    /// What the teacher has not been told yet.
+    private var news: [Phrase] = []
 
     /// Reads what `learners` have handed in, and completes what a crash has interrupted.
     init(classFolder: String, learners: [String], library: LabLibrary? = nil) {
@@ -44,9 +65,17 @@ struct HandInDesk {
     /// Takes a `proof` message of `PageFeed`; returns what to tell the learner, if anything.
     ///
     /// A hand-in that the learner has not asked for is told only if it fails or has all points.
-    mutating func receive(_ message: Value, from learner: String) -> Phrase? {
+    mutating func receive(_ message: Value, from learner: String, closed: [ClosedLab] = [])
+        -> Phrase?
+    {
         guard let lab = LabKey(message["lab"]) else {
             return Phrase("Open a lab first; then you can hand it in.", "请先打开一个实验，然后才能提交。")
+        }
+        guard closed[lab: lab] == nil else {
+            return Phrase(
+                "This work is not handed in: your teacher has closed the hand-ins of lab \(lab). "
+                    + "It stays in your seat, and is handed in if your teacher opens them again.",
+                "这份成果没有提交：老师已截止实验 \(lab) 的提交。它会保留在你的座位中；如果老师重新开放提交，它会被自动提交。")
         }
         guard let proof = message["value"].string else {
             return Phrase(
@@ -58,18 +87,14 @@ struct HandInDesk {
             points: message["points"].int ?? 0, most: message["of"].int ?? 0,
             steps: message["steps"].int ?? 0)
         let standing: HandIns.Standing
-        do {
-            try handIns.add(Array(RecordingText.naming(learner, in: proof).utf8), score: score)
-            standing = try settle(handIns, in: self.lab(lab))
-        } catch {
+        do { standing = try save(Delivery(proof, score: score, to: handIns)) } catch {
             return Phrase(
-                "Lab \(lab) could not be saved on the teacher's machine: \(error). "
-                    + "Tell your teacher, then hand it in again.",
-                "实验 \(lab) 无法保存到老师的电脑上：\(error)。请告诉老师，然后重新提交。")
+                "Lab \(lab) is not handed in yet, because the teacher's machine could not save it: \(error). "
+                    + "Your teacher has been told, and the class keeps trying.",
+                "实验 \(lab) 还没有提交，因为老师的电脑无法保存它：\(error)。老师已收到通知，课堂会继续重试。")
         }
         guard message["isAsked"].bool == true || score.points == score.most else { return nil }
-        let receipt = Phrase(
-            "Lab \(lab) is handed in: \(score).", "实验 \(lab) 已提交：\(score.points)/\(score.most) 分。")
+        let receipt = Self.receipt(for: score, in: lab)
         guard case .best(let best) = standing else {
             return receipt
                 + Phrase(
@@ -82,6 +107,130 @@ struct HandInDesk {
                     " Your earlier hand-in with \(best) counts.",
                     "以你之前 \(best.points)/\(best.most) 分的那次提交为准。") : receipt
     }
+
+    private static func receipt(for score: Score, in lab: LabKey) -> Phrase {
+        Phrase(
+            "Lab \(lab) is handed in: \(score).", "实验 \(lab) 已提交：\(score.points)/\(score.most) 分。")
+    }
+
+    /// Takes from a learner's `seat` each proof that is better than the one that counts.
+    mutating func collect(
+        from seat: SeatFolder, of learner: String, menu: LabMenu, closed: [ClosedLab]
+    ) {
+        for name in seat.assignedLabs {
+            let task = DrillName(name).map { LabKey.name($0.description) }
+            guard let key = task ?? menu.key(ofLabCalled: name) else { continue }
+            let count = closed[lab: key].map { $0.proofCounts[learner] ?? 0 } ?? .max
+            guard let work = seat.bestWork(of: name, amongFirst: count) else { continue }
+            if let known = scores[learner]?[key] ?? nil,
+                (known.points, known.steps) >= (work.points, work.steps)
+            {
+                continue
+            }
+            guard let proof = work.text(), let most = task == nil ? lab(key)?.points : Drill.points
+            else { continue }
+            let score = Score(points: work.points, most: most, steps: work.steps)
+            let handIns = HandIns(classFolder: folder, learner: learner, lab: key)
+            _ = try? save(Delivery(proof, score: score, to: handIns))
+        }
+    }
+
+    /// Keeps a proof that the teacher has uploaded, if its `verdict` has points; returns what to tell the teacher.
+    mutating func accept(_ proof: HomeProof, of learner: String, verdict: GradeProgram.Verdict?)
+        -> Phrase
+    {
+        let key = proof.lab
+        let reason = Phrase(verdict?.reason.map { " (\($0))" } ?? "")
+        guard let score = verdict?.score, score.points > 0 else {
+            return Phrase(
+                "The proof of lab \(key) earns no points, so it was not added for \(learner).",
+                "这份实验 \(key) 的证明没有得分，所以没有为 \(learner) 添加。") + reason
+        }
+        let handIns = HandIns(classFolder: folder, learner: learner, lab: key)
+        let standing: HandIns.Standing
+        do {
+            try handIns.vouch(for: proof.text)
+            try handIns.add(Array(proof.text.utf8), score: score)
+            standing = try settle(handIns, in: lab(key))
+        } catch {
+            return Phrase(
+                "The proof for \(learner) could not be saved: \(error). Add it again when that is repaired.",
+                "\(learner) 的证明无法保存：\(error)。请在问题解决后重新添加。")
+        }
+        var notice =
+            Phrase(
+                "Added for \(learner): lab \(key), \(score).",
+                "已为 \(learner) 添加：实验 \(key)，\(score.points)/\(score.most) 分。") + reason
+        if case .best(let best) = standing, best.points > score.points {
+            notice =
+                notice
+                + Phrase(
+                    " An earlier hand-in with \(best) counts.",
+                    "以之前 \(best.points)/\(best.most) 分的那次提交为准。")
+        }
+        guard let name = proof.otherName else { return notice }
+        return notice + Phrase(" The name in the proof was “\(name)”.", "证明中的名字是“\(name)”。")
+    }
+
+    // MARK: - What cannot be saved
+
+    /// **Throws** if the disk does not take `delivery`, which then waits for `retry()`.
+    private mutating func save(_ delivery: Delivery) throws(FileProblem) -> HandIns.Standing {
+        let handIns = delivery.handIns
+        do {
+            if !handIns.has(delivery.proof) {
+                try handIns.add(delivery.proof, score: delivery.score)
+            }
+            return try settle(handIns, in: lab(handIns.lab))
+        } catch {
+            if let index = unsaved.firstIndex(where: { $0.handIns == handIns }) {
+                if !unsaved[index].score.beats(delivery.score) { unsaved[index] = delivery }
+                throw error
+            }
+            unsaved.append(delivery)
+            news.append(
+                Phrase(
+                    "The hand-in of \(handIns.learner) for lab \(handIns.lab) could not be saved in \(folder.path): \(error). "
+                        + "The class keeps trying.",
+                    "\(handIns.learner) 提交的实验 \(handIns.lab) 无法保存到 \(folder.path)：\(error)。课堂会继续重试。"
+                ))
+            throw error
+        }
+    }
+
+    /// Tries again to save what could not be saved; returns what to tell each learner for whom that has worked.
+    mutating func retry() -> [(learner: String, notice: Phrase)] {
+        var notices: [(learner: String, notice: Phrase)] = []
+        for delivery in unsaved {
+            guard (try? save(delivery)) != nil else { continue }
+            let handIns = delivery.handIns
+            unsaved.removeAll { $0.handIns == handIns }
+            notices.append((handIns.learner, Self.receipt(for: delivery.score, in: handIns.lab)))
+            news.append(
+                Phrase(
+                    "The hand-in of \(handIns.learner) for lab \(handIns.lab) is saved now.",
+                    "\(handIns.learner) 提交的实验 \(handIns.lab) 现已保存。"))
+        }
+        return notices
+    }
+
+    /// What has happened since the last call that the teacher must know.
+    mutating func takeNews() -> [Phrase] { exchange(&news, with: []) }
+
+    func unsavedLabs(of learner: String) -> [LabKey] {
+        unsaved.filter { $0.handIns.learner == learner }.map(\.handIns.lab)
+    }
+
+    /// What the teacher must know about grades that are made now; nil if all hand-ins are saved.
+    var unsavedWarning: Phrase? {
+        guard !unsaved.isEmpty else { return nil }
+        let names = Set(unsaved.map(\.handIns.learner)).sorted().joined(separator: ", ")
+        return Phrase(
+            "These grades lack hand-ins that could not be saved, of: \(names).",
+            "这份成绩缺少以下学员未能保存的提交：\(names)。")
+    }
+
+    // MARK: - Files whose points are not known
 
     /// The next file to judge.
     mutating func nextCase() -> Case? {

@@ -2,6 +2,7 @@ import Labs
 import Encoding
 import Evidence
 import Foundation
+import Grading
 import Simulation
 import UserFiles
 
@@ -56,6 +57,17 @@ struct HandIns: Hashable, Sendable {
         try attemptFolder.add(proof, from: (earlier.last?.number ?? 0) + 1) {
             Attempt(number: $0, score: score).name
         }
+    }
+
+    /// Whether an attempt has this content.
+    func has(_ proof: [UInt8]) -> Bool { (try? isKept(proof, among: attempts)) == true }
+
+    /// Tells `kubarium grade` that the teacher vouches for `proof`, whichever seed it has.
+    func vouch(for proof: String) throws(FileProblem) {
+        let all = classFolder.folder("hand-ins")
+        let line = AcceptedProofs.line(for: proof, at: "\(learner)/\(gradedName)")
+        let earlier = try all.read(HandedFile.acceptedProofs) ?? []
+        try all.write(earlier + Array((line + "\n").utf8), to: HandedFile.acceptedProofs)
     }
 
     /// Puts the best attempt into `hand-ins`, unless an unjudged file is there.

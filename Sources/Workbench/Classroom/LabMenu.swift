@@ -68,4 +68,6 @@ struct LabMenu {
     }
 
     subscript(key: LabKey) -> Entry? { entries.first { $0.key == key } }
+
+    func key(ofLabCalled name: String) -> LabKey? { entries.first { $0.name == name }?.key }
 }

@@ -1,12 +1,16 @@
-/// Joins the messages in which a page sends one paste.
+/// Joins the messages in which a page sends one paste, or one file.
 ///
 /// Nothing is typed before the last part is here, so a lost connection cannot cut a paste.
 struct Paste {
     private var bytes: [UInt8] = []
+    private let limit: Int
 
-    /// Stops collecting once the paste is too long for `Keyboard`, which then refuses it.
+    /// `limit` is the most that the receiver takes. **Unit**: bytes.
+    init(limit: Int = Defaults.pasteBytes) { self.limit = limit }
+
+    /// Stops collecting once the paste is too long for the receiver, which then refuses it.
     mutating func add(_ part: String) {
-        if bytes.count <= Defaults.pasteBytes { bytes += part.utf8 }
+        if bytes.count <= limit { bytes += part.utf8 }
     }
 
     /// The whole paste, or the key if no parts came before it.

@@ -5,14 +5,9 @@ import Grading
 import Labs
 import Phrases
 import REPL
+import Tutor
 
-/// An exam that a teacher has set. It ends for all at once, so a learner who comes late has less time.
-struct ClassExam: Codable, Equatable, Sendable {
-    let paper: ExamPaper
-    /// **Unit**: seconds since 1970.
-    var end: Int
-}
-
+/// The class's exam: its start, its times, and what happens when they pass.
 extension Room {
     /// Begins the exam that a teacher's message describes, at every seat.
     func setExam(_ value: Value?, by teacher: Visitor) {
@@ -25,19 +20,68 @@ extension Room {
                 _ = try paper.items(in: catalog, seed: 0)
                 return paper
             }
-            change(exam: ClassExam(paper: paper, end: time(nil) + paper.minutes * 60))
+            endExam()
+            change(exam: ClassExam(paper: paper, now: time(nil)))
+            for seat in seats.values { offerExam(at: seat) }
         } catch { teacher.tell(Phrase(error.description)) }
     }
 
     func endExam() {
+        guard var exam = record.exam, time(nil) < exam.reportTime else { return }
+        exam.finish(now: time(nil))
+        change(exam: exam)
+        examFollowedUntil = exam.reportTime
+        for seat in seats.values { offerExam(at: seat) }
+        collect()
+    }
+
+    /// Gives the learner `name` of a teacher's message `minutes` more.
+    func giveMoreTime(_ request: Value?, by teacher: Visitor) {
+        guard let name = record[request["name"].string ?? ""]?.name, var exam = record.exam else {
+            return
+        }
+        let minutes = request["minutes"].int ?? 0
+        do { try exam.give(minutes, to: name, now: time(nil)) } catch {
+            return teacher.tell(error.phrase)
+        }
+        change(exam: exam)
+        guard let seat = seats[name] else { return }
+        offerExam(at: seat)
+        seat.tell(
+            Phrase(
+                "Your teacher has given you more time: \(minutes) min.", "老师给你延长了 \(minutes) 分钟。"))
+    }
+
+    /// Collects the work when a learner's time has run out, and lets the seats show their reports when those are due.
+    func followExam() {
+        let now = time(nil)
+        let before = exchange(&examFollowedUntil, with: now)
+        func hasJustPassed(_ time: Int) -> Bool { before < time && time <= now }
         guard let exam = record.exam else { return }
-        change(exam: ClassExam(paper: exam.paper, end: min(exam.end, time(nil))))
+        if exam.ends.contains(where: hasJustPassed) { collect() }
+        if hasJustPassed(exam.reportTime) { seats.values.forEach(offerExam) }
     }
 
     private func change(exam: ClassExam) {
         record.exam = exam
-        for seat in seats.values { offerExam(at: seat) }
+        rescheduleSeats()
         for teacher in teachers { showExam(to: teacher) }
+    }
+
+    /// Writes the exam's times into the folder of each seat, whether or not its session runs.
+    func rescheduleSeats() {
+        guard let exam = record.exam else { return }
+        for name in record.seats.map(\.name) {
+            do {
+                try settings.seatFolder(of: name).reschedule(
+                    examWith: exam.paper.word, end: exam.end(of: name), reportTime: exam.reportTime)
+            } catch {
+                tellTeachers(
+                    Phrase(
+                        "The seat of \(name) did not get the exam's new end: \(error).",
+                        "\(name) 的座位没有收到考试新的结束时间：\(error)。"))
+            }
+        }
     }
 
     /// Tells a seat's session of the exam; the session knows whether it has begun or finished it.
@@ -50,7 +94,8 @@ extension Room {
                 "minutes": Value(count: paper.minutes), "level": Value(count: paper.level),
                 "seed": .string(String(LearnerSeed(secret: paper.word).seed(of: seat.name))),
                 "curriculum": paper.curriculum.map(Value.string) ?? .null,
-                "end": Value(count: exam.end),
+                "end": Value(count: exam.end(of: seat.name)),
+                "reportTime": Value(count: exam.reportTime),
             ]))
     }
 
@@ -61,6 +106,7 @@ extension Room {
             [
                 "tasks": Value(count: exam.paper.tasks),
                 "seconds": Value(count: exam.end - time(nil)),
+                "reportSeconds": Value(count: exam.reportTime - time(nil)),
             ])
     }
 }

@@ -1,16 +1,30 @@
 import API
 import Dispatch
+import Foundation
 import NIOCore
 import Phrases
 import REPL
+import Tutor
 
-/// Connects the `HandInDesk` with sessions, pages and `kubarium grade`.
+/// Connects the `HandInDesk` with sessions, pages, the seats' folders and `kubarium grade`.
 extension Room {
     func handIn(_ message: Value, of name: String) {
         folder?.prepareHandIns(for: record)
-        let notice = desk.receive(message, from: name)
+        let notice = desk.receive(message, from: name, closed: record.closedLabs ?? [])
         showPoints(of: name)
         if let notice { seats[name]?.tell(notice) }
+    }
+
+    /// Tries again to save what could not be saved, and passes on what the desk has for the teacher.
+    func retryHandIns() {
+        if time(nil) >= nextRetry {
+            nextRetry = time(nil) + Defaults.retrySeconds
+            for (name, notice) in desk.retry() {
+                showPoints(of: name)
+                seats[name]?.tell(notice)
+            }
+        }
+        desk.takeNews().forEach(tellTeachers)
     }
 
     /// Judges one file whose points are not known, off the event loop.
@@ -34,6 +48,71 @@ extension Room {
                         + "Check that the class has this lab and can write to its folder, then start it again.",
                     "\(name) 提交的实验 \(lab) 无法评分，所以之后的提交不会替换它。请确认课堂有这个实验，并且能写入课堂文件夹，然后重新启动课堂。")
             )
+        }
+    }
+
+    // MARK: - From the seats' folders
+
+    /// Judges the exams that have ended, takes each seat's best proofs, and then calls `done`.
+    ///
+    /// It needs no running session, so it also gets the points of a learner who is away.
+    func collect(then done: @escaping () -> Void = {}) {
+        let now = time(nil)
+        let due = record.seats.map(\.name).filter {
+            settings.seatFolder(of: $0).awaitsJudge(at: now)
+        }
+        background.asyncWithFuture(eventLoop: loop) { [settings] in
+            due.compactMap { settings.judgeExams(of: $0, endedBy: now) }
+        }.assumeIsolated().whenSuccess { [self] problems in
+            problems.forEach(tellTeachers)
+            for seat in record.seats {
+                desk.collect(
+                    from: settings.seatFolder(of: seat.name), of: seat.name, menu: menu,
+                    closed: record.closedLabs ?? [])
+                showPoints(of: seat.name)
+            }
+            done()
+        }
+    }
+
+    // MARK: - What the teacher can do
+
+    func closeHandIns(of lab: LabKey) {
+        guard let name = menu[lab]?.name, record.closedLabs?[lab: lab] == nil else { return }
+        let counts = record.seats.map {
+            ($0.name, settings.seatFolder(of: $0.name).proofCount(of: name))
+        }
+        let closed = ClosedLab(lab: lab, proofCounts: Dictionary(counts) { first, _ in first })
+        record.closedLabs = (record.closedLabs ?? []) + [closed]
+        showClosedLabs(to: teachers + seats.values.flatMap(\.visitors))
+    }
+
+    /// Also takes the work that was done while the hand-ins were closed.
+    func openHandIns(of lab: LabKey) {
+        record.closedLabs?.removeAll { $0.lab == lab }
+        showClosedLabs(to: teachers + seats.values.flatMap(\.visitors))
+        collect()
+    }
+
+    func showClosedLabs(to visitors: [Visitor]) {
+        let labs = Value.array((record.closedLabs ?? []).map(\.lab).sorted().map(\.value))
+        for visitor in visitors { visitor.send(.closed, labs) }
+    }
+
+    /// Judges the file that the teacher has uploaded for the learner `name`, and keeps it if it earns points.
+    func addProof(_ base64: [UInt8], of name: String, by teacher: Visitor) {
+        let proof: HomeProof
+        do { proof = try HomeProof(base64: base64, of: name, menu: menu) } catch {
+            return teacher.tell(error.phrase)
+        }
+        let program = GradeProgram(settings: settings, seedWord: record.seedWord)
+        background.asyncWithFuture(eventLoop: loop) {
+            program.verdict(on: Array(proof.text.utf8), lab: proof.lab, of: name, isAccepted: true)
+        }.assumeIsolated().whenSuccess { [self] verdict in
+            folder?.prepareHandIns(for: record)
+            let notice = desk.accept(proof, of: name, verdict: verdict)
+            for teacher in teachers { teacher.tell(notice) }
+            showPoints(of: name)
         }
     }
 

@@ -46,6 +46,13 @@ extension Room {
         case .moment: giveMoment(message["value"], by: teacher)
         case .exam: setExam(message["value"], by: teacher)
         case .endExam: endExam()
+        case .moreTime: giveMoreTime(message["value"], by: teacher)
+        case .closeHandIns: if let lab = lab(in: message, from: teacher) { closeHandIns(of: lab) }
+        case .openHandIns: if let lab = LabKey(message["value"]) { openHandIns(of: lab) }
+        case .part: teacher.upload.add(message.text("value"))
+        case .addProof:
+            let file = teacher.upload.finish(with: "")
+            if let name { addProof(file, of: name, by: teacher) }
         case .free: if let name { signOut(name, leaving: .firstClaimant) }
         case .freeAbsent:
             for entry in record.seats where presence(of: entry) == .away {
@@ -88,7 +95,7 @@ extension Room {
         signOutBrowsers(of: name, saying: Phrase("Your teacher has signed you out.", "老师已将你登出。"))
     }
 
-    /// Runs `kubarium grade`, and sends the teachers its text as a message of `type`.
+    /// Collects the seats' work, runs `kubarium grade`, and sends the teachers its text as a message of `type`.
     private func grade(as type: ToPage, _ run: @escaping @Sendable (GradeProgram) -> String) {
         guard !exchange(&isGrading, with: true) else {
             for teacher in teachers {
@@ -99,13 +106,16 @@ extension Room {
             }
             return
         }
-        folder?.prepareHandIns(for: record)
         let program = GradeProgram(settings: settings, seedWord: record.seedWord)
-        DispatchQueue.global().asyncWithFuture(eventLoop: loop) { run(program) }
-            .assumeIsolated().whenSuccess { [self] text in
-                isGrading = false
-                for teacher in teachers { teacher.send(type, .string(text)) }
-            }
+        collect { [self] in
+            folder?.prepareHandIns(for: record)
+            DispatchQueue.global().asyncWithFuture(eventLoop: loop) { run(program) }
+                .assumeIsolated().whenSuccess { [self] text in
+                    isGrading = false
+                    for teacher in teachers { teacher.send(type, .string(text)) }
+                    if let warning = desk.unsavedWarning { tellTeachers(warning) }
+                }
+        }
     }
 
     private func row(_ entry: SeatRecord) -> Value {
@@ -119,7 +129,15 @@ extension Room {
             "name": .string(entry.name), "place": place ?? .null,
             "presence": .string(presence(of: entry).rawValue),
             "activity": seats[entry.name]?.activity ?? [:], "points": desk.points(of: entry.name),
+            "unsaved": .array(desk.unsavedLabs(of: entry.name).map(\.value)),
+            "extraMinutes": extraMinutes(of: entry.name).map(Value.init(count:)) ?? .null,
         ]
+    }
+
+    /// How much later than for all the exam ends for this learner; nil if no more time can be given.
+    private func extraMinutes(of name: String) -> Int? {
+        guard let exam = record.exam, time(nil) < exam.reportTime else { return nil }
+        return (exam.end(of: name) - exam.end + 30) / 60
     }
 
     private func presence(of entry: SeatRecord) -> Presence {

@@ -1,4 +1,5 @@
 import API
+import Dispatch
 import Foundation
 import Labs
 import Phrases
@@ -33,6 +34,12 @@ final class Room {
     /// The table that the teachers have got last.
     var table: Value = []
     var (isGrading, isJudging, isReplaying) = (false, false, false)
+    /// Judges exams and uploaded proofs, one at a time, so that the class has the other processors.
+    let background = DispatchQueue(label: "judge")
+    /// When unsaved hand-ins are tried next, and up to when the exam's times have been acted on.
+    /// **Unit**: seconds since 1970.
+    var nextRetry = 0
+    var examFollowedUntil = time(nil)
     let folder: ClassFolder?
     var menu: LabMenu
     var grid: StepGrid
@@ -50,11 +57,15 @@ final class Room {
         desk = HandInDesk(
             classFolder: settings.path(""), learners: record.seats.map(\.name),
             library: settings.library)
+        rescheduleSeats()
+        collect()
     }
 
     func tick() {
         for seat in seats.values { seat.tick() }
         ownSeat?.tick()
+        followExam()
+        retryHandIns()
         judgeNext()
         showTable()
         showGrids()
@@ -65,7 +76,10 @@ final class Room {
         if visitor.isTeacher { return obey(message, of: visitor) }
         if visitor.isProjector { return FromPage(of: message) == .ask ? ask(message["value"]) : () }
         guard let seat = visitor.seat else {
-            do { try admit(visitor, message) } catch { visitor.refuse(error.phrase) }
+            do { try admit(visitor, message) } catch {
+                if let seat = error.namesake { visitor.send(.namesake, .string(seat)) }
+                visitor.refuse(error.phrase)
+            }
             return
         }
         switch FromPage(of: message) {
@@ -116,6 +130,7 @@ final class Room {
             visitor.send(.announcement, .string(record.announcement))
             if let lab = record.lab { visitor.send(.opened, lab.value) }
             showExam(to: visitor)
+            showClosedLabs(to: [visitor])
             if let unsaved { warn(unsaved) }
             return table = .null
         }
@@ -140,7 +155,7 @@ final class Room {
                 try door.check(given, is: .personalCode(own), from: visitor.address)
                 tokens = [changed.renewToken(of: known.name)]
             }
-            entry = try changed.claim(name, tokens: tokens)
+            entry = try changed.claim(name, tokens: tokens, isNew: message["isNew"] == true)
         } else {
             guard let known = record.seat(for: tokens) else {
                 throw Refusal("Please join again.", "请重新加入。")
@@ -168,6 +183,7 @@ final class Room {
         showPoll(at: seat)
         visitor.send(.announcement, .string(record.announcement))
         visitor.send(.points, desk.points(of: entry.name))
+        showClosedLabs(to: [visitor])
         start(seat)
     }
 

@@ -18,6 +18,8 @@ final class Visitor: ChannelInboundHandler {
     var gridLab: LabKey?
     var grid = Value.null
     var paste = Paste()
+    /// The file that a teacher's page is sending.
+    var upload = Paste(limit: Defaults.uploadBytes)
     private var isRefused = false
     private let channel: any Channel
     private let room: Room

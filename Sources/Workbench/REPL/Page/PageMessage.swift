@@ -23,6 +23,7 @@ package enum ToPage: String, PageMessage {
     case inspection, labs, learners, lesson, notice, pictures, points, pong, printed, progress
     case refused, replaced, replay, result, saved, scene, seat, sites, size, task, terminals, typed
     case deck, demo, detour, opened, poll, question, remark, sitting, spread, welcome
+    case closed, namesake
 }
 
 /// What a page sends: `Outgoing`.
@@ -30,6 +31,10 @@ package enum FromPage: String, PageMessage {
     case announce, check, demo, end, exam, free, grade, gradebook, grid, hand, inspect, interrupt
     case keys, lab, leave, line, moment, part, ping, read, remove, replay, rewind, show, size
     case ask, detour, front, present, vote, speed, step, submit, tell, visit, watch, write
+    case addProof = "add-proof"
+    case closeHandIns = "close-hand-ins"
+    case openHandIns = "open-hand-ins"
+    case moreTime = "more-time"
     case endExam = "end-exam"
     case freeAbsent = "free-absent"
 }

@@ -1,0 +1,59 @@
+import Drills
+
+/// An exam that a teacher has set. It ends for all at once, so a learner who comes late has less time.
+///
+/// ```
+/// ──── all work ────┤end├── those with more time work ──┤last end├── a few minutes ──┤reportTime├
+/// ```
+/// **Invariant**: a report names the faults, so no learner's time ends after `reportTime`. Until then the teacher
+/// can give more time, also to a learner whose time is up.
+///
+/// **Unit** of all times: seconds since 1970.
+struct ClassExam: Codable, Equatable, Sendable {
+    let paper: ExamPaper
+    private(set) var end: Int
+    /// **Shape**: a learner who has got more time to that learner's end. Nil if there is none.
+    private var laterEnds: [String: Int]?
+    /// Nil in a record of release 3 or 4, whose reports came at `end`.
+    private var reportsAt: Int?
+
+    init(paper: ExamPaper, now: Int) {
+        self.paper = paper
+        end = now + paper.minutes * 60
+        reportsAt = end + Defaults.reportDelaySeconds
+    }
+
+    /// When the exam is over for all, and the learners get their reports.
+    var reportTime: Int { reportsAt ?? end }
+
+    /// The end for all, and those of single learners.
+    var ends: [Int] { [end] + (laterEnds ?? [:]).values.sorted() }
+
+    func end(of learner: String) -> Int { laterEnds?[learner] ?? end }
+
+    /// Adds `minutes` to the learner's time; if that is up, they count from `now`.
+    ///
+    /// **Throws** if the exam is over for all, or `minutes` is out of range.
+    mutating func give(_ minutes: Int, to learner: String, now: Int) throws(Refusal) {
+        guard now < reportTime else {
+            throw Refusal(
+                "The exam is over, and its reports have named the faults. Start another exam.",
+                "考试已结束，报告中已经写明了故障。请另外开始一场考试。")
+        }
+        guard (1...Defaults.extraMinutes).contains(minutes) else {
+            throw Refusal(
+                "Give a number of minutes from 1 to \(Defaults.extraMinutes).",
+                "请输入 1 到 \(Defaults.extraMinutes) 之间的分钟数。")
+        }
+        let own = max(now, end(of: learner)) + minutes * 60
+        laterEnds = (laterEnds ?? [:]).merging([learner: own]) { $1 }
+        reportsAt = max(reportTime, own + Defaults.reportDelaySeconds)
+    }
+
+    /// Ends it for everybody, those with more time included, and lets the reports come.
+    mutating func finish(now: Int) {
+        reportsAt = min(reportTime, now)
+        end = min(end, now)
+        laterEnds = laterEnds?.mapValues { min($0, now) }
+    }
+}

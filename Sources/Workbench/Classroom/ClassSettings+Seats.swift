@@ -1,0 +1,28 @@
+import Encoding
+import Phrases
+import Tutor
+import UserFiles
+
+/// What the class does with a learner's folder of state, without the learner's session.
+extension ClassSettings {
+    func seatFolder(of learner: String) -> SeatFolder {
+        SeatFolder(
+            ProgressStore(
+                folder: path("learners/" + learner), spareRoot: StateFolder.temporary("proofs")))
+    }
+
+    /// Runs `ExamJudge` in a process of its own, and waits for it. Returns what to tell the teacher if it has failed.
+    func judgeExams(of learner: String, endedBy now: Int) -> Phrase? {
+        let seat = seatFolder(of: learner)
+        // The learner's session may have done it meanwhile.
+        guard seat.awaitsJudge(at: now) else { return nil }
+        let printed = try? output(
+            of: command("exam", "--judge-only"), state: path("learners/" + learner),
+            showsErrors: true)
+        guard seat.awaitsJudge(at: now) else { return nil }
+        let reason = String(decoding: printed ?? [], as: UTF8.self).trimmed
+        return Phrase(
+            "Not all tasks of \(learner)'s exam could be judged; the class tries again before it grades. \(reason)",
+            "\(learner) 的考试有题目无法评分；课堂会在评分之前重试。\(reason)")
+    }
+}

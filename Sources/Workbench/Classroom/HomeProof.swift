@@ -1,0 +1,38 @@
+import Encoding
+import Labs
+import Session
+
+/// A proof that a learner has made outside the class, and that the teacher adds to that learner's hand-ins.
+struct HomeProof: Sendable {
+    let lab: LabKey
+    /// The proof with the learner's name in it.
+    let text: String
+    /// The name that the file had in it, if that is not the learner's.
+    let otherName: String?
+
+    /// Reads the file that the teacher's page has sent as `base64`.
+    ///
+    /// **Throws** if it is too large, no proof, or of no lab of `menu`.
+    init(base64: [UInt8], of learner: String, menu: LabMenu) throws(Refusal) {
+        guard base64.count <= Defaults.uploadBytes else {
+            throw Refusal("That file is too large for a proof.", "这个文件太大，不是证明。")
+        }
+        let given = SavedText.text(Base64.decode(String(decoding: base64, as: UTF8.self)) ?? [])
+        guard RecordingText.isRecording(given), let name = RecordingText.lab(of: given) else {
+            throw Refusal(
+                "That file is no proof that this Kubarium can read. The learner writes one with `kubarium submit`.",
+                "这个文件不是本版 Kubarium 能读取的证明。学员可以用 `kubarium submit` 生成证明。")
+        }
+        guard let lab = menu.key(ofLabCalled: name) else {
+            let name = name.withoutControlCharacters
+            throw Refusal(
+                "That proof is of \(name), which is not one of this class's labs.",
+                "这份证明属于 \(name)，它不是本课堂的实验。")
+        }
+        self.lab = lab
+        text = RecordingText.naming(learner, in: given)
+        otherName = RecordingText.learner(of: given).flatMap {
+            $0.lowercased() == learner.lowercased() ? nil : $0.withoutControlCharacters
+        }
+    }
+}

@@ -1,0 +1,135 @@
+import API
+import Encoding
+import Foundation
+import Grading
+import Labs
+import Phrases
+import Session
+import TestSupport
+import Testing
+import Tutor
+
+@testable import Classroom
+
+@Suite("Hand-ins that are late, unsaved, or made at home", .contained)
+struct CollectingTests {
+    private let lesson: Lesson
+    private var desk: HandInDesk
+
+    init() throws {
+        lesson = try Lesson()
+        desk = HandInDesk(classFolder: lesson.path, learners: [], library: lesson.settings.library)
+    }
+
+    /// Saves a proof of lab 7 as Ann's session does. Its text is its number.
+    private func finish(step: Int) throws {
+        let name = "1-\(step)-steps-\(step)-points-\(step * 2).proof"
+        try lesson.write("\(step)", to: "learners/Ann/attempts/07-ambassador/" + name)
+    }
+
+    private mutating func collect(closed: [ClosedLab] = []) {
+        desk.collect(
+            from: lesson.settings.seatFolder(of: "Ann"), of: "Ann",
+            menu: LabMenu(lesson.settings.library), closed: closed)
+    }
+
+    @Test("a hand-in that cannot be saved is reported with its learner, and saved later")
+    mutating func retry() throws {
+        try lesson.write("in the way", to: "attempts")
+        for (text, points) in [("better", 15), ("worse", 3)] {
+            let notice = desk.receive(Lesson.proof(text, points: points, steps: 1), from: "Ann")
+            #expect(notice?.text(in: .english).hasPrefix("Lab 7 is not handed in yet") == true)
+        }
+        let failed = desk.retry()
+        let news = desk.takeNews().map { $0.text(in: .english) }
+        #expect(failed.isEmpty && news.count == 1 && news[0].contains("Ann for lab 7"))
+        #expect(desk.points(of: "Ann") == [] && desk.unsavedLabs(of: "Ann") == [7])
+
+        try FileManager.default.removeItem(atPath: lesson.path + "/attempts")
+        let saved = desk.retry().map { $0.notice.text(in: .english) }
+        #expect(saved == ["Lab 7 is handed in: 15 of 15 points."])
+        #expect(lesson.text("hand-ins/Ann/07.txt") == "better" && desk.unsavedWarning == nil)
+    }
+
+    @Test("the best proof of a seat's folder is taken once, and a drill is not")
+    mutating func collecting() throws {
+        try finish(step: 1)
+        _ = desk.receive(Lesson.proof("1", points: 2, steps: 1), from: "Ann")
+        try finish(step: 2)
+        try lesson.write(
+            "d", to: "learners/Ann/attempts/drill-7-1-a9f3c1/1-1-steps-1-points-10.proof")
+        collect()
+        collect()
+        #expect(desk.points(of: "Ann") == [["lab": 7, "points": 4, "of": 15]])
+        #expect(lesson.text("hand-ins/Ann/07.txt") == "2")
+        #expect(lesson.names("attempts/Ann/07").count == 2)
+    }
+
+    @Test("work after the close is neither taken nor collected until the hand-ins are open again")
+    mutating func closed() throws {
+        try finish(step: 1)
+        let count = lesson.settings.seatFolder(of: "Ann").proofCount(of: "07-ambassador")
+        let closed = [ClosedLab(lab: 7, proofCounts: ["Ann": count])]
+        try finish(step: 2)
+        let message = Lesson.proof("2", points: 4, steps: 2, isAsked: false)
+        let notice = desk.receive(message, from: "Ann", closed: closed)
+        #expect(notice?.text(in: .english).hasPrefix("This work is not handed in") == true)
+        collect(closed: closed)
+        #expect(lesson.text("hand-ins/Ann/07.txt") == "1")
+        collect()
+        #expect(lesson.text("hand-ins/Ann/07.txt") == "2")
+    }
+
+    /// A proof of the first step of lab 0. Without `seed`, it has the lab's own.
+    private func firstStep(seed: UInt64?) throws -> String {
+        let library = lesson.settings.library
+        let lab = try library.lab("0")
+        var start = lab.start
+        start.seed = seed ?? lab.seed
+        let home = try LabSession(
+            LabWorkbench(library: library, texts: Texts(.english)), recording: start)
+        defer { home.shutDown() }
+        _ = home.open(lab)
+        for line in ["kubectl run hello --image=nginx", "sleep 30"] { home.enter(line, at: "") }
+        return home.proof.rendered
+    }
+
+    private func upload(_ text: String) throws(Refusal) -> HomeProof {
+        try HomeProof(
+            base64: Array(Base64.encode(Array(text.utf8)).utf8), of: "Ann",
+            menu: LabMenu(lesson.settings.library))
+    }
+
+    @Test(
+        "a proof from home earns its points for the learner for whom the teacher has added it, and for no other",
+        arguments: [true, false])
+    mutating func homeProof(hasSeedWord: Bool) throws {
+        // The class has seeds of its own, or else the learner has used the word of another class.
+        let proof = try upload(try firstStep(seed: hasSeedWord ? nil : 4711))
+        if hasSeedWord { try lesson.write("word\n", to: "hand-ins/" + HandedFile.seedWord) }
+        let program = GradeProgram(settings: lesson.settings, seedWord: hasSeedWord ? "word" : nil)
+        func add(_ proof: HomeProof, to desk: inout HandInDesk) -> String {
+            let verdict = program.verdict(
+                on: Array(proof.text.utf8), lab: proof.lab, of: "Ann", isAccepted: true)
+            return desk.accept(proof, of: "Ann", verdict: verdict).text(in: .english)
+        }
+        let refused = add(try upload(proof.text.replacing("sleep 30", with: "sleep 31")), to: &desk)
+        #expect(refused.contains("earns no points") && lesson.names("attempts").isEmpty)
+        let added = add(proof, to: &desk)
+        #expect(added.hasPrefix("Added for Ann: lab 0, 1 of 15 points."), "\(added)")
+
+        try lesson.write(proof.text, to: "hand-ins/Bob/00.txt")
+        try lesson.write(
+            AcceptedProofs.line(for: proof.text, at: "Bob/00.txt"),
+            to: "hand-ins/Bob/" + HandedFile.acceptedProofs)
+        let book = program.gradebook()
+        #expect(book.contains("Ann,1,1,15") && book.contains("Bob,0,0,15"), "\(book)")
+    }
+
+    @Test("a file that is no proof of one of the class's labs is refused")
+    func notAProof() {
+        for text in ["", "hello", "kubarium-session 4\n@1 . lab drill-7-1-a9f3c1\nend\n"] {
+            #expect(throws: Refusal.self) { try upload(text) }
+        }
+    }
+}
