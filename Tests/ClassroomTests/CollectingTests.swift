@@ -65,6 +65,23 @@ struct CollectingTests {
         #expect(lesson.names("attempts/Ann/07").count == 2)
     }
 
+    @Test("the work at a seat's open step is collected while the hand-ins are open")
+    mutating func openStep() throws {
+        try finish(step: 1)
+        let seal = [
+            ["lab", "07-ambassador", "1", "3"], ["step", "a", "2", "done", "0"], ["open", "b"],
+        ]
+        let session = RecordingText(SessionRecording(seed: 3), seal: seal).rendered
+        let summary =
+            #"{"commands":2,"hasLearnersSeed":false,"isFinished":false,"isLook":false,"kubarium":1,"steps":1}"#
+        try lesson.write(
+            "\(summary)\nnull\n\(session)", to: "learners/Ann/attempts/07-ambassador/1.session")
+        collect(closed: [ClosedLab(lab: 7, proofCounts: ["Ann": 1])])
+        #expect(lesson.text("hand-ins/Ann/07.txt") == "1")
+        collect()
+        #expect(lesson.text("hand-ins/Ann/07.txt") == session + "learner Ann\n")
+    }
+
     @Test("work after the close is neither taken nor collected until the hand-ins are open again")
     mutating func closed() throws {
         try finish(step: 1)

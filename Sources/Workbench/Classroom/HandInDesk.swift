@@ -113,25 +113,26 @@ struct HandInDesk {
             "Lab \(lab) is handed in: \(score).", "实验 \(lab) 已提交：\(score.points)/\(score.most) 分。")
     }
 
-    /// Takes from a learner's `seat` each proof that is better than the one that counts.
+    /// Takes from a learner's `seat` each proof that is better than the one that counts, and the work at each open step.
     mutating func collect(
         from seat: SeatFolder, of learner: String, menu: LabMenu, closed: [ClosedLab]
     ) {
         for name in seat.assignedLabs {
             let task = DrillName(name).map { LabKey.name($0.description) }
             guard let key = task ?? menu.key(ofLabCalled: name) else { continue }
-            let count = closed[lab: key].map { $0.proofCounts[learner] ?? 0 } ?? .max
-            guard let work = seat.bestWork(of: name, amongFirst: count) else { continue }
-            if let known = scores[learner]?[key] ?? nil,
-                (known.points, known.steps) >= (work.points, work.steps)
-            {
-                continue
-            }
-            guard let proof = work.text(), let most = task == nil ? lab(key)?.points : Drill.points
-            else { continue }
-            let score = Score(points: work.points, most: most, steps: work.steps)
             let handIns = HandIns(classFolder: folder, learner: learner, lab: key)
-            _ = try? save(Delivery(proof, score: score, to: handIns))
+            func take(_ work: SeatFolder.Work?, if isWanted: ((Int, Int), (Int, Int)) -> Bool) {
+                let known = (scores[learner]?[key] ?? nil).map { ($0.points, $0.steps) }
+                guard let work, isWanted((work.points, work.steps), known ?? (-1, 0)),
+                    let proof = work.text(),
+                    let most = task == nil ? lab(key)?.points : Drill.points
+                else { return }
+                let score = Score(points: work.points, most: most, steps: work.steps)
+                _ = try? save(Delivery(proof, score: score, to: handIns))
+            }
+            let count = closed[lab: key].map { $0.proofCounts[learner] ?? 0 }
+            take(seat.bestWork(of: name, amongFirst: count ?? .max), if: >)
+            if count == nil, task == nil { take(seat.openWork(of: name), if: >=) }
         }
     }
 

@@ -76,8 +76,8 @@ struct HandIns: Hashable, Sendable {
     func settle(in today: Lab?) throws(FileProblem) -> Standing {
         let (attempts, present) = (attempts, try gradedFolder.read(gradedName))
         let scored = attempts.map { (name: $0.name, score: score(of: $0, in: today)) }
-        // Of equal attempts, `max` gives the first.
-        guard let best = scored.max(by: { $1.score.beats($0.score) }),
+        // Of equal attempts the newest counts, because it has the most work at its open step.
+        guard let best = scored.reversed().max(by: { $1.score.beats($0.score) }),
             let proof = try attemptFolder.read(best.name)
         else { return present.map(Standing.unjudged) ?? .missing }
         if present == proof { return .best(best.score) }

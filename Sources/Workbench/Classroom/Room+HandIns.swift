@@ -65,13 +65,17 @@ extension Room {
             due.compactMap { settings.judgeExams(of: $0, endedBy: now) }
         }.assumeIsolated().whenSuccess { [self] problems in
             problems.forEach(tellTeachers)
-            for seat in record.seats {
-                desk.collect(
-                    from: settings.seatFolder(of: seat.name), of: seat.name, menu: menu,
-                    closed: record.closedLabs ?? [])
-                showPoints(of: seat.name)
-            }
+            takeProofs()
             done()
+        }
+    }
+
+    private func takeProofs() {
+        for seat in record.seats {
+            desk.collect(
+                from: settings.seatFolder(of: seat.name), of: seat.name, menu: menu,
+                closed: record.closedLabs ?? [])
+            showPoints(of: seat.name)
         }
     }
 
@@ -79,6 +83,7 @@ extension Room {
 
     func closeHandIns(of lab: LabKey) {
         guard let name = menu[lab]?.name, record.closedLabs?[lab: lab] == nil else { return }
+        takeProofs()
         let counts = record.seats.map {
             ($0.name, settings.seatFolder(of: $0.name).proofCount(of: name))
         }

@@ -189,8 +189,8 @@ struct SubmitCommand: ParsableCommand {
         }
         let noProof =
             [texts.noProofYet(lab, doneSteps: store.book.doneSteps(of: found))] + wayOn(from: 0)
-        let (own, begun) = (seeds.filter(isOwn), attempts.seedsOfOpenSessions.filter(isOwn))
-        guard let chosen = seed ?? own.first ?? begun.first else {
+        let (own, begun) = (seeds.filter(isOwn), attempts.openSessions.map(\.seed).filter(isOwn))
+        guard let chosen = seed ?? own.first ?? begun.last else {
             let others = classmates.filter { seeds.contains($0.seed) }.map(\.learner)
             throw Failure(
                 others.isEmpty

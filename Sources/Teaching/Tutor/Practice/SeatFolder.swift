@@ -1,4 +1,5 @@
 import Drills
+import Evidence
 
 /// A seat's folder of state, as the class reads it and corrects it while the seat's session may not be running.
 package struct SeatFolder {
@@ -36,6 +37,15 @@ package struct SeatFolder {
             return Work(points: points, steps: steps) { attempts.text(of: proof) }
         }
         return all.max { ($0.points, $0.steps) < ($1.points, $1.steps) }
+    }
+
+    /// The unfinished attempt with the most points at the lab called `lab`, with its work at the open step; of equal
+    /// ones, the newest. That work earns points if the teacher corrects the step's goal.
+    package func openWork(of lab: String) -> Work? {
+        Attempts(name: lab, in: store).openSessions.reversed().map { session in
+            let receipts = session.seal.receipts
+            return Work(points: receipts.earned, steps: receipts.count) { session.text }
+        }.max { ($0.points, $0.steps) < ($1.points, $1.steps) }
     }
 
     /// Whether an exam has ended, and `ExamJudge` has not judged all of its tasks. `now` is in seconds since 1970.

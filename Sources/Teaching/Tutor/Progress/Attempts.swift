@@ -128,7 +128,7 @@ package struct Attempts: Sendable {
             if number == 0 {
                 return Kept(recording: try RecordingText.parse(SavedText.text(bytes)))
             }
-            let parts = bytes.split(separator: 10, maxSplits: 2, omittingEmptySubsequences: false)
+            let parts = Self.parts(ofSession: bytes)
             guard parts.count == 3, let summary = summary(of: number), summary.kubarium == 1 else {
                 throw ProgressStore.Failure(description: "this release cannot read it")
             }
@@ -144,11 +144,30 @@ package struct Attempts: Sendable {
         } catch { throw ProgressStore.Failure(description: "\(path): \(error)") }
     }
 
-    /// The recording of an attempt as it was saved; nil if it cannot be read.
-    func recordingText(of number: Int) -> String? {
-        let parts = (try? folder.read("\(number).session"))?
-            .split(separator: 10, maxSplits: 2, omittingEmptySubsequences: false)
-        return parts?.dropFirst(2).first.map { String(decoding: $0, as: UTF8.self) }
+    /// An unfinished attempt as it was last saved. Its text can be handed in like a proof, and has the work at the open step.
+    package struct OpenSession {
+        let attempt: Int
+        package let seed: UInt64
+        let seal: Seal
+        let text: String
+    }
+
+    /// Those that are more than a look, and within the limits of a proof. **Order**: oldest first.
+    package var openSessions: [OpenSession] {
+        numbers.compactMap { number in
+            guard let summary = summary(of: number), !summary.isFinished, !summary.isLook,
+                summary.hasExcess != true, let bytes = try? folder.read("\(number).session"),
+                let recording = Self.parts(ofSession: bytes).dropFirst(2).first,
+                case let text = String(decoding: recording, as: UTF8.self),
+                let seed = RecordingText.seed(of: text), let seal = Seal(in: text)
+            else { return nil }
+            return OpenSession(attempt: number, seed: seed, seal: seal, text: text)
+        }
+    }
+
+    /// The summary, the mirror's memory and the recording.
+    private static func parts(ofSession bytes: [UInt8]) -> [ArraySlice<UInt8>] {
+        bytes.split(separator: 10, maxSplits: 2, omittingEmptySubsequences: false)
     }
 
     /// Saves the attempt with this `number`, or as a new one; returns its number. `text` is its recording.

@@ -133,25 +133,16 @@ extension Attempts {
     }
 
     private func openSessions(at lab: Lab, seed: UInt64) -> [Candidate] {
-        numbers.compactMap { number in
-            guard let summary = summary(of: number), !summary.isFinished, !summary.isLook,
-                summary.hasExcess != true, let text = recordingText(of: number),
-                RecordingText.seed(of: text) == seed, let seal = Seal(in: text)
-            else { return nil }
+        openSessions.filter { $0.seed == seed }.map { session in
+            let seal = session.seal
             let claimed = seal.points(in: lab)
             let isOfEditedLab =
                 seal.release == Session.Defaults.release && seal.version != lab.version
             return Candidate(
-                attempt: number, claimed: claimed, steps: summary.steps,
+                attempt: session.attempt, claimed: claimed, steps: seal.receipts.count,
                 mostPoints: isOfEditedLab ? lab.points : claimed,
-                rank: (claimed, summary.steps, 1, number), text: { text })
+                rank: (claimed, seal.receipts.count, 1, session.attempt), text: { session.text })
         }
-    }
-
-    /// The seeds of the unfinished attempts that are more than a look. **Order**: the newest first.
-    package var seedsOfOpenSessions: [UInt64] {
-        numbers.reversed().filter { summary(of: $0).map { !$0.isFinished && !$0.isLook } == true }
-            .compactMap { recordingText(of: $0).flatMap(RecordingText.seed) }
     }
 
     private func seed(of proof: Proof) -> UInt64? {
