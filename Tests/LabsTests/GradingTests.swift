@@ -140,14 +140,15 @@ struct SubmissionTests {
     }
 
     @Test(
-        "a file's name may have punctuation where the learner has typed a space",
+        "a file's name fits the seed of its words with spaces, and that of one word",
         arguments: ["josé-lee", "José_Lee", "josé.lee"])
     func punctuation(name: String) {
         let word = LearnerSeed(secret: "spring")
         let seeds = word.seeds(of: Submission(learner: name, path: name))
         #expect(seeds.contains(word.seed(of: "José Lee")))
         #expect(seeds.contains(word.seed(of: "Jose Lee")))
-        #expect(!seeds.contains(word.seed(of: "José")))
+        #expect(seeds.contains(word.seed(of: "José")))
+        #expect(!seeds.contains(word.seed(of: "José Kim")))
     }
 }
 
