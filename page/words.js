@@ -248,7 +248,8 @@ const CHINESE = {
   "The exam is over.": "考试已结束。",
   "Exam, task {0} of {1}": "考试，第 {0}/{1} 题",
   Drill: "排障练习",
-  "The time is up. You can give more until {0}; then the reports come.": "时间已到。{0} 之前你还可以延时；之后会显示报告。",
+  "The time is up. You can give more until {0}; then the reports come.":
+    "时间已到。{0} 之前你还可以延时；之后会显示报告。",
   "More time": "延时",
   "How many more minutes does {0} get?": "给 {0} 延长多少分钟？",
   "exam: {0} min more": "考试：延长 {0} 分钟",

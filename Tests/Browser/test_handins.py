@@ -36,6 +36,12 @@ def in_lab_0(room):
     return ann
 
 
+def wait_until_saved(learner):
+    """A session sends a proof before it saves it, and reads the next line after both."""
+    learner.send("keys", "echo saved$((6*7))\r")
+    learner.output("saved42")
+
+
 def gradebook(room):
     teacher = teacher_of(room)
     teacher.send("gradebook")
@@ -52,7 +58,7 @@ class HandInTests(unittest.TestCase):
             teacher.sees("#closed", "closed: lab 0")
             ann.send("keys", FIRST_STEP + "\r")
             self.assertIn("not handed in", value(ann, "notice"))
-            ann.run("true")
+            wait_until_saved(ann)
             room.restart()
             self.assertEqual(gradebook(room), "")
 
@@ -77,7 +83,7 @@ class HandInTests(unittest.TestCase):
             ann.send("keys", FIRST_STEP + "\r")
             self.assertIn("not handed in yet", value(ann, "notice"))
             self.assertIn("Ann for lab 0", value(teacher, "notice"))
-            ann.run("true")
+            wait_until_saved(ann)
             room.process.kill()
             obstacle.unlink()
             room.restart()
