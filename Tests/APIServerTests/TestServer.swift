@@ -19,6 +19,7 @@ struct TestServer: Sendable {
     init(
         seed: UInt64 = 1, kubelets: any KubeletConnection = NoKubelets(),
         plugins: [String] = ["NodeRestriction"], webhooks: any WebhookTransport = NoWebhooks(),
+        extendsTokenExpiration: Bool = true,
         store: (EtcdProcess) -> any KeyValueStore = { $0 }
     ) throws {
         simulation = Simulation(seed: seed)
@@ -31,6 +32,7 @@ struct TestServer: Sendable {
         var configuration = APIServerProcess.Configuration(
             clientAuthority: authority.certificate, tokenKey: key)
         configuration.enableAdmissionPlugins = plugins
+        configuration.extendsTokenExpiration = extendsTokenExpiration
         server = APIServerProcess(
             simulation: simulation, store: store(etcd), configuration: configuration,
             kubelets: kubelets, webhooks: webhooks)

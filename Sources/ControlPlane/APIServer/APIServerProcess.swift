@@ -74,7 +74,8 @@ package final class APIServerProcess: APITransport {
         index.follow()
         let issuer = TokenIssuer(
             simulation: simulation, key: configuration.tokenKey, issuer: configuration.issuer,
-            publicKeys: configuration.tokenPublicKeys)
+            publicKeys: configuration.tokenPublicKeys,
+            extendsExpiration: configuration.extendsTokenExpiration)
         let tokens = TokenAuthenticator(simulation, registry: registry, issuer: issuer)
         authenticator = Authenticator(configuration, registry: registry, tokens: tokens)
         let authorizer = AuthorizerUnion(

@@ -16,6 +16,8 @@ extension APIServerProcess {
         package var tokenPublicKeys: [[UInt8]]
         /// The `iss` of tokens.
         package var issuer = "https://kubernetes.default.svc.cluster.local"
+        /// Whether the token that admission mounts into pods is valid for a year instead of an hour.
+        package var extendsTokenExpiration = true
         package var serviceCIDR = "10.96.0.0/12"
         package var nodePorts = 30_000...32_767
         package var advertiseAddress = "192.168.2.204"

@@ -51,4 +51,8 @@ enum APIServerDefaults {
     static let tokenExpirationMin = 600
     static let tokenExpirationMax = 1 << 32
     static let tokenExpirationDefault = 3600
+    /// **Unit**: seconds; a year. Source: pkg/serviceaccount ExpirationExtensionSeconds.
+    static let tokenExpirationExtended = 365 * 24 * 3600
+    /// How long a token outlives the `deletionTimestamp` of its objects. Source: jwt.DefaultLeeway.
+    static let tokenDeletionLeeway = Duration.seconds(60)
 }

@@ -45,7 +45,8 @@ enum Embedded {
 --etcd-certfile --etcd-keyfile --etcd-servers:list --event-ttl:duration
 --kubelet-client-certificate --kubelet-client-key --proxy-client-cert-file
 --proxy-client-key-file --requestheader-client-ca-file --runtime-config:map
---secure-port:int --service-account-issuer:list --service-account-key-file:list
+--secure-port:int --service-account-extend-token-expiration:bool
+--service-account-issuer:list --service-account-key-file:list
 --service-account-signing-key-file --service-cluster-ip-range
 --service-node-port-range:ports --tls-cert-file --tls-private-key-file --token-auth-file
 --v:int --version:bool --help:bool
@@ -101,7 +102,7 @@ enum Embedded {
 --requestheader-group-headers:list=X-Remote-Group --requestheader-uid-headers:list
 --requestheader-username-headers:list=X-Remote-User
 --runtime-config-emulation-forward-compatible:bool
---service-account-extend-token-expiration:bool --service-account-jwks-uri
+--service-account-jwks-uri
 --service-account-lookup:bool=true --service-account-max-token-expiration:duration
 --service-account-signing-endpoint --show-hidden-metrics-for-version
 --shutdown-delay-duration:duration --shutdown-send-retry-after:bool

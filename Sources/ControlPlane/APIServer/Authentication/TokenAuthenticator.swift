@@ -5,7 +5,8 @@ import Simulation
 ///
 /// A token is good as long as its signature and time are, its audience is the API server, and what
 /// it is bound to still exists with the same uid: the service account always, its pod, secret or
-/// node if it names one.
+/// node if it names one. An object that is being deleted counts until a minute after its
+/// `deletionTimestamp`.
 ///
 /// Upstream: kubernetes pkg/serviceaccount/claims.go.
 final class TokenAuthenticator: Sendable {
@@ -63,7 +64,9 @@ final class TokenAuthenticator: Sendable {
 
     private func legacyUser(of claims: Value) async -> UserInfo? {
         guard let named = LegacyTokens.Claims(claims),
-            await exists("serviceaccounts", named.namespace, named.account, uid: named.accountUID),
+            await exists(
+                "serviceaccounts", named.namespace, named.account, uid: named.accountUID,
+                leeway: .zero),
             // Tokens with equal claims are equal: they contain nothing random.
             await LegacyTokens(registry: registry).isKept(
                 named, isSame: { self.claims(of: $0) == claims })
@@ -71,18 +74,23 @@ final class TokenAuthenticator: Sendable {
         return Self.user(named.namespace, named.account, uid: named.accountUID)
     }
 
-    /// Asks the cache first and etcd only before refusing.
+    /// Whether the object is there, and its `deletionTimestamp` is at most `leeway` ago.
+    ///
+    /// Asks the cache first, and etcd only if the cache lacks the object.
     private func exists(
-        _ resource: String, _ namespace: String, _ name: String, uid: String
+        _ resource: String, _ namespace: String, _ name: String, uid: String,
+        leeway: Duration = APIServerDefaults.tokenDeletionLeeway
     ) async -> Bool {
         let resource = GroupVersionResource(group: "", version: "v1", resource: resource)
-        if registry.cached(resource, namespace: namespace, name: name)["metadata"]["uid"].string
-            == uid
-        {
-            return true
+        var metadata = registry.cached(resource, namespace: namespace, name: name)["metadata"]
+        if metadata["uid"].string != uid {
+            let newest = try? await registry.newest(resource, namespace: namespace, name: name)
+            metadata = newest.flatMap { $0 }["metadata"]
         }
-        let newest = try? await registry.newest(resource, namespace: namespace, name: name)
-        return newest.flatMap { $0 }["metadata"]["uid"].string == uid
+        guard metadata["uid"].string == uid else { return false }
+        guard let text = metadata["deletionTimestamp"].string, let time = CivilTime(rfc3339: text)
+        else { return true }
+        return simulation.now <= time.instant.advanced(by: leeway)
     }
 
     private static func user(_ claims: Value) -> UserInfo {

@@ -1,4 +1,5 @@
 import API
+import Kinds
 import PKI
 import Simulation
 
@@ -15,10 +16,18 @@ struct TokenIssuer: Sendable {
 
     /// Those whose signatures count.
     private let publicKeys: [[UInt8]]
+    /// `--service-account-extend-token-expiration`.
+    private let extendsExpiration: Bool
 
-    init(simulation: Simulation, key: SignedTokenKey, issuer: String, publicKeys: [[UInt8]]) {
+    init(
+        simulation: Simulation, key: SignedTokenKey, issuer: String, publicKeys: [[UInt8]],
+        extendsExpiration: Bool
+    ) {
+        self.simulation = simulation
+        self.key = key
+        self.issuer = issuer
         self.publicKeys = publicKeys
-        (self.simulation, self.key, self.issuer) = (simulation, key, issuer)
+        self.extendsExpiration = extendsExpiration
         known = Confined(simulation, [:])
     }
 
@@ -37,7 +46,12 @@ struct TokenIssuer: Sendable {
         var node: (name: String, uid: String)?
     }
 
-    /// A token and the instant of its end.
+    /// A token, and the end of `lifetime`, before which its holder should ask for the next one.
+    ///
+    /// The token that admission mounts into pods stays valid for a year, for the sake of programs
+    /// that read it only once. Its claim `warnafter` has the end of `lifetime`.
+    ///
+    /// Upstream: kubernetes pkg/registry/core/serviceaccount/storage/token.go.
     ///
     /// **Unit**: `lifetime` in seconds.
     func issue(
@@ -51,9 +65,15 @@ struct TokenIssuer: Sendable {
         if let secret = subject.secret { bound["secret"] = Self.reference(secret) }
         bound["serviceaccount"] = Self.reference(
             (subject.serviceAccount, subject.serviceAccountUID))
+        let isExtended =
+            extendsExpiration && subject.pod != nil
+            && lifetime == TokenProjection.expirationSeconds
+            && audiences.allSatisfy { $0 == issuer }
+        if isExtended { bound["warnafter"] = .int(end) }
+        let expiry = isExtended ? now + Int64(APIServerDefaults.tokenExpirationExtended) : end
         let account = "system:serviceaccount:\(subject.namespace):\(subject.serviceAccount)"
         let claims: Value = [
-            "aud": .array(audiences.map(Value.string)), "exp": .int(end), "iat": .int(now),
+            "aud": .array(audiences.map(Value.string)), "exp": .int(expiry), "iat": .int(now),
             "iss": .string(issuer), "jti": .string(simulation.random("tokens").uuid()),
             "kubernetes.io": bound, "nbf": .int(now), "sub": .string(account),
         ]

@@ -56,6 +56,8 @@ extension APIServerComponent {
         var configuration = Configuration(
             clientAuthority: nil, tokenKey: try SignedTokenKey(pem: text))
         configuration.issuer = issuer
+        configuration.extendsTokenExpiration =
+            settings.bool("--service-account-extend-token-expiration") ?? true
         guard let paths = settings.list("--service-account-key-file") else {
             throw ClusterError(
                 "either `--service-account-key-file` or `--service-account-signing-endpoint` must be set"
