@@ -53,9 +53,8 @@ enum KubectlTop {
         var totals = Dictionary(
             nodes.map { (name($0), Row(names: [], amounts: [$0["status"][basis]])) }
         ) { $1 }
-        let rows = try sorted(
-            metrics.map { Row(names: [name($0)], amounts: [$0["usage"]]) }, invocation
-        ).map { row in
+        let usage = metrics.map { Row(names: [name($0)], amounts: [$0["usage"]]) }
+        let rows = usage.sorted(by: try order(invocation)).map { row in
             let total = totals.removeValue(forKey: row.names[0])
             func share(_ part: KeyPath<Row, Int>) -> String {
                 "\(row[keyPath: part].multipliedOrClamped(by: 100) / max(1, total?[keyPath: part] ?? 0))%"
@@ -83,16 +82,19 @@ enum KubectlTop {
             return try await invocation.printError(
                 "No resources found\(across ? "" : " in \(namespace) namespace.")\n")
         }
-        let rows = metrics.flatMap { pod in
+        let order = try order(invocation)
+        let pods = metrics.map { pod in
             let names = (across ? [pod["metadata"]["namespace"].string ?? ""] : []) + [name(pod)]
-            let containers = pod["containers"].array ?? []
-            return byContainer
-                ? containers.map {
-                    Row(names: names + [$0["name"].string ?? ""], amounts: [$0["usage"]])
-                } : [Row(names: names, amounts: containers.map { $0["usage"] })]
+            let containers = (pod["containers"].array ?? []).map {
+                Row(names: names + [$0["name"].string ?? ""], amounts: [$0["usage"]])
+            }
+            let total = Row(names: names, amounts: containers.flatMap(\.amounts))
+            return (total: total, containers: containers)
         }
+        let rows = pods.sorted { order($0.total, $1.total) }
+            .flatMap { byContainer ? $0.containers.sorted(by: order) : [$0.total] }
         let head = (across ? ["NAMESPACE"] : []) + (byContainer ? ["POD", "NAME"] : ["NAME"])
-        var cells = try sorted(rows, invocation).map(\.cells)
+        var cells = rows.map(\.cells)
         if invocation.flags.bool("sum") {
             let sum = Row(names: head.map { _ in "" }, amounts: rows.flatMap(\.amounts))
             cells += [sum.names + ["________", "________"], sum.cells]
@@ -130,13 +132,12 @@ enum KubectlTop {
         return try await client.value("GET", path, query: query)["items"].array ?? []
     }
 
-    private static func sorted(_ rows: [Row], _ invocation: Invocation) throws(KubectlError)
-        -> [Row]
-    {
+    /// Whether one row comes before another: by `--sort-by`, or else by name.
+    private static func order(_ invocation: Invocation) throws(KubectlError) -> (Row, Row) -> Bool {
         switch invocation.flags.string("sort-by") {
-        case nil: rows
-        case "cpu": rows.sorted { $0.cpu > $1.cpu }
-        case "memory": rows.sorted { $0.memory > $1.memory }
+        case nil: return { $0.names.lexicographicallyPrecedes($1.names) }
+        case "cpu": return { $0.cpu > $1.cpu }
+        case "memory": return { $0.memory > $1.memory }
         default: throw .message("--sort-by accepts only cpu or memory")
         }
     }
