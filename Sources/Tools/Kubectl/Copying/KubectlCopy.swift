@@ -50,7 +50,9 @@ enum KubectlCopy {
         let container = try await CopyContainer(destination, pod, invocation)
         var target = FilePath.clean(destination.file)
         if await container.isDirectory(target) {
-            target = FilePath.join(target, FilePath.last(FilePath.clean(source)))
+            // The last name of `d/.` is `.`, so the contents of `d` go into the target itself.
+            let path = invocation.environment.isOfRelease3 ? FilePath.clean(source) : source
+            target = FilePath.join(target, FilePath.last(path))
         }
         let archive = try LocalArchive(invocation.environment)
             .read(FilePath.clean(source), as: FilePath.last(target))

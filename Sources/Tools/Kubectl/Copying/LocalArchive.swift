@@ -105,7 +105,7 @@ enum FilePath {
 
     static func join(_ folder: String, _ name: String) -> String { clean(folder + "/" + name) }
 
-    /// The last name of a clean path.
+    /// The last name of a path.
     static func last(_ path: String) -> String {
         path.split(separator: "/").last.map(String.init) ?? path
     }
