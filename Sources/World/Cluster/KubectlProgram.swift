@@ -113,7 +113,8 @@ private struct KubectlDialer {
             TypedWork.noteVerified()
         }
         guard let token = config.token, !token.isEmpty else { return transport }
-        return BearerTransport(base: transport, token: token)
+        return BearerTransport(
+            base: transport, config: config, files: MachineFiles(files: process.files))
     }
 
 }
@@ -130,11 +131,12 @@ private struct Unreachable: APITransport {
 /// Adds a bearer token to each request.
 private struct BearerTransport: APITransport {
     let base: ComponentTransport
-    let token: String
+    let config: KubectlConfig
+    let files: MachineFiles
 
     func send(_ request: APIRequest) async throws(TransportError) -> APIResponse {
         var request = request
-        request.headers["Authorization"] = "Bearer \(token)"
+        request.headers["Authorization"] = config.currentToken(in: files).map { "Bearer " + $0 }
         return try await base.send(request)
     }
 }

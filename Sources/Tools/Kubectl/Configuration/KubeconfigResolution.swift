@@ -93,6 +93,7 @@ struct KubeconfigResolution {
             do { config.token = Formats.text(try environment.files.read(absolute)).trimmed } catch {
                 throw .message("open \(absolute): \(error)")
             }
+            config.tokenFile = absolute
         }
         config.impersonation = Impersonation(
             user: user["as"].string, uid: user["as-uid"].string,
@@ -183,7 +184,10 @@ struct KubeconfigResolution {
         if let server = flags.string("server") {
             config.server = server.contains("://") ? server : "http://" + server
         }
-        if let token = flags.string("token") { config.token = token }
+        if let token = flags.string("token") {
+            config.token = token
+            config.tokenFile = nil
+        }
         let (user, password) = (flags.string("username"), flags.string("password"))
         if user != nil || password != nil {
             config.basicAuthentication = "\(user ?? ""):\(password ?? "")"
@@ -245,6 +249,7 @@ struct KubeconfigResolution {
         else { return nil }
         var config = KubectlConfig(server: "https://\(host):\(port)")
         config.token = Formats.text(token).trimmed
+        config.tokenFile = Self.serviceAccount + "/token"
         config.certificateAuthority = try? files.read(Self.serviceAccount + "/ca.crt")
         if let namespace = try? files.read(Self.serviceAccount + "/namespace") {
             config.namespace = Formats.text(namespace).trimmed

@@ -1,3 +1,5 @@
+import Encoding
+
 /// The identity that requests impersonate.
 package struct Impersonation: Hashable, Sendable {
     package var user: String?
@@ -20,6 +22,8 @@ package struct KubectlConfig: Hashable, Sendable {
     /// PEM.
     package var clientKey: [UInt8]?
     package var token: String?
+    /// The absolute path of the file that `token` was read from.
+    package var tokenFile: String?
     /// `user:password`; the servers of today take it for nobody.
     package var basicAuthentication: String?
     package var impersonation = Impersonation()
@@ -41,6 +45,16 @@ package struct KubectlConfig: Hashable, Sendable {
         self.clientKey = clientKey
         self.token = token
         self.namespace = namespace
+    }
+
+    /// The token for the next request. A token file is read again, because the kubelet replaces it.
+    ///
+    /// Upstream: client-go transport/token_source.go.
+    ///
+    /// Differs: kubectl reads a token file before each request; client-go reads it once a minute.
+    package func currentToken(in files: any KubectlFiles) -> String? {
+        guard let tokenFile, let bytes = try? files.read(tokenFile) else { return token }
+        return Formats.text(bytes).trimmed
     }
 
     /// `192.168.2.204:6443`, as errors name the server.

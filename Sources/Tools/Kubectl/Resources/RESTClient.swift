@@ -106,7 +106,8 @@ struct RESTClient: Sendable {
 
     /// Adds who this is, where a certificate does not say it.
     func authorize(_ headers: inout HTTPHeaders) {
-        if headers["Authorization"] == nil, let token = config.token, !token.isEmpty {
+        let token = config.currentToken(in: invocation.environment.files)
+        if headers["Authorization"] == nil, let token, !token.isEmpty {
             headers["Authorization"] = "Bearer \(token)"
         }
         if headers["Authorization"] == nil, let basic = config.basicAuthentication {

@@ -97,6 +97,7 @@ struct ControllerManagerComponent: Component {
         var nameless = config
         nameless?.clientCertificate = nil
         nameless?.token = nil
+        nameless?.tokenFile = nil
         let usesAccounts = settings.bool("--use-service-account-credentials") == true
         let base = usesAccounts ? try nameless.map(start.client)?.transport : nil
         return ControllerManagerProcess(
