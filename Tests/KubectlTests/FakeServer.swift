@@ -132,6 +132,7 @@ final class FakeServer: APITransport {
         [
             "resource": .string(plural), "singularResource": .string(singular),
             "responseKind": ["kind": .string(kind)], "scope": .string(scope),
+            "subresources": kind == "Deployment" ? [["subresource": "scale"]] : [],
             "shortNames": .array(short.map(Value.string)), "verbs": ["get", "list", "create"],
         ]
     }

@@ -171,6 +171,29 @@ struct CopyTests {
         #expect(prompt.type("kubectl exec web -- readlink /tmp/dd/l") == "x")
     }
 
+    @Test("a source that ends in /. stands for its contents, in both directions")
+    func contents() throws {
+        let prompt = try Self.prompt()
+        prompt.type("rm d/l")
+        // The source, what follows the name of an existing folder, and where `x` then is in that folder.
+        let copies = [
+            ("d/.", "", "x"), ("d/./", "/", "x"), ("d/.", "/.", "x"), ("d/.", "/new", "new/x"),
+            ("d/", "", "d/x"), ("d", "/.", "d/x"), ("./d", "/", "d/x"), ("d/", "/new/", "new/x"),
+        ]
+        for (index, (source, suffix, place)) in copies.enumerated() {
+            prompt.type("kubectl exec web -- mkdir /tmp/\(index)")
+            #expect(prompt.type("kubectl cp \(source) web:/tmp/\(index)\(suffix)") == "")
+            #expect(
+                prompt.type("kubectl exec web -- find /tmp/\(index) -name x")
+                    == "/tmp/\(index)/\(place)", "\(source) \(suffix)")
+        }
+        // Out of a container, a folder always stands for its contents.
+        for (index, suffix) in ["", "/", "/.", "/./"].enumerated() {
+            prompt.type("mkdir out\(index); kubectl cp web:tmp/0\(suffix) out\(index)/")
+            #expect(prompt.type("find out\(index) -name x") == "out\(index)/x", "\(suffix)")
+        }
+    }
+
     @Test("files and folders come out, links left behind")
     func download() throws {
         let prompt = try Self.prompt()
@@ -500,5 +523,57 @@ struct LookTests {
         #expect(before.hasPrefix("[1] "))
         let number = try #require(Int(before.dropFirst(4)))
         #expect(prompt.type("sleep 98 &") == "[2] \(number + 1)")
+    }
+}
+
+@Suite("kubectl's generators", .contained)
+struct DryRunTests {
+    /// `Scripts/record-dry-runs.py` has typed the same lines into the real kubectl.
+    @Test("each dry run prints what the real kubectl prints")
+    func recorded() throws {
+        let prompt = try Prompt()
+        let exchanges = try Recordings.exchanges(in: "80-dry-runs.txt")
+        #expect(exchanges.count > 300)
+        for exchange in exchanges {
+            let wanted = exchange.output.replacing("[stderr]\n", with: "")
+            let printed = prompt.type("{ \(exchange.command); } 2> errors; cat errors")
+            #expect(
+                printed.split(separator: "\n") == wanted.split(separator: "\n"),
+                "\(exchange.command)")
+        }
+    }
+}
+
+@Suite("kubectl in a pod", .contained)
+struct InClusterTests {
+    /// A pod whose token is valid for ten minutes, and is replaced after eight.
+    private static let pod = """
+        kubectl create -f - <<EOF
+        apiVersion: v1
+        kind: Pod
+        metadata: {name: client}
+        spec:
+          containers:
+          - name: proxy
+            image: luksa/kubectl-proxy:1.6.2
+            command: [/kubectl, proxy]
+            volumeMounts: [{name: account, mountPath: /var/run/secrets/kubernetes.io/serviceaccount}]
+          - {name: main, image: curlimages/curl, command: [sleep, "9999"]}
+          volumes:
+          - name: account
+            projected:
+              sources:
+              - serviceAccountToken: {path: token, expirationSeconds: 600}
+              - configMap: {name: kube-root-ca.crt}
+        EOF
+        """
+
+    @Test("kubectl proxy sends the token that the kubelet has renewed")
+    func renewedToken() throws {
+        let prompt = try Prompt()
+        prompt.type(Self.pod)
+        prompt.type("sleep 900")
+        let curl = "curl -s -o /dev/null -w '%{http_code}' localhost:8001/api"
+        #expect(prompt.type("kubectl exec client -c main -- " + curl) == "200")
     }
 }

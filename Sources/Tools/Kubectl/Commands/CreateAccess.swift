@@ -105,7 +105,7 @@ enum CreateAccess {
         _ invocation: Invocation, isCluster: Bool
     ) async throws(KubectlError) -> [Value] {
         let flags = invocation.flags
-        let verbs = CreateGenerators.strings(unique(flags.list("verb")))
+        let verbs = CreateGenerators.strings(unique(orWildcard: flags.list("verb")))
         guard !flags.list("verb").isEmpty else {
             throw .message("at least one verb must be specified")
         }
@@ -114,7 +114,7 @@ enum CreateAccess {
             throw .message("at least one resource must be specified")
         }
         var groups: [(group: String, resources: [String])] = []
-        for word in unique(flags.list("resource")) {
+        for word in unique(orWildcard: flags.list("resource")) {
             let (group, resource) = try await resolve(word, invocation)
             if let index = groups.firstIndex(where: { $0.group == group }) {
                 groups[index].resources.append(resource)
@@ -123,6 +123,7 @@ enum CreateAccess {
             }
         }
         let names = unique(flags.list("resource-name"))
+        if !invocation.environment.isOfRelease3 { groups.sort { $0.group < $1.group } }
         var rules: [Value] = groups.map { entry in
             var rule: Value = ["apiGroups": [.string(entry.group)]]
             if !names.isEmpty { rule["resourceNames"] = CreateGenerators.strings(names) }
@@ -136,17 +137,27 @@ enum CreateAccess {
         return rules
     }
 
-    /// The group and the plural of `pods/log`, `deployments.apps`, `*`.
+    /// The group and the plural of `pods/log`, `deployments.apps`, `*.apps`.
+    ///
+    /// `*` alone means the resources of the core group; those of all groups are `*.*`.
     private static func resolve(
         _ word: String, _ invocation: Invocation
     ) async throws(KubectlError) -> (String, String) {
-        if word == "*" { return ("*", "*") }
+        if word == "*", invocation.environment.isOfRelease3 { return ("*", "*") }
         let parts = word.split(separator: "/", maxSplits: 1).map(String.init)
+        let subresource = parts.count > 1 ? "/\(parts[1])" : ""
+        if let name = parts.first, name == "*" || name.hasPrefix("*.") {
+            return (String(name.dropFirst(2)), "*" + subresource)
+        }
         guard let mapping = try await invocation.mapper().find(parts.first ?? "") else {
             throw .bare("the server doesn't have a resource type \"\(parts.first ?? word)\"")
         }
-        let subresource = parts.count > 1 ? "/\(parts[1])" : ""
         return (mapping.resource.group, mapping.resource.resource + subresource)
+    }
+
+    /// `*` alone if it is among `texts`, since it includes the others.
+    private static func unique(orWildcard texts: [String]) -> [String] {
+        texts.contains("*") ? ["*"] : unique(texts)
     }
 
     private static func unique(_ texts: [String]) -> [String] {

@@ -49,11 +49,8 @@ enum CreateGenerators {
     private static func send(
         _ made: Value, _ mapping: ResourceMapping, _ failure: String?, _ invocation: Invocation
     ) async throws(KubectlError) {
-        var object = made
-        if mapping.isNamespaced, invocation.flags.string("namespace") != nil {
-            object["metadata"]["namespace"] = .string(try invocation.namespace())
-        }
-        if invocation.flags.bool("save-config") { object = LastApplied.added(to: object) }
+        var object = mapping.isNamespaced ? invocation.withNamespaceOfFlag(made) : made
+        object = invocation.withSavedConfiguration(object, of: mapping)
         if try invocation.dryRun() != .client {
             do {
                 object = try await invocation.client().value(
@@ -74,6 +71,11 @@ enum CreateGenerators {
             "apiVersion": .string(apiVersion), "kind": .string(kind),
             "metadata": ["name": .string(name)],
         ]
+    }
+
+    /// An entry of a container's `env`. Go's encoder leaves an empty value out.
+    static func variable(_ name: String, _ value: String) -> Value {
+        value.isEmpty ? ["name": .string(name)] : ["name": .string(name), "value": .string(value)]
     }
 
     static func strings(_ texts: [String]) -> Value { .array(texts.map(Value.string)) }

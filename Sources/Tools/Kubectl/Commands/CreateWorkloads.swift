@@ -1,4 +1,5 @@
 import API
+import Simulation
 
 /// `create deployment`, `job` and `cronjob`.
 enum CreateWorkloads {
@@ -25,11 +26,14 @@ enum CreateWorkloads {
     }
 
     /// A container's name from its image: `nginx` for `docker.io/library/nginx:1.27`.
-    private static func name(of image: String) -> String {
+    ///
+    /// If `_` or `.` must be replaced, the name gets a random suffix, so that it stays unique.
+    private static func name(of image: String, _ invocation: Invocation) -> String {
         let last = image.split(separator: "/").last.map(String.init) ?? image
-        let base = last.prefix { $0 != ":" && $0 != "@" }
-        return String(
-            base.lowercased().map { $0.isASCII && ($0.isLetter || $0.isNumber) ? $0 : "-" })
+        let base = last.prefix { $0 != ":" && $0 != "@" }.lowercased()
+        let name = String(base.map { $0 == "_" || $0 == "." ? "-" : $0 })
+        guard name != base, !invocation.environment.isOfRelease3 else { return name }
+        return name + "-" + invocation.simulation.random("container names").nameSuffix()
     }
 
     @Sendable private static func deployment(
@@ -43,7 +47,8 @@ enum CreateWorkloads {
         }
         let containers = images.map { image -> Value in
             var container: Value = [
-                "name": .string(Self.name(of: image)), "image": .string(image), "resources": [:],
+                "name": .string(Self.name(of: image, invocation)), "image": .string(image),
+                "resources": [:],
             ]
             if !words.isEmpty { container["command"] = CreateGenerators.strings(words) }
             if let port = flags.int("port"), image == images[0] {
@@ -103,6 +108,7 @@ enum CreateWorkloads {
             ]
         ]
         object["spec"] = template["spec"]
+        object["status"] = [:]
         return object
     }
 

@@ -35,28 +35,20 @@ enum KubectlRun {
                 "--dry-run=\(dryRun == .client ? "client" : "server") can't be used with attached containers options (--attach, --stdin, or --tty)"
             )
         }
-        let pods = try await invocation.mapper().resource(named: "pods")
-        var object = try pod(name, image, invocation)
-        object = invocation.recorded(try Overrides(invocation).applied(to: object))
-        if flags.bool("save-config") { object = LastApplied.added(to: object) }
-        let namespace = try invocation.namespace()
-        if invocation.globalFlags.isSet("namespace") {
-            object["metadata"]["namespace"] = .string(namespace)
-        }
-        if dryRun != .client {
-            object = try await invocation.client().value(
-                "POST", pods.path(namespace: namespace),
-                query: invocation.changeQuery(manager: "kubectl-run"), body: object)
-        }
-        if attaches {
-            let info = ResourceInfo(mapping: pods, namespace: namespace, name: name, object: object)
-            return try await attach(info, invocation)
+        if flags.bool("expose"), flags.string("port") ?? "" == "" {
+            throw invocation.usage("--port must be set when exposing a service")
         }
         var report = try Report(invocation)
-        try await report.done(pods, object, "created")
-        if flags.bool("expose") {
-            try await expose(name, labels: object["metadata"]["labels"], &report, invocation)
-        }
+        let pods = try await invocation.mapper().resource(named: "pods")
+        let generated = invocation.withNamespaceOfFlag(try pod(name, image, invocation))
+        let object = try await invocation.create(
+            generated: invocation.recorded(try Overrides(invocation).applied(to: generated)),
+            as: pods, manager: "kubectl-run")
+        if flags.bool("expose") { try await expose(generated, &report, invocation) }
+        guard attaches else { return try await report.done(pods, object, "created") }
+        let info = ResourceInfo(
+            mapping: pods, namespace: try invocation.namespace(), name: name, object: object)
+        try await attach(info, invocation)
     }
 
     // MARK: - The pod
@@ -107,10 +99,9 @@ enum KubectlRun {
             guard let equals = pair.firstIndex(of: "="), equals != pair.startIndex else {
                 throw .message("invalid env: \(pair)")
             }
-            env.append([
-                "name": .string(String(pair[..<equals])),
-                "value": .string(String(pair[pair.index(after: equals)...])),
-            ])
+            env.append(
+                CreateGenerators.variable(
+                    String(pair[..<equals]), String(pair[pair.index(after: equals)...])))
         }
         if !env.isEmpty { container["env"] = .array(env) }
         if let text = flags.string("port"), !text.isEmpty {
@@ -131,28 +122,25 @@ enum KubectlRun {
         return container
     }
 
+    /// Creates and reports the Service of `--expose`, for `pod` as it is before `--overrides`.
     private static func expose(
-        _ name: String, labels: Value?, _ report: inout Report, _ invocation: Invocation
+        _ pod: Value, _ report: inout Report, _ invocation: Invocation
     ) async throws(KubectlError) {
-        guard let port = invocation.flags.int("port") else {
-            throw .message("--port must be set when exposing a service")
-        }
-        let service: Value = [
-            "apiVersion": "v1", "kind": "Service", "metadata": ["name": .string(name)],
-            "spec": [
-                "ports": [
-                    ["port": .int(Int64(port)), "protocol": "TCP", "targetPort": .int(Int64(port))]
-                ],
-                "selector": labels ?? [:],
-            ],
+        let labels = pod["metadata"]["labels"] ?? [:]
+        let port = Value.int(Int64(invocation.flags.int("port") ?? 0))
+        var service = CreateGenerators.object("v1", "Service", pod["metadata"]["name"].string ?? "")
+        if invocation.flags.isSet("labels") { service["metadata"]["labels"] = labels }
+        service["spec"] = [
+            "ports": [["port": port, "protocol": "TCP", "targetPort": port]], "selector": labels,
         ]
+        service["status"] = ["loadBalancer": [:]]
         let services = try await invocation.mapper().resource(named: "services")
-        if try invocation.dryRun() != .client {
-            _ = try await invocation.client().value(
-                "POST", services.path(namespace: try invocation.namespace()),
-                query: try invocation.changeQuery(manager: "kubectl-run"), body: service)
-        }
+        service = try await invocation.create(
+            generated: invocation.withNamespaceOfFlag(service), as: services, manager: "kubectl-run"
+        )
         try await report.done(services, service, "created")
+        // Upstream prints this separator in addition to that of its printer.
+        if invocation.flags.string("output") == "yaml" { try await invocation.print("---\n") }
     }
 
     // MARK: - Attaching

@@ -108,16 +108,19 @@ enum KubectlSet {
             contentType: type == nil ? MediaType.mergePatch : MediaType.strategicMergePatch)
     }
 
-    /// Runs `edit` on each container that `wanted` names (`*`: all); throws if there is none.
+    /// Runs `edit` on each container and init container that `wanted` names; throws if there is none.
     private static func editContainers(
-        _ spec: inout Value, _ wanted: String, _ edit: (inout Value) -> Void
+        _ spec: inout Value, _ wanted: String, _ invocation: Invocation,
+        _ edit: (inout Value) -> Void
     ) throws(KubectlError) {
         var isFound = false
         for list in ["containers", "initContainers"] {
             guard var containers = spec[list].array else { continue }
-            if wanted == "*", list == "initContainers" { continue }
+            if wanted == "*", list == "initContainers", invocation.environment.isOfRelease3 {
+                continue
+            }
             for index in containers.indices
-            where wanted == "*" || containers[index]["name"].string == wanted {
+            where fits(containers[index]["name"].string ?? "", pattern: wanted) {
                 edit(&containers[index])
                 isFound = true
             }
@@ -126,12 +129,24 @@ enum KubectlSet {
         guard isFound else { throw .message("unable to find container named \"\(wanted)\"") }
     }
 
+    /// Whether `name` is `pattern`, in which `*` stands for any text.
+    private static func fits(_ name: String, pattern: String) -> Bool {
+        let parts = pattern.split(separator: "*", omittingEmptySubsequences: false)
+        guard parts.count > 1, name.hasPrefix(parts[0]) else { return name == pattern }
+        var rest = name.dropFirst(parts[0].count)
+        for part in parts.dropFirst().dropLast() where !part.isEmpty {
+            guard let found = rest.firstRange(of: part) else { return false }
+            rest = rest[found.upperBound...]
+        }
+        return rest.hasSuffix(parts[parts.count - 1])
+    }
+
     @Sendable private static func image(_ invocation: Invocation) async throws(KubectlError) {
         let (resources, pairs, _) = split(invocation.arguments)
         guard !pairs.isEmpty else { throw .message("at least one image update is required") }
         try await change(invocation, resources, "image updated") { (spec) throws(KubectlError) in
             for (name, image) in pairs {
-                try editContainers(&spec, name) { $0["image"] = .string(image) }
+                try editContainers(&spec, name, invocation) { $0["image"] = .string(image) }
             }
         }
     }
@@ -145,9 +160,7 @@ enum KubectlSet {
             let input = String(decoding: try await invocation.readInput(), as: UTF8.self)
             words += input.parts(between: "\n").filter { !$0.hasPrefix("#") }
         }
-        let set: [Value] = (given + split(words).pairs).map { name, value in
-            ["name": .string(name), "value": .string(value)]
-        }
+        let set = (given + split(words).pairs).map { CreateGenerators.variable($0.0, $0.1) }
         let wanted = set + (try await ReferencedVariables.wanted(invocation))
         guard !wanted.isEmpty || !removed.isEmpty || flags.isSet("from") else {
             throw .message("at least one environment variable must be provided")
@@ -155,7 +168,7 @@ enum KubectlSet {
         try await change(invocation, resources.filter { $0 != "-" }, "env updated") {
             (spec) throws(KubectlError) in
             try refuseOverwriting(spec, wanted.compactMap { $0["name"].string }, flags)
-            try editContainers(&spec, flags.string("containers") ?? "*") { container in
+            try editContainers(&spec, flags.string("containers") ?? "*", invocation) { container in
                 var variables = container["env"].array ?? []
                 var places = ItemPlaces(variables, key: "name")
                 for variable in wanted {
@@ -233,7 +246,7 @@ enum KubectlSet {
                 for (name, amount) in try Pairs.parse(
                     text.split(separator: ",").map(String.init), "resource"
                 ).sorted(by: { $0.key < $1.key }) {
-                    try editContainers(&spec, flags.string("containers") ?? "*") {
+                    try editContainers(&spec, flags.string("containers") ?? "*", invocation) {
                         $0["resources"][member][name] = .string(amount)
                     }
                 }

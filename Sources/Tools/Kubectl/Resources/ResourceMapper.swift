@@ -74,6 +74,7 @@ struct ResourceMapper: Equatable, Sendable {
         for groupVersion in found {
             groupVersions.append(groupVersion)
             let list = try await client.value("GET", ResourcePath.root(of: groupVersion))
+            let paths = (list["resources"].array ?? []).compactMap { $0["name"].string }
             for resource in list["resources"].array ?? [] {
                 guard let name = resource["name"].string, !name.contains("/") else { continue }
                 mappings.append(
@@ -86,7 +87,10 @@ struct ResourceMapper: Equatable, Sendable {
                         isNamespaced: resource["namespaced"].bool ?? false,
                         shortNames: Self.strings(resource["shortNames"]),
                         categories: Self.strings(resource["categories"]),
-                        verbs: Self.strings(resource["verbs"]), subresources: []))
+                        verbs: Self.strings(resource["verbs"]),
+                        subresources: paths.filter { $0.hasPrefix(name + "/") }.map {
+                            String($0.dropFirst(name.count + 1))
+                        }))
             }
         }
     }
