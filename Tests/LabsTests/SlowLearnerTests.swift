@@ -21,9 +21,11 @@ struct SlowLearnerTests {
     private final class Screen: Sendable { let text = Mutex("") }
 
     /// The screen and the proof of a session in which `lines`, or else the lab's solution, are typed
-    /// with pauses of `seconds` besides the time for typing.
+    /// with pauses of `seconds` besides the time for typing. Before the step at `breakIndex`, the
+    /// learner is away for two hours.
     private func session(
-        of lab: Lab, typing lines: [String]? = nil, pausing seconds: Int = 9
+        of lab: Lab, typing lines: [String]? = nil, pausing seconds: Int = 9,
+        breakBefore breakIndex: Int? = nil
     ) throws -> (screen: String, proof: String) {
         let screen = Screen()
         var recording = SessionRecording(seed: lab.seed, etcdMembers: lab.etcdMembers)
@@ -51,6 +53,13 @@ struct SlowLearnerTests {
             labSession.play(ConsoleCommand(terminal: "", input: [line]).asTyped(in: lab.steps[0]))
         }
         for (index, step) in lab.steps.enumerated() where lines == nil {
+            if index == breakIndex {
+                labSession.session.advance(until: { false }, limit: .hours(2))
+                pause(seconds: 1)
+                for line in Self.detours[lab.name + "/" + step.name]?.lines ?? [] {
+                    labSession.play(ConsoleCommand(terminal: "", input: [line]).asTyped(in: step))
+                }
+            }
             for command in Solution(lab).commands(of: step) {
                 pause(seconds: 3)
                 labSession.play(command)
@@ -80,6 +89,56 @@ struct SlowLearnerTests {
             let judgement = try #require(try ProofJudge(lab, workbench).judgeIfExact(text))
             #expect(judgement.finding == nil)
         }
+    }
+
+    /// The steps that a break changes: what `check` then says, and what the learner types.
+    private static let detours: [String: (advice: String, lines: [String])] = [
+        "11-deployment/steps": (
+            "kubectl rollout restart deployment web",
+            [
+                "check", "kubectl rollout restart deployment web",
+                "kubectl rollout status deploy/web",
+            ]
+        ),
+        "13-node-controller/who": (
+            "DisruptionTarget still", ["check", "kubectl get pods -o yaml"]
+        ),
+    ]
+
+    /// Chooses the step of each lab that follows the break. `BREAK_SEED=2` chooses other steps.
+    private static let breakSeed =
+        UInt64(ProcessInfo.processInfo.environment["BREAK_SEED"] ?? "") ?? 1
+
+    /// Plays the solution with a break, expects that its proof passes, and returns the screen.
+    @discardableResult
+    private func solve(_ lab: Lab, breakBefore index: Int) throws -> String {
+        let (screen, proof) = try session(of: lab, breakBefore: index)
+        let judge = ProofJudge(lab, LabWorkbench(library: nil, texts: Self.texts))
+        #expect(try judge.judge(proof).finding == nil, "break before \(lab.steps[index].name)")
+        return screen
+    }
+
+    @Test("the lab's solution passes after a break of two hours", arguments: RealLab.chosen)
+    func solutionAfterBreak(_ name: String) throws {
+        let lab = try RealLab.lab(name)
+        var random = SeededGenerator(seed: Self.breakSeed, stream: name)
+        // Before the first step, the learner has nothing that could expire.
+        let index = try #require(lab.steps.indices.dropFirst().randomElement(using: &random))
+        try solve(lab, breakBefore: index)
+    }
+
+    @Test(
+        "tokens outlast a break, and check names the way on if events have expired",
+        arguments: ["06-in-pod-api/put", "07-ambassador/call"] + detours.keys.sorted())
+    func stepAfterBreak(_ place: String) throws {
+        let names = place.split(separator: "/").map(String.init)
+        let lab = try RealLab.lab(names[0])
+        let index = try #require(lab.steps.firstIndex { $0.name == names[1] })
+        let screen = try solve(lab, breakBefore: index)
+        guard let advice = Self.detours[place]?.advice else { return }
+        let said = screen.split(separator: "\n").filter { $0.hasPrefix("##") }
+            .flatMap { $0.split(separator: " ").dropFirst() }
+        #expect(said.joined(separator: " ").contains(advice))
     }
 
     @Test("a changed line costs its own step, and none of those that need time")
