@@ -128,7 +128,8 @@ let controlPlane: [Target] =
     component(
         "Raft", in: "ControlPlane", tests: ["RaftSimulation"],
         testdata: ["testdata"])
-    + component("RaftSimulation", in: "ControlPlane", imports: ["Raft", "Simulation"], tests: nil)
+    + component(
+        "RaftSimulation", in: "ControlPlane", imports: ["Raft", "Simulation", heap], tests: nil)
     + component(
         "Etcd", in: "ControlPlane",
         imports: ["CSQLite", "Digests", "Encoding", "Raft", "Simulation", grdb],
