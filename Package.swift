@@ -20,7 +20,7 @@ func optimization(of name: String, in tier: String) -> [SwiftSetting] {
     let hot = ["Simulation", "Encoding", "API", "Machine"]
     if isQuick {
         // The flag overrides that build's `-Onone`. It compiles faster than `-O`, and runs as fast.
-        let isHot = (hot + ["APIServer", "Client", "Etcd", "PodNetwork"]).contains(name)
+        let isHot = (hot + ["APIServer", "Client", "Etcd", "PodNetwork", "Raft"]).contains(name)
         return isHot ? [.unsafeFlags(["-Xfrontend", "-Osize"])] : []
     }
     if (hot + ["Raft", "RaftSimulation"]).contains(name) {
