@@ -36,18 +36,31 @@ package final class Trail: Sendable {
 
     private let history: History
     private let kept: Confined<[Entry]>
+    private let added: Confined<Int>
 
     init(_ history: History, executor: SimulationExecutor) {
-        (self.history, kept) = (history, Confined(executor, []))
+        self.history = history
+        kept = Confined(executor, [])
+        added = Confined(executor, 0)
     }
 
     /// **Order**: oldest first.
     package var entries: [Entry] { kept.value }
+
+    /// How many entries there have ever been.
+    package var addedCount: Int { added.value }
+
+    /// All entries of the runs that have got an entry since `addedCount` was `count`. **Order**: oldest first.
+    package func entries(ofRunsSince count: Int) -> [Entry] {
+        let runs = Set(entries.suffix(addedCount - count).map(\.run))
+        return entries.filter { runs.contains($0.run) }
+    }
 
     func add(_ entry: (_ historyMark: Int) -> Entry) {
         if kept.value.count >= Defaults.trailEntries {
             kept.value.removeFirst(Defaults.trailEntries / 4)
         }
         kept.value.append(entry(history.nextID))
+        added.value += 1
     }
 }

@@ -23,7 +23,11 @@ package struct Exchange: Sendable {
 
     /// The exchanges in the trail. **Order**: by command, and then by their last events.
     package static func all(in simulation: Simulation) -> [Exchange] {
-        let entries = simulation.trail.entries
+        all(of: simulation.trail.entries)
+    }
+
+    /// The exchanges to which `entries` of the trail belong, in the same order.
+    package static func all(of entries: [Trail.Entry]) -> [Exchange] {
         func rank(_ places: [Int]) -> (Int, Int) {
             (entries[places[0]].command, places[places.count - 1])
         }

@@ -10,6 +10,8 @@ final class FailureMemory: Sendable {
         var last: (run: Int, conclusion: Conclusion)?
         /// The start of a program that has sent something last, at the previous look.
         var newestRun: Int?
+        /// How many entries of the trail have been examined.
+        var examined = 0
     }
     private let state: Confined<State>
 
@@ -20,9 +22,18 @@ final class FailureMemory: Sendable {
         let simulation = reader.cluster.simulation
         let newest = simulation.trail.entries.last?.run
         guard exchange(&state.value.newestRun, with: newest) != newest,
+            hasNews(in: simulation.trail),
             let failed = Exchange.lastFailed(in: simulation), failed.run != state.value.last?.run
         else { return }
         state.value.last = Examiner(reader).conclusion(about: failed).map { (failed.run, $0) }
+    }
+
+    /// Whether the entries since the last call can have changed which exchange has failed last.
+    private func hasNews(in trail: Trail) -> Bool {
+        let examined = exchange(&state.value.examined, with: trail.addedCount)
+        return Exchange.all(of: trail.entries(ofRunsSince: examined)).contains {
+            $0.failure != nil || $0.run == state.value.last?.run
+        }
     }
 
     /// Nil if the command of `exchange` has not ended yet.
