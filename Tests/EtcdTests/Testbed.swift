@@ -5,6 +5,8 @@ import Testing
 
 /// Members of a group on a network whose wires can be cut.
 final class Testbed: PeerTransport {
+    private static let latency = Duration.milliseconds(1)
+
     let simulation: Simulation
     private let members: Confined<[EtcdMember]>
     private let cuts: Confined<Set<[UInt64]>>
@@ -41,10 +43,23 @@ final class Testbed: PeerTransport {
 
     func send(_ message: PeerMessage) {
         simulation.spawn("wire") { [self] in
-            try? await simulation.sleep(for: .milliseconds(1))
+            try? await simulation.sleep(for: Self.latency)
             guard !cuts.value.contains([message.from, message.to]) else { return }
             all.first { $0.configuration.memberID == message.to }?.receive(message)
         }
+    }
+
+    func idleLink(from leader: UInt64, to follower: UInt64, term: UInt64) -> PeerLink? {
+        guard cuts.value.isDisjoint(with: [[leader, follower], [follower, leader]]) else {
+            return nil
+        }
+        let member = all.first { $0.configuration.memberID == follower }
+        return member.map { PeerLink(to: $0, latency: Self.latency) }
+    }
+
+    /// Lets no message of `one` reach `other`; the other way they still pass.
+    func cut(from one: EtcdMember, to other: EtcdMember) {
+        cuts.value.insert([one.configuration.memberID, other.configuration.memberID])
     }
 
     func part(_ some: [EtcdMember], from others: [EtcdMember]) {

@@ -55,6 +55,7 @@ package final class Simulation: Sendable {
         var lastSkippedHeartbeat: SimulatedInstant?
         var skipsIdleTurns = true
         var skippedTurns = 0
+        var skippedTicks = 0
         var examined = 0
         /// When the routines will have overwritten all that their skipped turns left stale.
         var freshFrom = SimulatedInstant(nanosecondsSinceEpoch: .min)
@@ -268,6 +269,7 @@ package final class Simulation: Sendable {
                     return SimulationStalled(at: now)
                 }
                 if nextTimer ?? .distantFuture > now, isGivenUp() { throw giveUp() }
+                skipTicks(before: end)
                 skipIdleTurns(before: end)
                 let next = nextTimer
                 if next == nil, state.value.outsideSources > 0 {
@@ -309,6 +311,7 @@ package final class Simulation: Sendable {
                     executor.awaitForeignJob()
                     continue
                 }
+                skipTicks(before: instant)
                 skipIdleTurns(before: instant)
                 let next = nextTimer
                 guard keepsPace(until: min(next ?? instant, instant)) else { continue }
@@ -345,7 +348,7 @@ package final class Simulation: Sendable {
         return false
     }
 
-    /// Whether the turns of a `Routine` may be skipped; tests compare both ways.
+    /// Whether the turns of a `Routine` and the ticks of a `Ticker` may be skipped; tests compare both ways.
     package var skipsIdleTurns: Bool {
         get { state.value.skipsIdleTurns }
         set { state.value.skipsIdleTurns = newValue }
@@ -353,6 +356,9 @@ package final class Simulation: Sendable {
 
     /// How many turns have been skipped since the start.
     package var skippedTurns: Int { state.value.skippedTurns }
+
+    /// How many ticks their shortcuts have taken since the start.
+    package var skippedTicks: Int { state.value.skippedTicks }
 
     /// How many objects, watchers and nodes the components have looked at; tests of growth read it.
     package var examined: Int {
@@ -449,6 +455,25 @@ package final class Simulation: Sendable {
         state.value.work.renew()
     }
 
+    /// Offers each tick before the next other timer to its shortcut, until one is refused.
+    private func skipTicks(before end: SimulatedInstant) {
+        guard state.value.timers.firstTick() != nil, skipsIdleTurns, !executor.hasReadyJobs else {
+            return
+        }
+        let next = state.value.timers.firstBesideTicks()?.instant ?? end
+        let quiet = now..<max(now, min(next, end))
+        while let entry = state.value.timers.firstTick(), quiet.contains(entry.instant),
+            case .tick(let ticker) = entry.timer.purpose, ticker.shortcut(entry.instant, quiet)
+        {
+            move(to: entry.instant)
+            beginIdleSpan()
+            state.value.timers.remove(first: entry)
+            state.value.timers.insert(
+                entry.timer, at: entry.instant.advanced(byNanoseconds: ticker.periodNanoseconds))
+            state.value.skippedTicks += 1
+        }
+    }
+
     private func skipIdleTurns(before end: SimulatedInstant) {
         let since = state.value.idleSince
         guard now >= since.advanced(by: Defaults.settleTime), skipsIdleTurns,
@@ -476,13 +501,13 @@ package final class Simulation: Sendable {
     private func fireTimers(of instant: SimulatedInstant) {
         if state.value.jobsSinceCheckpoint >= Defaults.jobsPerCheckpoint { checkpoint() }
         if instant > now { move(to: instant) }
-        var (echo, isOrdinary) = (SimulatedInstant?.none, false)
+        var (echo, endsIdleSpan) = (SimulatedInstant?.none, false)
         while let timer = state.value.timers.popDue(at: instant) {
             if case .side(let end) = timer.purpose { echo = max(echo ?? end, end) }
-            isOrdinary = isOrdinary || timer.isOrdinary || timer.isRepetition
+            endsIdleSpan = endsIdleSpan || timer.endsIdleSpan
             timer.end(fired: true)
         }
-        if isOrdinary { beginIdleSpan() } else { state.value.echoUntil = echo }
+        if endsIdleSpan { beginIdleSpan() } else { state.value.echoUntil = echo }
     }
 }
 

@@ -20,6 +20,8 @@ struct TimerQueue {
     private var others = Heap<Entry>()
     /// Those of `others` that wait for a repetition.
     private var repetitions = Heap<Entry>()
+    /// Those of `Ticker`s.
+    private var ticks = Heap<Entry>()
     private var nextSequence: UInt64 = 0
 
     /// The instant of the first timer that has not been cancelled.
@@ -27,6 +29,15 @@ struct TimerQueue {
 
     /// The first timer that has not been cancelled.
     mutating func first() -> Entry? {
+        guard let tick = firstTick() else { return firstBesideTicks() }
+        return min(tick, firstBesideTicks() ?? tick)
+    }
+
+    /// The first timer of a `Ticker`.
+    mutating func firstTick() -> Entry? { Self.first(of: &ticks) }
+
+    /// The first timer that belongs to no `Ticker`.
+    mutating func firstBesideTicks() -> Entry? {
         let other = Self.first(of: &others)
         guard let entry = Self.first(of: &ordinary) else { return other }
         return min(entry, other ?? entry)
@@ -58,7 +69,11 @@ struct TimerQueue {
     }
 
     mutating func insert(_ entry: Entry) {
-        if entry.timer.isOrdinary { ordinary.insert(entry) } else { others.insert(entry) }
+        switch entry.timer.purpose {
+        case .ordinary: ordinary.insert(entry)
+        case .tick: ticks.insert(entry)
+        case .housekeeping, .side, .repetition, .routine: others.insert(entry)
+        }
         if entry.timer.isRepetition { repetitions.insert(entry) }
     }
 
@@ -71,7 +86,11 @@ struct TimerQueue {
 
     /// Removes the entry that `first()` has just returned.
     mutating func remove(first entry: Entry) {
-        if entry.timer.isOrdinary { ordinary.removeMin() } else { others.removeMin() }
+        switch entry.timer.purpose {
+        case .ordinary: ordinary.removeMin()
+        case .tick: ticks.removeMin()
+        case .housekeeping, .side, .repetition, .routine: others.removeMin()
+        }
         while let oldest = repetitions.min, oldest <= entry { repetitions.removeMin() }
     }
 }
@@ -99,6 +118,8 @@ final class Timer: @unchecked Sendable {
         case repetition(last: SimulatedInstant)
         /// The task takes a turn of the routine.
         case routine(Routine)
+        /// The task does a tick that the ticker's shortcut has refused, and may do anything.
+        case tick(Ticker)
     }
 
     let purpose: Purpose
@@ -111,7 +132,13 @@ final class Timer: @unchecked Sendable {
         (self.executor, self.purpose) = (executor, purpose)
     }
 
-    var isOrdinary: Bool { if case .ordinary = purpose { true } else { false } }
+    /// Whether the cluster is no longer idle when the task wakes.
+    var endsIdleSpan: Bool {
+        switch purpose {
+        case .ordinary, .repetition, .tick: true
+        case .housekeeping, .side, .routine: false
+        }
+    }
 
     var isRepetition: Bool { if case .repetition = purpose { true } else { false } }
 

@@ -61,6 +61,9 @@ package final class WaitQueue: Sendable {
         throw await simulation.cancellation()
     }
 
+    /// Whether no task waits.
+    package var isEmpty: Bool { waiting.value.isEmpty }
+
     /// Wakes all waiting tasks.
     package func wakeAll() {
         // A woken task runs later, so none can join meanwhile; the array keeps its memory.

@@ -36,6 +36,11 @@ struct Lessor: Sendable {
         leases.values.sorted { ($0.expiry, $0.id) < ($1.expiry, $1.id) }
     }
 
+    /// Whether the time of any lease is up.
+    func hasExpired(at now: SimulatedInstant) -> Bool {
+        leases.values.contains { $0.expiry <= now }
+    }
+
     /// **Throws** `.leaseExists`; `.leaseTooLong` beyond 9,000,000,000 seconds.
     mutating func grant(
         id: Int64, seconds: Int64, now: SimulatedInstant

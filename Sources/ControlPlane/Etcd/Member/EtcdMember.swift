@@ -80,24 +80,27 @@ package final class EtcdMember: ProcessBacked {
         state = Confined(simulation, State())
     }
 
+    /// The Raft driver of its running process; nil for a single member.
+    var groupLog: GroupLog? { state.value.process?.group }
+
     /// The member's Raft status; nil while it is down, or for a single member.
-    package var standing: MemberStanding? { state.value.process?.group?.standing }
+    package var standing: MemberStanding? { groupLog?.standing }
 
     /// The same with its election timer.
-    package var details: MemberDetails? { state.value.process?.group?.details }
+    package var details: MemberDetails? { groupLog?.details }
 
     /// The end of its Raft log; empty while no process runs.
     package func lastEntries(_ count: Int) -> [LogLine] {
-        state.value.process?.group?.lastEntries(count) ?? []
+        groupLog?.lastEntries(count) ?? []
     }
 
     /// The last entries that a later leader has overwritten in the log of the running process.
     package var replacedEntries: [LogLine] {
-        state.value.process?.group?.state.value.replaced ?? []
+        groupLog?.state.value.replaced ?? []
     }
 
     /// The ids of the members that vote, as far as this one knows; empty while no process runs.
-    package var voters: [UInt64] { state.value.process?.group?.voters ?? [] }
+    package var voters: [UInt64] { groupLog?.voters ?? [] }
 
     /// The members as this one knows them; empty while no process runs.
     package var knownMembers: [StoreMember] { state.value.process?.machine.members.all ?? [] }
@@ -108,7 +111,7 @@ package final class EtcdMember: ProcessBacked {
     }
 
     /// Delivers a message from a peer; it is dropped if no process is running.
-    package func receive(_ message: PeerMessage) { state.value.process?.group?.receive(message) }
+    package func receive(_ message: PeerMessage) { groupLog?.receive(message) }
 
     /// Whether a process serves.
     package var isRunning: Bool { state.value.process != nil }

@@ -27,6 +27,10 @@ final class GroupLog: Sendable {
         /// States that came with snapshots that are not installed yet.
         var arrived: [LogIndex: DiskContents] = [:]
         var ticks = 0
+        /// On a leader, the followers whose heartbeats it skips.
+        var resting: RestingGroup?
+        /// On a follower, when the last skipped heartbeat would have arrived.
+        var skippedArrival = SimulatedInstant(nanosecondsSinceEpoch: .min)
         /// For how long nobody has led, as far as this member knows.
         var leaderlessTicks = 0
         /// Leases that this leader has proposed to revoke.
@@ -117,8 +121,11 @@ final class GroupLog: Sendable {
     func run(_ member: StoreMember) {
         pump()
         simulation.spawn("etcd raft clock") { [self] in
+            let ticker = Ticker(simulation, every: Defaults.raftTick) { [self] in
+                skipTick(at: $0, in: $1)
+            }
             while watchable.failure == nil {
-                do { try await simulation.sleep(for: Defaults.raftTick) } catch { return }
+                do { try await ticker.wait() } catch { return }
                 tick()
             }
         }
@@ -132,12 +139,19 @@ final class GroupLog: Sendable {
     }
 
     private func tick() {
+        state.value.resting = nil
         guard watchable.failure == nil else { return }
-        state.value.ticks += 1
-        state.value.node.tick()
+        countTick(at: simulation.now)
         if state.value.ticks % Defaults.leaseCheckTicks == 0 { expireLeases() }
         pump()
         endOrphanedWatches()
+    }
+
+    /// Advances the member's timers by the tick at `instant`.
+    func countTick(at instant: SimulatedInstant) {
+        state.value.ticks += 1
+        // A skipped heartbeat restarts the election timer when it leaves, so ticks during its way do not count.
+        if instant > state.value.skippedArrival { state.value.node.tick() }
     }
 
     /// Ends watches that require a leader once this member has been without one for too long, so

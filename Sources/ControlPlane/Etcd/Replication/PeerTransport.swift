@@ -50,10 +50,29 @@ package protocol PeerTransport: Sendable {
     func send(_ message: PeerMessage)
     /// Whether the member `other` runs, and `one` has a connection to it.
     func connects(_ one: UInt64, _ other: UInt64) -> Bool
+    /// The way of a heartbeat in `term` that need not be sent; nil if it or its answer would be lost, or observed.
+    func idleLink(from leader: UInt64, to follower: UInt64, term: UInt64) -> PeerLink?
 }
 
 extension PeerTransport {
     package func connects(_ one: UInt64, _ other: UInt64) -> Bool { true }
+
+    package func idleLink(from leader: UInt64, to follower: UInt64, term: UInt64) -> PeerLink? {
+        nil
+    }
+}
+
+/// A member that another one reaches, and that reaches the other.
+package struct PeerLink: Sendable {
+    let member: EtcdMember
+    /// The time of one message, either way.
+    let latency: Duration
+
+    /// A link to `member`.
+    package init(to member: EtcdMember, latency: Duration) {
+        self.member = member
+        self.latency = latency
+    }
 }
 
 /// The Raft status of a member, reported whenever it changes.

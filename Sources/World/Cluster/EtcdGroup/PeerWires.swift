@@ -88,6 +88,17 @@ final class PeerWires: PeerTransport {
         peers.value[other]?.member?.isRunning == true && passage(from: one, to: other) != nil
     }
 
+    func idleLink(from leader: UInt64, to follower: UInt64, term: UInt64) -> PeerLink? {
+        guard let latency = passage(from: leader, to: follower),
+            passage(from: follower, to: leader) == latency,
+            let sender = peers.value[leader], let receiver = peers.value[follower],
+            let member = receiver.member,
+            record.value.hasHeartbeat(
+                from: sender.network.name, to: receiver.network.name, term: term)
+        else { return nil }
+        return PeerLink(to: member, latency: latency)
+    }
+
     private func passage(from one: UInt64, to other: UInt64) -> Duration? {
         guard let source = peers.value[one], let target = peers.value[other],
             source.lineage == target.lineage, let address = target.network.addresses.first

@@ -85,6 +85,14 @@ package struct RaftRecord: Sendable {
         return known.insert(news).inserted ? news : nil
     }
 
+    /// Whether such a heartbeat has arrived since the last fault, so that another one is a repetition.
+    func hasHeartbeat(from sender: String, to receiver: String, term: UInt64) -> Bool {
+        known.contains(
+            Message(
+                sender: sender, receiver: receiver, purpose: .heartbeat, term: term,
+                hasArrived: true, overwritten: []))
+    }
+
     mutating func add(_ event: Event, at historyMark: Int, _ state: State) {
         if case .message = event {} else { known = [] }
         // One `partition` cuts many ways.
