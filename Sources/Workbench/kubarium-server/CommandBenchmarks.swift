@@ -17,39 +17,53 @@ struct CommandBenchmarks {
                 ["run", "0", "--no-state"], input: "for i in $(seq 10000); do echo $i; n=$i; done\n"
             )
         }
-        return busy + [
+        return idle + busy + sessions + [
             loop, verify, grade("console texts", areProofs: false),
             grade("proofs", areProofs: true),
+        ]
+    }
+
+    /// What time costs with an etcd of several members.
+    private var idle: [Benchmark] {
+        [
+            cost(
+                of: "idle: an hour of the profile ha", 1, .idleDay,
+                in: ["prompt", "--profile", "ha"], after: "", "1h"),
+            cost(of: "idle: an hour of lab 23", 1, .idleDay, in: ["run", "23"], after: "", "1h"),
         ]
     }
 
     /// What time costs beside something that keeps working or failing.
     private var busy: [Benchmark] {
         func pod(_ rest: String) -> String { "kubectl run p \(rest)\nsleep 5\n" }
-        let (start, idleDay) = (
-            Unit(name: "starts", typed: nil), Unit(name: "idle days", typed: "clock advance 24h\n")
-        )
+        let start = Unit(name: "starts", typed: nil)
+        let idleDay = Unit.idleDay
+        let crashingDay = Unit(
+            name: "days without it", typed: pod("--image=busybox -- false") + "clock advance 24h\n")
         return [
             cost(
-                of: "a minute with dd", 3, start,
+                of: "busy: a minute with dd", 3, start,
                 after: pod("--image=busybox -- dd if=/dev/zero of=/dev/null"), "1m"),
             cost(
-                of: "a minute with a shell's loop", 3, start,
+                of: "busy: a minute with a shell's loop", 3, start,
                 after: pod("--image=busybox -- sh -c 'while true; do :; done'"), "1m"),
-            cost(of: "a day in ImagePullBackOff", 5, idleDay, after: pod("--image=ngimx"), "24h"),
             cost(
-                of: "a day in CrashLoopBackOff", 5, idleDay, after: pod("--image=busybox -- false"),
+                of: "busy: a day in ImagePullBackOff", 5, idleDay, after: pod("--image=ngimx"),
                 "24h"),
             cost(
-                of: "a day with an hourly CronJob", 2, idleDay,
+                of: "busy: a day in CrashLoopBackOff", 5, idleDay,
+                after: pod("--image=busybox -- false"),
+                "24h"),
+            cost(
+                of: "busy: a day with an hourly CronJob", 2, idleDay,
                 after: "kubectl create cronjob c --image=busybox --schedule=@hourly -- date\n",
                 "24h"),
             cost(
-                of: "a day in CrashLoopBackOff with metrics-server", 10, idleDay,
+                of: "busy: a day in CrashLoopBackOff with metrics-server", 2, crashingDay,
                 in: ["prompt", "--addons", "metrics-server"],
                 after: pod("--image=busybox -- false"), "24h"),
             cost(
-                of: "an hour of lab 29's monitoring", 2, idleDay, in: ["run", "29"],
+                of: "busy: an hour of lab 29's monitoring", 2, idleDay, in: ["run", "29"],
                 after: String(repeating: "skip\n", count: 9), "1h"),
         ]
     }
@@ -58,6 +72,8 @@ struct CommandBenchmarks {
     private struct Unit {
         let name: String
         let typed: String?
+
+        static let idleDay = Unit(name: "idle days", typed: "clock advance 24h\n")
     }
 
     /// What `span` of the cluster's time adds to a session in which `setUp` was typed.
@@ -69,7 +85,7 @@ struct CommandBenchmarks {
             try Benchmark("", runs: 3, note: "") { try run(command + ["--no-state"], input: input) }
                 .measure().median
         }
-        return Benchmark("busy: " + name, aim: "\(aim) \(unit.name)") {
+        return Benchmark(name, aim: "\(aim) \(unit.name)") {
             let start = try time(["prompt"], "")
             let one = try unit.typed.map { try time(["prompt"], $0) - start } ?? start
             let cost = max(
@@ -79,23 +95,54 @@ struct CommandBenchmarks {
         }
     }
 
+    /// How the cost of a session grows with its length.
+    private var sessions: [Benchmark] {
+        [growth(of: "at the prompt", ["prompt"]), growth(of: "in a lab", ["run", "3"])]
+    }
+
+    /// What 1,000 commands add to a start, against 100. The session is saved in a new state folder.
+    private func growth(of place: String, _ command: [String]) -> Benchmark {
+        @Sendable func time(commands count: Int) throws -> Duration {
+            let lines = (0..<count).map {
+                $0.isMultiple(of: 2) ? "kubectl create configmap c\($0)\n" : "kubectl get nodes\n"
+            }
+            return try Benchmark("", runs: 3, note: "") {
+                _ = try withFolder { try run(command, input: lines.joined(), state: $0) }
+            }.measure().median
+        }
+        return Benchmark("session: 1,000 commands \(place)", aim: "10 times") {
+            let start = try time(commands: 0)
+            let short = try time(commands: 100) - start
+            let long = try time(commands: 1000) - start
+            return Measurement(
+                median: long, note: "\((long / short * 10).rounded() / 10) times as long as 100")
+        }
+    }
+
+    /// Runs `body` with a new folder, and removes that afterwards.
+    private func withFolder<Result>(_ body: (URL) throws -> Result) throws -> Result {
+        let folder = FileManager.default.temporaryDirectory.appendingPathComponent(
+            "kubarium-bench-\(UUID().uuidString)")
+        try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+        defer { try? FileManager.default.removeItem(at: folder) }
+        return try body(folder)
+    }
+
     /// Each learner types another first command, so that no answer of one replay serves the next.
     private func grade(_ kind: String, areProofs: Bool) -> Benchmark {
         Benchmark("grade 200 \(kind)", aim: "5 s") {
-            let folder = FileManager.default.temporaryDirectory.appendingPathComponent(
-                "kubarium-bench-\(UUID().uuidString)")
-            try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
-            defer { try? FileManager.default.removeItem(at: folder) }
-            for learner in 1...200 {
-                let file = folder.appendingPathComponent("03-learner\(learner).txt")
-                let screen = try run(
-                    ["run", "3", "--no-state"] + (areProofs ? ["--proof", file.path] : []),
-                    input: "echo \(learner)\n" + Self.session)
-                if !areProofs { try screen.write(to: file) }
+            try withFolder { folder in
+                for learner in 1...200 {
+                    let file = folder.appendingPathComponent("03-learner\(learner).txt")
+                    let screen = try run(
+                        ["run", "3", "--no-state"] + (areProofs ? ["--proof", file.path] : []),
+                        input: "echo \(learner)\n" + Self.session)
+                    if !areProofs { try screen.write(to: file) }
+                }
+                return try Benchmark("", runs: 5, note: "lab 3, all different") {
+                    try run(["grade", folder.path])
+                }.measure()
             }
-            return try Benchmark("", runs: 5, note: "lab 3, all different") {
-                try run(["grade", folder.path])
-            }.measure()
         }
     }
 
@@ -130,14 +177,19 @@ struct CommandBenchmarks {
 
         """
 
-    /// Runs this program and returns its output. **Throws** unless it exits with 0.
+    /// Runs this program and returns its output; `state` is its state folder. **Throws** unless it exits with 0.
     @discardableResult
-    private func run(_ arguments: [String], input: String = "") throws -> Data {
+    private func run(_ arguments: [String], input: String = "", state: URL? = nil) throws -> Data {
         let (process, typed, screen) = (Process(), Pipe(), Pipe())
         (process.executableURL, process.arguments) = (
             Bundle.main.executableURL, arguments + ["--lang", language.rawValue]
         )
         (process.standardInput, process.standardOutput) = (typed, screen)
+        if let state {
+            var environment = ProcessInfo.processInfo.environment
+            environment["KUBARIUM_STATE"] = state.path
+            process.environment = environment
+        }
         process.standardError = FileHandle.nullDevice
         try process.run()
         try typed.fileHandleForWriting.write(contentsOf: Data(input.utf8))
