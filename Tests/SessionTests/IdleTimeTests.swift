@@ -156,6 +156,54 @@ struct IdleTimeTests {
         #expect(try play([watch, "clock advance 62m", "wc -l < seen"]).output.last == "12")
     }
 
+    private static let scraped = [
+        "addons metrics-server; kubectl apply -f metrics-server.yaml",
+        "kubectl run crash --image=busybox -- sh -c 'sleep 40; false'",
+        "kubectl create deployment hog --image=busybox -- sh -c 'while :; do :; done'",
+        "kubectl set resources deployment hog --requests=cpu=100m --limits=cpu=200m",
+    ]
+
+    private static let readMetrics = "kubectl get --raw /apis/metrics.k8s.io/v1beta1/pods"
+
+    @Test(
+        "whoever reads metrics after a jump, or during it, gets the figures of the last two scrapes",
+        arguments: [
+            [],
+            ["kubectl autoscale deployment hog --cpu=500% --max=3; kubectl get hpa -w > hpa.log &"],
+            ["(sleep 1500; \(readMetrics) > top.log) &"],
+            [
+                "kubectl create clusterrolebinding all --clusterrole=cluster-admin --serviceaccount=default:default",
+                cronJob("bitnami/kubectl", readMetrics),
+            ],
+            [
+                "kubectl create clusterrolebinding all --clusterrole=cluster-admin --serviceaccount=default:default",
+                "kubectl run top -l job-name=none --image=bitnami/kubectl --command -- sh -c 'while sleep 280; do \(readMetrics); done'",
+            ],
+            ["tcpdump -i any -n port 10250 > packets.log &"],
+        ])
+    func scrapes(reader: [String]) throws {
+        let lines =
+            Self.scraped + reader + [
+                "clock advance 40m", Self.readMetrics, "kubectl top nodes",
+                "kubectl logs -l job-name --tail=-1", "kubectl get hpa -o yaml",
+                "timeout 20 tcpdump -i any -n port 10250",
+            ] + Self.looks
+        let short = try play(lines).output
+        let long = try play(lines, skips: false).output
+        #expect(long.contains { $0.contains(#""window":"15s""#) })
+        #expect(short.count == long.count)
+        #expect(zip(short, long).first { $0 != $1 } == nil)
+    }
+
+    @Test("scrapes whose figures nobody reads are skipped")
+    func unreadScrapes() throws {
+        func skipped(_ lines: [String]) throws -> Int {
+            try play(Self.scraped + lines + ["clock advance 1h"]).skipped
+        }
+        // Of 240 scrapes, those of the first ten and the last two minutes may run.
+        #expect(try skipped([]) - skipped(["kubectl autoscale deployment hog --max=1"]) > 150)
+    }
+
     @Test("input after an interrupted jump finds the leases renewed")
     func interrupted() throws {
         let session = try LearnerSession(.init(simulation: Simulation(seed: 1)))

@@ -215,7 +215,7 @@ package final class APIServerProcess: APITransport {
         }
         for warning in context.warnings.headers { response.headers.append("Warning", warning) }
         context.trace?.end(status: response.status, isAllowed: context.decision?.isAllowed)
-        if let turn = Routine.turn, request.method != "GET",
+        if let turn = Routine.turn, request.method != "GET", !context.info.isReview,
             turn.kind != .heartbeat || response.status != 200
         {
             turn.expire()

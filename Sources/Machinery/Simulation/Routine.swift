@@ -23,6 +23,8 @@ package final class Routine: Sendable {
         case poll
         /// Overwrites a timestamp in one object. etcd keeps the old values for ten minutes.
         case heartbeat
+        /// Takes a measurement, whose readers need the last two. They call `Routine.noteRead`.
+        case sample
     }
 
     /// Consecutive turns that were skipped.
@@ -63,6 +65,8 @@ package final class Routine: Sendable {
         /// Of the last turn, in the form in which each skipped turn reads them.
         var times: (start: SimulatedInstant, nanoseconds: Int64, expiry: SimulatedInstant)?
         var skipped: Skipped?
+        /// Up to here its turns run, because somebody has read their results.
+        var readUntil = SimulatedInstant(nanosecondsSinceEpoch: .min)
     }
 
     let kind: Kind
@@ -74,13 +78,18 @@ package final class Routine: Sendable {
     private let state: Confined<State>
 
     /// `pause` may draw random numbers, from a generator that no other routine uses. A heartbeat
-    /// that pauses longer than a lease does must give its `longestPause`.
+    /// or a sample that pauses longer than a lease does must give its `longestPause`.
     package init(
         _ simulation: Simulation, _ kind: Kind = .poll, longestPause: Duration = .seconds(10),
         every pause: @escaping @autoclosure @Sendable () -> Duration
     ) {
         (self.simulation, self.kind, self.pause) = (simulation, kind, pause)
-        let lead = kind == .poll ? Defaults.pollLead : Defaults.heartbeatLead + longestPause
+        let lead =
+            switch kind {
+            case .poll: Defaults.pollLead
+            case .heartbeat: Defaults.heartbeatLead + longestPause
+            case .sample: Defaults.pollLead + longestPause * 3
+            }
         leadNanoseconds = lead.nanoseconds
         state = Confined(simulation, State())
     }
@@ -107,11 +116,22 @@ package final class Routine: Sendable {
         try await simulation.sleep(until: simulation.now.advanced(by: duration), .routine(self))
     }
 
+    /// Says that somebody reads what the turns have measured.
+    ///
+    /// `SideWork`, such as an autoscaler, reads again without ending the idle span. So the turns of the
+    /// next `Defaults.calmTime` all run.
+    package func noteRead() {
+        simulation.noteLook()
+        state.value.readUntil = simulation.now.advanced(by: Defaults.calmTime)
+    }
+
     /// When a turn at `start` would end; nil if it may not be skipped in the idle span `idle`.
     func end(
         ofTurnAt start: SimulatedInstant, in idle: ClosedRange<SimulatedInstant>
     ) -> SimulatedInstant? {
-        guard let last = state.value.times, last.start > idle.lowerBound else { return nil }
+        guard let last = state.value.times, last.start > idle.lowerBound,
+            start > state.value.readUntil
+        else { return nil }
         let end = start.advanced(byNanoseconds: last.nanoseconds)
         return end < last.expiry && end.advanced(byNanoseconds: leadNanoseconds) < idle.upperBound
             ? end : nil

@@ -17,6 +17,8 @@ package final class Connection: ByteSource, ByteSink, PassageCarrier {
     package let opener: TypedWork?
     /// At the server's end, the way of a typed command that has led here.
     package let passage: Passage?
+    /// At the server's end, the turn of a `Routine` that has opened the connection.
+    let turn: Routine.Turn?
     let inbound: Wire
     let outbound: Wire
     private let onClose: @Sendable () -> Void
@@ -24,8 +26,10 @@ package final class Connection: ByteSource, ByteSink, PassageCarrier {
 
     init(
         _ simulation: Simulation, local: Endpoint, remote: Endpoint, inbound: Wire, outbound: Wire,
-        opener: TypedWork? = nil, passage: Passage? = nil, onClose: @escaping @Sendable () -> Void
+        opener: TypedWork? = nil, passage: Passage? = nil, turn: Routine.Turn? = nil,
+        onClose: @escaping @Sendable () -> Void
     ) {
+        self.turn = turn
         (self.opener, self.passage, self.onClose) = (opener, passage, onClose)
         (self.local, self.remote, self.inbound, self.outbound) = (local, remote, inbound, outbound)
         tls = Confined(simulation, nil)

@@ -164,11 +164,15 @@ package final class NetworkNamespace: Sendable {
         if Peek.isActive {
             return network.simulation.random("ports of checks").int(in: 61_000..<65_536)
         }
-        defer {
-            let next = state.value.nextEphemeralPort + 1
-            state.value.nextEphemeralPort = next > 60_999 ? 32_768 : next
-        }
+        Routine.turn?.onSkip { [self] in useEphemeralPorts($0.count) }
+        defer { useEphemeralPorts(1) }
         return state.value.nextEphemeralPort
+    }
+
+    private func useEphemeralPorts(_ count: Int) {
+        let ports = 32_768...60_999
+        let used = state.value.nextEphemeralPort - ports.lowerBound + count
+        state.value.nextEphemeralPort = ports.lowerBound + used % ports.count
     }
 
     package func owns(_ address: IPv4Address) -> Bool {

@@ -230,6 +230,8 @@ package final class SimulatedNetwork: Sendable {
     ) async throws(SocketError) -> Connection {
         var path = PacketPath(from: source, port: source.ephemeralPort(), to: remote, .tcp)
         let local = path.packet.source
+        // `tcpdump` must see the connections of all turns.
+        if !captures.isEmpty { Routine.turn?.expire() }
         let route: Route
         do { route = try follow(&path, from: source) } catch {
             path.captured.show("S")
@@ -258,6 +260,7 @@ package final class SimulatedNetwork: Sendable {
                 simulation, local: route.endpoint, remote: client, inbound: there, outbound: back,
                 opener: TypedWork.current,
                 passage: Passage.reaching(route.server.description, in: simulation),
+                turn: Routine.turn,
                 onClose: route.namespace.list(
                     Socket(local: route.endpoint, remote: client, owner: listener.owner))))
         return Connection(

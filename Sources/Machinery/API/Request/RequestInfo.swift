@@ -138,6 +138,9 @@ extension RequestInfo {
         if verb == "get" || verb == "list" || verb == "watch" { return false }
         if resource == "endpoints" || resource == "endpointslices" { return name == "kubernetes" }
         return subresource != "status" && subresource != "token" && resource != "events"
-            && !resource.hasSuffix("reviews")
+            && !isReview
     }
+
+    /// Whether it creates an object that is answered but not stored, such as a TokenReview.
+    package var isReview: Bool { resource.hasSuffix("reviews") }
 }
