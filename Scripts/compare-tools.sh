@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the corpus of Tests/Tools through the real programs and stores their answers. Then runs it at
+# Runs the corpus of Tests/PromptTools through the real programs and stores their answers. Then runs it at
 # Kubarium's prompt, and fails if a line gives another answer without being refused by name.
 #
 # Usage: Scripts/compare-tools.sh KUBARIUM [FAMILY]...
@@ -21,4 +21,4 @@ if [ ! -e "$tools/done-1.36" ]; then
     touch "$tools/done-1.36"
 fi
 KUBARIUM=$kubarium PATH=$tools/bin:$PATH python3 -B Scripts/compare/tools.py "$@"
-FAMILIES=$* KUBARIUM=$kubarium python3 -B -m unittest discover -s Tests/Tools
+FAMILIES=$* KUBARIUM=$kubarium python3 -B -m unittest discover -s Tests/PromptTools

@@ -1,4 +1,4 @@
-"""Runs the corpus of Tests/Tools through the real programs, and stores their answers."""
+"""Runs the corpus of Tests/PromptTools through the real programs, and stores their answers."""
 
 import json
 import os

@@ -9,7 +9,7 @@ from enum import Enum
 from pathlib import Path
 from typing import NamedTuple
 
-HERE = Path(__file__).parents[2] / "Tests/Tools"
+HERE = Path(__file__).parents[2] / "Tests/PromptTools"
 FILES = HERE / "files"
 ANSWERS = HERE / "answers"
 # Both sides run with these, and with nothing else of their machine's.

@@ -46,7 +46,7 @@ while IFS= read -r -d '' file; do
     find_language "$file"
     case $language:$file in
     # These are input for the simulated shell.
-    shell:labs/* | shell:*/testdata/* | shell:Tests/Material/*) ;;
+    shell:labs/* | shell:*/testdata/* | shell:Tests/Exercises/*) ;;
     shell:*) shell+=("./$file") ;;
     python:Tests/*) python+=("./$file") ;;
     python:*) python+=("./$file") typed_python+=("./$file") ;;

@@ -9,7 +9,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 KUBARIUM = os.environ.get("KUBARIUM", str(ROOT / ".build/quick/release/kubarium"))
-SCENARIOS = ROOT / "Tests/Material/scenarios"
+SCENARIOS = ROOT / "Tests/CommandLine/testdata/scenarios"
 FIRST = "kubectl apply -f shop/tea.yaml"
 SECOND = "kubectl create configmap coffee --from-literal=price=12"
 

@@ -34,10 +34,10 @@ OPTIONS = {
     "--store-key": (REFUSED, ["--store-key", "x"]),
     "--context": (REFUSED, ["--context", "x"]),
     "--yes": (REFUSED, ["--yes"]),
-    # These two need a terminal. Tests/Outside/test_door.py and Tests/Browser hand in work that was done with them.
+    # These two need a terminal. Tests/Terminal/test_door.py and Tests/Browser hand in work that was done with them.
     "--kubeconfig": (REFUSED, ["--kubeconfig", "config"]),
     "--page": (REFUSED, ["--page"]),
-    # A lab that is not for real clusters. Tests/Outside/test_real.py has the announcement in one that is.
+    # A lab that is not for real clusters. Tests/Terminal/test_real.py has the announcement in one that is.
     "--cluster": (REFUSED, ["--cluster", "config", "--yes"]),
 }
 LAB = "spring/labs/01-prices"

@@ -2,7 +2,7 @@ import Editors
 import TestSupport
 import Testing
 
-/// What keys do to the file is compared with Vim in `Tests/Tools`.
+/// What keys do to the file is compared with Vim in `Tests/PromptTools`.
 @Suite("vi on a screen", .contained)
 struct ViTests {
     private func vi(

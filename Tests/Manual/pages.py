@@ -74,5 +74,5 @@ def repository_paths(root: Path = ROOT) -> list[Path]:
 def all_pages(root: Path = ROOT) -> list[Page]:
     """Every page of the project. Test data, scenarios and the labs' texts are not pages."""
     paths = [path.relative_to(root) for path in repository_paths(root) if path.suffix == ".md"]
-    paths = [path for path in paths if not {"testdata", "Material"} & set(path.parts)]
+    paths = [path for path in paths if "testdata" not in path.parts]
     return [Page(root / path, root) for path in paths if path.parts[0] != "labs"]

@@ -32,7 +32,7 @@ def compare(family):
     return [(judge(*pair), report(*pair)) for pair in zip(ours, real, strict=True)]
 
 
-class Tools(unittest.TestCase):
+class PromptToolTests(unittest.TestCase):
     def test_each_line_gives_the_real_answer_or_is_refused_by_name(self):
         chosen = os.environ.get("FAMILIES", "").split() or families()
         with ThreadPoolExecutor(2) as pool:

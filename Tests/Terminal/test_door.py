@@ -28,7 +28,7 @@ class DoorTests(InFolder):
         self.kubectl("wait --for=condition=Established crd/websites.example.com")
         self.kubectl(f"apply -f {lab}/hello.yaml")
         prompt.expect("step define done")
-        controller = self.start(PYTHON, "-u", str(ROOT / "Tests/Outside/controller.py"))
+        controller = self.start(PYTHON, "-u", str(ROOT / "Tests/Terminal/controller.py"))
         self.assertEqual(controller.stdout.readline(), "created hello\n")
         for step in ["run", "conflict", "watch", "child"]:
             # The client has then been silent for long, and a cut watch is its only connection.

@@ -80,7 +80,7 @@ struct CheckCommandTests {
     @Test("every exercise of the course material shows what it claims")
     func allExercises() async throws {
         try await onOwnThread {
-            let (output, code) = try Self.check([RealLab.root + "/Tests/Material/exercises"])
+            let (output, code) = try Self.check([RealLab.root + "/Tests/Exercises"])
             #expect(code == 0, "\(output)")
         }
     }

@@ -6,9 +6,6 @@ import Testing
 /// `kubarium grade` as a process: what it does to files that mean harm.
 @Suite("grade, as a command", .contained)
 struct GradeCommandTests {
-    private static let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-        .deletingLastPathComponent().deletingLastPathComponent()
-
     /// What `kubarium` said when its output went to a full disk.
     private func runOnFullDisk(
         _ arguments: [String], input: String = ""
@@ -16,7 +13,7 @@ struct GradeCommandTests {
         let process = Process()
         process.executableURL = BuiltProgram.url
         process.arguments = arguments
-        process.environment = ["KUBARIUM_HOME": Self.root.path, "LANG": "C"]
+        process.environment = ["KUBARIUM_HOME": BuiltProgram.root, "LANG": "C"]
         let (lines, errors) = (Pipe(), Pipe())
         (process.standardInput, process.standardError) = (lines, errors)
         process.standardOutput = FileHandle(forWritingAtPath: "/dev/full")
@@ -54,7 +51,7 @@ struct GradeCommandTests {
         let process = Process()
         process.executableURL = BuiltProgram.url
         process.arguments = arguments
-        process.environment = ["KUBARIUM_HOME": Self.root.path, "LANG": "C"]
+        process.environment = ["KUBARIUM_HOME": BuiltProgram.root, "LANG": "C"]
         let pipe = Pipe()
         process.standardInput = FileHandle.nullDevice
         process.standardOutput = pipe

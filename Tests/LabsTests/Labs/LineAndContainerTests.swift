@@ -6,7 +6,7 @@ import Tutor
 import Userland
 
 @Suite("The line and the container from which a value must come", .contained)
-struct ValueSourceTests {
+struct LineAndContainerTests {
     private static let phase = "goal: find Active\nfrom: did request resource=namespaces"
 
     @Test(

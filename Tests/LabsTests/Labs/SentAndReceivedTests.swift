@@ -6,7 +6,7 @@ import Testing
 import Tutor
 
 @Suite("Goals that judge what was sent, received and reached", .contained)
-struct GoalMeaningTests {
+struct SentAndReceivedTests {
     private static let tea = "kubectl create configmap tea --from-literal=price=10"
     private static let price =
         "goal: did request verb=patch sends=data.price=12 sends!=data.stock=*\nname: Send the price"

@@ -33,7 +33,7 @@ private final class EmptyView: ClusterView {
 }
 
 @Suite("Goals of a step", .contained)
-struct GoalTests {
+struct ShownFactTests {
     private static let lab = """
         title: A sample
         format: 2

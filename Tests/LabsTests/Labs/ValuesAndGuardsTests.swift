@@ -9,7 +9,7 @@ import Transcript
 import Tutor
 
 @Suite("Named goals, values and guards", .contained)
-struct NamedGoalTests {
+struct ValuesAndGuardsTests {
     private static let tea = "kubectl create configmap tea --from-literal=price=12"
     private static let uid = "goal: find ${namespace/default .metadata.uid}\nname: Find the uid"
 

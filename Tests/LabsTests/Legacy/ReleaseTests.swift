@@ -18,8 +18,7 @@ import Transcript
 /// what is promised about it.
 @Suite("What earlier releases wrote", .contained)
 struct ReleaseTests {
-    private static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-        .appendingPathComponent("testdata/release-1").path
+    private static let folder = BuiltProgram.root + "/Tests/LabsTests/testdata/release-1"
     private static let second = String(folder.dropLast()) + "2"
     private let texts = Texts(.english)
 

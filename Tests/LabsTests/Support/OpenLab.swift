@@ -27,9 +27,7 @@ struct OpenLab {
                 + blocks.joined(),
             "labs/03-goals/lab.md")
         if head == Self.highlyAvailable {
-            let profile = URL(
-                fileURLWithPath: "../../labs/profiles/ha.yaml",
-                relativeTo: URL(fileURLWithPath: #filePath))
+            let profile = URL(filePath: BuiltProgram.root + "/labs/profiles/ha.yaml")
             try desk.write(String(contentsOf: profile, encoding: .utf8), "labs/profiles/ha.yaml")
         }
         try desk.write("", "transcripts/03-goals.txt")

@@ -10,7 +10,6 @@ import Testing
 
 @Suite("The machines' disks in a data folder", .contained)
 final class KeptDisksTests {
-    private static let tests = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
     private let root = FileManager.default.temporaryDirectory.appending(path: "disks-\(UUID())")
 
     deinit { try? FileManager.default.removeItem(at: root) }
@@ -34,7 +33,7 @@ final class KeptDisksTests {
     }
 
     private func play(_ script: String, at console: SessionConsole) throws {
-        let path = Self.tests.appending(path: "testdata/kept/\(script).txt").path
+        let path = testData.appending(path: "kept/\(script).txt").path
         let text = try String(contentsOfFile: path, encoding: .utf8)
         for failure in try SessionScript(text).failures(typing: { console.type($0[0]) }) {
             Issue.record("\(failure)")
@@ -44,7 +43,7 @@ final class KeptDisksTests {
     @Test("volumes, images and files outlive a kill, and a broken control plane can be repaired")
     func restarts() throws {
         let first = try open("1", Topology(nodeCount: 2))
-        let harden = Self.tests.appending(path: "../../labs/30-security/harden.sh")
+        let harden = URL(filePath: BuiltProgram.root + "/labs/30-security/harden.sh")
         try first.session.master.files.write("/root/harden.sh", Array(Data(contentsOf: harden)))
         try play("1-first", at: first)
         try kill(first, in: "1", leaving: "2")

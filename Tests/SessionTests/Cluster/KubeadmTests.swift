@@ -11,9 +11,8 @@ import Transcript
 
 /// Clusters that kubeadm builds, from `testdata/building` and from the recordings of the real kubeadm.
 @Suite("Building a cluster with kubeadm", .contained)
-struct BuildingTests {
-    private static let folder = URL(filePath: #filePath).deletingLastPathComponent().appending(
-        path: "testdata")
+struct KubeadmTests {
+    private static let folder = testData
 
     private static func console(_ profile: Profile) throws -> SessionConsole {
         let session = try LearnerSession(
@@ -153,7 +152,7 @@ struct BuildingTests {
 extension Profile {
     /// One of `labs/profiles`.
     init(builtIn name: String) throws {
-        let root = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../..")
+        let root = URL(filePath: BuiltProgram.root)
         try self.init(
             parsing: String(
                 contentsOf: root.appending(path: "labs/profiles/\(name).yaml"), encoding: .utf8))

@@ -9,8 +9,7 @@ import Testing
 /// Sessions on the cluster's machines, from `testdata/machines`.
 @Suite("Nodes as machines", .contained)
 struct MachineTests {
-    private static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-        .appendingPathComponent("testdata").path
+    private static let folder = testData.path
 
     private func lines(_ file: String) throws -> [Substring] {
         try String(contentsOfFile: "\(Self.folder)/\(file)", encoding: .utf8).split(separator: "\n")

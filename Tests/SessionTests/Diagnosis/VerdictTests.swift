@@ -13,9 +13,7 @@ struct PlantedFault: CustomTestStringConvertible, Sendable {
     let lines: [String]
 
     static let all: [PlantedFault] = {
-        let file =
-            URL(fileURLWithPath: #filePath).deletingLastPathComponent().path
-            + "/testdata/faults.txt"
+        let file = testData.path + "/faults.txt"
         let text = (try? String(contentsOfFile: file, encoding: .utf8)) ?? ""
         return text.components(separatedBy: "\n== ").dropFirst().map { part in
             let lines = part.split(separator: "\n").map(String.init)

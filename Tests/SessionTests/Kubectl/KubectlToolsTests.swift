@@ -362,8 +362,7 @@ struct DescriptionTests {
         var lines: [String]
     }
 
-    private static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-        .appendingPathComponent("testdata")
+    private static let folder = testData
 
     private static func recordings() throws -> [Recording] {
         let text = try String(
