@@ -41,9 +41,4 @@ enum ShellLimits {
 
     /// How long a prompt waits after a command was put into the background.
     static let jobStartPause: Duration = .milliseconds(100)
-
-    /// Steps that one match of a regular expression may take.
-    static let patternSteps = 2_000_000
-    /// How deeply such a match may recurse.
-    static let patternDepth = 4000
 }

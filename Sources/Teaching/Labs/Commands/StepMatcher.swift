@@ -106,9 +106,6 @@ package struct StepMatcher {
         return false
     }
 
-    /// Whether nothing is left to type in the step, so that only its checks count.
-    package var onlyChecksAreLeft: Bool { step != nil && nextCommand == nil }
-
     /// Goes on to the next step.
     package mutating func finishStep() {
         guard stepIndex < lab.steps.count else { return }
