@@ -77,11 +77,12 @@ struct TidyTests {
         #expect(findings.isEmpty, "\(findings.joined(separator: "\n"))")
     }
 
-    @Test("the modules that go on after a fork use Locked, not Mutex")
+    @Test("only the modules with sockets use Mutex; the others run in forked copies and use Locked")
     func locksAfterFork() throws {
-        let modules = ["World", "Teaching", "Workbench/Commands", "Workbench/REPL"]
+        // A process with sockets has several threads, and is never forked.
+        let modules = ["Classroom", "EtcdGRPC", "Gateway", "RealKubernetes"]
         for source in try Self.sources()
-        where modules.contains(where: { source.path.hasPrefix("Sources/\($0)/") }) {
+        where !modules.contains(where: { source.path.hasPrefix("Sources/Workbench/\($0)/") }) {
             #expect(!source.lines.contains { Self.code($0).contains("Mutex") }, "\(source.path)")
         }
     }

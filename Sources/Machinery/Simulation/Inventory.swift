@@ -26,8 +26,8 @@ final class Inventory: Sendable {
         weak let box: (any Resettable)?
     }
 
-    private let tasks = Mutex(Tasks())
-    private let boxes = Mutex(Boxes())
+    private let tasks = Locked(Tasks())
+    private let boxes = Locked(Boxes())
     private let closed = Atomic(false)
 
     /// Whether `cancelTasks` was called.

@@ -28,7 +28,7 @@ final class SimulationExecutor: TaskExecutor, Sendable {
     }
 
     let inventory = Inventory()
-    private let state = Mutex(State())
+    private let state = Locked(State())
     /// The thread now driving, as `currentThreadIdentity()` names it; 0 while nobody drives.
     private let driver = Atomic<UInt>(0)
     /// Whether the driving thread sleeps until a foreign thread adds a job.

@@ -1,5 +1,3 @@
-import Synchronization
-
 /// Collects the simulations that a piece of work creates, and shuts them down when that work ends.
 ///
 /// Use it where clusters are created one after another and none is kept, as in `kubarium lint` or
@@ -8,7 +6,7 @@ package final class SimulationScope: Sendable {
     /// The scope to which a new simulation belongs. Tasks inherit it, but threads do not.
     @TaskLocal package static var current: SimulationScope?
 
-    let simulations = Mutex<[Simulation]>([])
+    let simulations = Locked<[Simulation]>([])
 
     package init() {}
 

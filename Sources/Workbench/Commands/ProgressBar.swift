@@ -1,5 +1,6 @@
 import Foundation
 import Session
+import Simulation
 
 /// A progress bar for work longer than a second, shown on standard error if that is a terminal.
 ///

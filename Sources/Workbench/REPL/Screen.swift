@@ -1,6 +1,7 @@
 import Editors
 import Foundation
 import Session
+import Simulation
 import Tutor
 
 /// The learner's own screen.

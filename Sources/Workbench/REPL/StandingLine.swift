@@ -1,5 +1,6 @@
 import CReadline
 import Session
+import Simulation
 
 /// Keeps what jobs print out of the line that is being typed.
 ///

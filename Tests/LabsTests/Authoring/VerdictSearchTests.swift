@@ -1,5 +1,6 @@
 import Foundation
 import Session
+import Simulation
 import TestSupport
 import Testing
 

@@ -2,6 +2,7 @@ import Drills
 import Foundation
 import Phrases
 import Session
+import Simulation
 import TestSupport
 import Testing
 

@@ -5,6 +5,7 @@ import Evidence
 import Foundation
 import Phrases
 import Session
+import Simulation
 import TestSupport
 import Testing
 import Transcript

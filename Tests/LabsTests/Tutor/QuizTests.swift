@@ -3,6 +3,7 @@ import Evidence
 import Foundation
 import Phrases
 import Session
+import Simulation
 import Synchronization
 import TestSupport
 import Testing

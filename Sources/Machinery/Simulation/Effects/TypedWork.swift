@@ -42,13 +42,13 @@ package struct TypedWork: Sendable {
     /// Shared by the tasks of one simple command.
     private final class Knowledge: Sendable {
         /// Of all that the work has read.
-        let origin: Mutex<Origin>
+        let origin: Locked<Origin>
         let isVerified = Atomic(false)
-        let subcommand = Mutex("")
+        let subcommand = Locked("")
         /// The run to which readings are put down; 0 until a shell reads something for a command that has not started yet.
         let reader = Atomic(0)
 
-        init(_ origin: Origin) { self.origin = Mutex(origin) }
+        init(_ origin: Origin) { self.origin = Locked(origin) }
     }
 
     init(command: Int, on place: RunPlace, at terminal: String, log: EffectLog, trail: Trail) {

@@ -1,5 +1,6 @@
 import Labs
 import Session
+import Simulation
 
 /// What background jobs printed in terminals that the learner is not looking at.
 final class HiddenOutput: Sendable {

@@ -1,0 +1,34 @@
+#if canImport(Glibc)
+    import Glibc
+#else
+    import Darwin
+#endif
+
+/// A value behind a lock, for code that goes on in a forked copy of the process (`undo`, grading).
+///
+/// `Mutex` cannot be used there. Each module caches its thread's id at its first use of one, and an
+/// unoptimized build locks with one module's id and unlocks with another's: after a fork they differ,
+/// and the process crashes.
+package final class Locked<Value: Sendable>: @unchecked Sendable {
+    /// Allocated separately, because a mutex must keep its address.
+    private let mutex = UnsafeMutablePointer<pthread_mutex_t>.allocate(capacity: 1)
+    private var value: Value
+
+    /// Puts `value` behind a new lock.
+    package init(_ value: Value) {
+        self.value = value
+        pthread_mutex_init(mutex, nil)
+    }
+
+    deinit {
+        pthread_mutex_destroy(mutex)
+        mutex.deallocate()
+    }
+
+    /// Calls `body` with the value while no other thread can. `body` must not take this lock again.
+    package func withLock<Result>(_ body: (inout Value) -> Result) -> Result {
+        pthread_mutex_lock(mutex)
+        defer { pthread_mutex_unlock(mutex) }
+        return body(&value)
+    }
+}
