@@ -43,13 +43,15 @@ let withEmbeddedFiles = [
 /// One component: a folder under `Sources/<tier>`, what it may import, and (by default) its tests,
 /// which read the files of `testdata` where they lie.
 func component(
-    _ name: String, in tier: String, imports: [Target.Dependency] = [], tests: [String]? = [],
+    _ name: String, in tier: String, imports: [Target.Dependency] = [],
+    excluding: [String] = [], tests: [String]? = [],
     testLibraries: [Target.Dependency] = [], testdata: [String] = [], resources: [Resource]? = nil
 ) -> [Target] {
     var targets: [Target] = [
         .target(
             name: name, dependencies: imports, path: "Sources/\(tier)/\(name)",
-            exclude: ["README.md"] + (withEmbeddedFiles.contains(name) ? ["Embedded"] : []),
+            exclude: ["README.md"] + excluding
+                + (withEmbeddedFiles.contains(name) ? ["Embedded"] : []),
             resources: resources,
             swiftSettings: settings + optimization(of: name, in: tier))
     ]
@@ -249,7 +251,9 @@ let atCluster: [Target.Dependency] = [
 ]
 
 let world: [Target] =
-    component("UserFiles", in: "World")
+    [.systemLibrary(name: "CPlatform", path: "Sources/World/Platform/CPlatform")]
+    + component("Platform", in: "World", imports: ["CPlatform"], excluding: ["CPlatform"])
+    + component("UserFiles", in: "World", imports: ["Platform"])
     + component(
         "Cluster", in: "World",
         imports: [
@@ -298,7 +302,7 @@ let teaching: [Target] =
         "Tutor", in: "Teaching",
         imports: inSession + [
             "ContainerRuntime", "Diagnosis", "Digests", "Drills", "Evidence", "GoCommandLine",
-            "Kubectl", "Labs",
+            "Kubectl", "Labs", "Platform",
             "Scenes",
             "Settings",
             "Userland",
@@ -309,7 +313,9 @@ let teaching: [Target] =
         tests: nil)
     + component(
         "Grading", in: "Teaching",
-        imports: inSession + ["Digests", "Drills", "Evidence", "Labs", "Legacy", "Tutor"],
+        imports: inSession + [
+            "Digests", "Drills", "Evidence", "Labs", "Legacy", "Platform", "Tutor",
+        ],
         tests: nil)
     + component(
         "Authoring", in: "Teaching",
@@ -322,8 +328,8 @@ let workbench: [Target] =
     component(
         "Gateway", in: "Workbench",
         imports: [
-            "API", "APIServer", "Cluster", "Digests", "Encoding", "PKI", "Simulation", "UserFiles",
-            websocket,
+            "API", "APIServer", "Cluster", "Digests", "Encoding", "PKI", "Platform", "Simulation",
+            "UserFiles", websocket,
         ] + nio,
         testLibraries: [.product(name: "NIOEmbedded", package: "swift-nio")])
     + component(
@@ -342,23 +348,22 @@ let workbench: [Target] =
         testdata: ["testdata"])
     + component(
         "RealEtcd", in: "Workbench",
-        imports: ["Etcd", "EtcdGRPC", "Gateway", "PKI", "Simulation"] + nio, tests: nil)
+        imports: ["Etcd", "EtcdGRPC", "Gateway", "PKI", "Platform", "Simulation"] + nio, tests: nil)
     + component(
         "REPL", in: "Workbench",
         imports: [
             "API", "APIServer", "CReadline", "Cluster", "Diagnosis", "Drills", "Editors",
             "Encoding",
             "Etcdctl", "Evidence", "Grading",
-            "Kubectl", "Labs", "Machine", "Phrases", "Scenes", "Session", "Simulation",
+            "Kubectl", "Labs", "Machine", "Phrases", "Platform", "Scenes", "Session", "Simulation",
             "Transcript", "Tutor", "UserFiles", "Userland",
         ])
     // The labs travel as resources when this package is a dependency of another.
     + component(
         "Commands", in: "Workbench",
         imports: [
-            "API", "Authoring", "CMalloc", "Cluster", "Drills", "Encoding", "Evidence", "Grading",
-            "Labs", "Legacy",
-            "Phrases",
+            "API", "Authoring", "Cluster", "Drills", "Encoding", "Evidence", "Grading",
+            "Labs", "Legacy", "Phrases", "Platform",
             "PodNetwork",
             "REPL", "Session", "Simulation", "Transcript", "Tutor", "UserFiles", arguments,
         ], tests: nil,
@@ -367,7 +372,7 @@ let workbench: [Target] =
         "Classroom", in: "Workbench",
         imports: [
             "API", "Digests", "Drills", "Encoding", "Evidence", "Grading", "Labs", "PKI", "Phrases",
-            "REPL", "Session", "Simulation", "Tutor", "UserFiles",
+            "Platform", "REPL", "Session", "Simulation", "Tutor", "UserFiles",
             websocket,
         ]
             + nio, testdata: ["testdata"])
@@ -375,21 +380,21 @@ let workbench: [Target] =
         "Benchmarks", in: "Workbench",
         imports: [
             "API", "Client", "Cluster", "Encoding", "Etcd", "EtcdGRPC", "Gateway", "PKI",
-            "RealEtcd",
+            "Platform", "RealEtcd",
             "Simulation",
         ] + nio)
     + [
         .systemLibrary(
             name: "CReadline", path: "Sources/Workbench/CReadline",
             providers: [.apt(["libreadline-dev"])]),
-        .systemLibrary(name: "CMalloc", path: "Sources/Workbench/CMalloc"),
         program("kubarium", imports: ["Commands"]),
         program(
             "kubarium-server",
             imports: [
                 "Benchmarks", "Classroom", "Cluster", "Commands", "Encoding", "Etcd", "EtcdGRPC",
                 "Etcdctl", "Gateway", "Tutor",
-                "Labs", "ManifestFuzz", "PKI", "Phrases", "PodNetwork", "RaftSimulation",
+                "Labs", "ManifestFuzz", "PKI", "Phrases", "Platform", "PodNetwork",
+                "RaftSimulation",
                 "RealKubernetes", "RequestFuzz", "Session",
                 "Simulation", "UserFiles", arguments,
             ]),

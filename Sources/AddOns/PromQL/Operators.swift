@@ -1,4 +1,8 @@
-import Glibc
+#if canImport(Glibc)
+    import Glibc
+#else
+    import Darwin
+#endif
 
 /// `sum`, `topk` and the like.
 enum Aggregation: String, Sendable {

@@ -1,7 +1,12 @@
 import API
 import Encoding
-import Glibc
 import Simulation
+
+#if canImport(Glibc)
+    import Glibc
+#else
+    import Darwin
+#endif
 
 /// The functions of jq that map an input and the values of their arguments to one output.
 struct Builtins {

@@ -1,5 +1,6 @@
 import Labs
 import Foundation
+import Platform
 
 /// Runs jobs in forked processes, so that a job cannot harm other jobs or the caller.
 ///
@@ -48,9 +49,7 @@ package struct ForkPool {
     private let clock = ContinuousClock()
 
     /// Whether this process has one thread. A child would lack the others, and the locks that they hold.
-    package static var canFork: Bool {
-        (try? FileManager.default.contentsOfDirectory(atPath: "/proc/self/task"))?.count == 1
-    }
+    package static var canFork: Bool { ProcessReport.own.threadCount == 1 }
 
     /// `width` is how many run side by side.
     package init(limits: Limits, width: Int) {
@@ -63,7 +62,7 @@ package struct ForkPool {
     ) {
         var next = 0
         var children: [Child] = []
-        let memory = Self.size + limits.memory
+        let memory = UInt(ProcessReport.own.addressSpaceBytes) + limits.memory
         while next < count || !children.isEmpty {
             while next < count, children.count < width {
                 if let child = start(next, memory: memory, work) {
@@ -85,7 +84,7 @@ package struct ForkPool {
     private func start(_ job: Int, memory: UInt, _ work: (Int) -> [UInt8]) -> Child? {
         var ends: [Int32] = [0, 0]
         guard pipe(&ends) == 0 else { return nil }
-        let process = fork()
+        let process = OwnProcess.makeCopy()
         if process == 0 {
             close(ends[0])
             limitMyself(to: memory)
@@ -105,25 +104,13 @@ package struct ForkPool {
     private func limitMyself(to bytes: UInt) {
         let nowhere = open("/dev/null", O_RDWR)
         for descriptor in 0...2 as ClosedRange<Int32> { dup2(nowhere, descriptor) }
-        // One second more: the first limit is told by a signal, the second by the end.
-        var time = rlimit(
-            rlim_cur: limits.processorSeconds, rlim_max: limits.processorSeconds + 1)
-        setrlimit(__rlimit_resource_t(RLIMIT_CPU.rawValue), &time)
-        var memory = rlimit(rlim_cur: bytes, rlim_max: bytes)
-        setrlimit(__rlimit_resource_t(RLIMIT_AS.rawValue), &memory)
-        var core = rlimit(rlim_cur: 0, rlim_max: 0)
-        setrlimit(__rlimit_resource_t(RLIMIT_CORE.rawValue), &core)
+        OwnProcess.limitProcessorTime(seconds: limits.processorSeconds, grace: 1)
+        OwnProcess.limitAddressSpace(bytes: bytes)
+        OwnProcess.forbidCoreFiles()
         signal(SIGPIPE, SIG_DFL)
         for number in [SIGINT, SIGILL, SIGTRAP, SIGSEGV, SIGBUS, SIGABRT, SIGFPE] {
             signal(number, SIG_DFL)
         }
-    }
-
-    /// The address space that this process has now. **Unit**: bytes.
-    private static var size: UInt {
-        let text = (try? String(contentsOfFile: "/proc/self/statm", encoding: .utf8)) ?? ""
-        let pages = text.split(separator: " ").first.flatMap { UInt($0) } ?? 0
-        return pages * UInt(getpagesize())
     }
 
     private static func write(_ bytes: some Sequence<UInt8>, to descriptor: Int32) {

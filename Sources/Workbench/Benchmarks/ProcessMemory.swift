@@ -1,14 +1,9 @@
 import Foundation
+import Platform
 
-/// Memory of this process as Linux counts it.
+/// The resident memory of this process, for the note beside a benchmark.
 enum ProcessMemory {
-    /// **Unit**: bytes resident now; 0 where `/proc` is missing.
-    static var resident: Int {
-        guard let text = try? String(contentsOfFile: "/proc/self/statm", encoding: .utf8),
-            let pages = text.split(separator: " ").dropFirst().first.flatMap({ Int($0) })
-        else { return 0 }
-        return pages * 4096
+    static var readable: String {
+        String(format: "%.0f MB", Double(ProcessReport.own.residentBytes) / 1e6)
     }
-
-    static var readable: String { String(format: "%.0f MB", Double(resident) / 1e6) }
 }

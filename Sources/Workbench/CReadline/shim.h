@@ -1,6 +1,4 @@
-#include <signal.h>
 #include <stdio.h>
-#include <sys/prctl.h>
 #include <readline/readline.h>
 #include <readline/history.h>
 
@@ -97,12 +95,6 @@ static inline void creadline_show_line_again(void) {
     rl_on_new_line();
     rl_redisplay();
 }
-
-/* Hangs up this process when its parent ends. Swift cannot call prctl, which is variadic. */
-static inline void creadline_end_with_parent(void) { prctl(PR_SET_PDEATHSIG, SIGHUP); }
-
-/* Makes this process the parent of each descendant whose own parent ends. */
-static inline int creadline_adopt_orphans(void) { return prctl(PR_SET_CHILD_SUBREAPER, 1); }
 
 /* Calls the hook of `creadline_prepare` more often. */
 static inline void creadline_call_hook_every(int microseconds) { rl_set_keyboard_input_timeout(microseconds); }

@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 
 /// A pseudo-terminal, seen from the server's end. The caller closes `descriptor`.
 struct PseudoTerminal {
@@ -6,27 +7,14 @@ struct PseudoTerminal {
     /// The path of the session's end.
     let device: String
 
-    /// Linux's TIOCSPTLCK and TIOCGPTN, which Swift does not import.
-    private static let (unlock, number): (UInt, UInt) = (0x4004_5431, 0x8004_5430)
-
     /// Nil if the system has none left.
     init?() {
-        var number: Int32 = 0
-        descriptor = open("/dev/ptmx", O_RDWR | O_NOCTTY | O_CLOEXEC | O_NONBLOCK)
-        guard ioctl(descriptor, Self.unlock, &number) == 0,
-            ioctl(descriptor, Self.number, &number) == 0
-        else {
-            close(descriptor)
-            return nil
-        }
-        device = "/dev/pts/\(number)"
+        guard let opened = TerminalDevice.openPseudoTerminal() else { return nil }
+        descriptor = opened.descriptor
+        device = opened.path
     }
 
-    func resize(_ size: (columns: Int, rows: Int)) {
-        var window = winsize(
-            ws_row: UInt16(size.rows), ws_col: UInt16(size.columns), ws_xpixel: 0, ws_ypixel: 0)
-        _ = ioctl(descriptor, UInt(TIOCSWINSZ), &window)
-    }
+    func resize(_ size: (columns: Int, rows: Int)) { TerminalDevice(descriptor).resize(size) }
 
     /// Types as many of `bytes` as there is room for; returns how many.
     func type(_ bytes: ArraySlice<UInt8>) -> Int {
@@ -42,7 +30,7 @@ struct PseudoTerminal {
     /// Whether input waits for the session to read it.
     var hasUnreadInput: Bool {
         var count: Int32 = 0
-        atSessionsEnd { _ = ioctl($0, UInt(FIONREAD), &count) }
+        atSessionsEnd { count = TerminalDevice($0).unreadBytes }
         return count > 0
     }
 

@@ -1,5 +1,6 @@
 import Foundation
 import Labs
+import Platform
 import REPL
 
 /// A learner's `kubarium` on a pseudo-terminal. It gets none of the teacher's environment, and ends
@@ -34,22 +35,10 @@ struct SeatProcess {
         (self.child, self.terminal) = (child, terminal)
     }
 
-    /// Its processor time and its resident memory. Source: proc_pid_stat(5), fields 14, 15 and 24.
+    /// Its processor time and its resident memory.
     var usage: (seconds: Double, megabytes: Int) {
-        let descriptor = open("/proc/\(child.id)/stat", O_RDONLY | O_CLOEXEC)
-        defer { close(descriptor) }
-        let bytes = [UInt8](unsafeUninitializedCapacity: 400) {
-            $1 = max(0, read(descriptor, $0.baseAddress, 400))
-        }
-        let fields =
-            bytes.split(separator: UInt8(ascii: ")")).last?.split(separator: 32).map {
-                Int(String(decoding: $0, as: UTF8.self)) ?? 0
-            } ?? []
-        guard fields.count > 21 else { return (0, 0) }
-        return (
-            Double(fields[11] + fields[12]) / Double(sysconf(Int32(_SC_CLK_TCK))),
-            fields[21] * Int(getpagesize()) / 1_000_000
-        )
+        let report = ProcessReport(of: child.id)
+        return (report.processorSeconds, report.residentBytes / 1_000_000)
     }
 
     func interrupt() { kill(child.id, SIGINT) }

@@ -3,6 +3,7 @@ import ArgumentParser
 import Foundation
 import Grading
 import Labs
+import Platform
 import Tutor
 
 /// `kubarium replay N --step K`: a class's server runs it on a learner's folder, and shows the JSON to the teacher.
@@ -17,9 +18,7 @@ struct ReplayCommand: ParsableCommand {
 
     /// What a learner has typed may never end.
     static func limitProcessorTime(replays: Int = 1) {
-        let seconds = rlim_t(replays * Grader.secondsPerFile)
-        var limit = rlimit(rlim_cur: seconds, rlim_max: seconds)
-        setrlimit(Int32(RLIMIT_CPU.rawValue), &limit)
+        OwnProcess.limitProcessorTime(seconds: UInt(replays * Grader.secondsPerFile))
     }
 
     func run() throws {

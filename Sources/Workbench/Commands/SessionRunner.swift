@@ -1,3 +1,4 @@
+import Platform
 import Tutor
 import Cluster
 import ArgumentParser

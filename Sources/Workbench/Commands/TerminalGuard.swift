@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 
 /// Restores the terminal after a program has used it in raw mode.
 ///
@@ -12,7 +13,7 @@ enum TerminalGuard {
         var settings = termios()
         guard tcgetattr(STDIN_FILENO, &settings) == 0 else { return body() }
         fflush(nil)
-        let process = fork()
+        let process = OwnProcess.makeCopy()
         if process == 0 {
             let code = body()
             fflush(nil)
@@ -30,16 +31,15 @@ enum TerminalGuard {
 
     /// Signals that would end this process are handed on, so that the terminal is still put back.
     private static func wait(for process: pid_t) -> Int32 {
-        var signals = sigset_t()
-        sigemptyset(&signals)
-        for number in [SIGTERM, SIGHUP, SIGINT, SIGQUIT] { sigaddset(&signals, number) }
-        sigprocmask(SIG_BLOCK, &signals, nil)
+        let signals = [SIGTERM, SIGHUP, SIGINT, SIGQUIT]
+        OwnProcess.block(signals: signals)
         var status: Int32 = 0
         while true {
             let ended = waitpid(process, &status, WNOHANG)
             if ended == process || (ended < 0 && errno != EINTR) { break }
-            var pause = timespec(tv_sec: 0, tv_nsec: 20_000_000)
-            let number = sigtimedwait(&signals, nil, &pause)
+            guard let number = OwnProcess.takeSignal(of: signals, withinMillis: 20) else {
+                continue
+            }
             // The keyboard's own go to the whole group anyway.
             if number == SIGTERM || number == SIGHUP { kill(process, number) }
         }
@@ -92,9 +92,7 @@ struct ScreenSize: Equatable {
 
     /// What the terminal says; 80 by 24 if it says nothing.
     static var current: ScreenSize {
-        var size = winsize()
-        guard ioctl(STDOUT_FILENO, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0, size.ws_row > 0
-        else { return ScreenSize() }
-        return ScreenSize(width: Int(size.ws_col), height: Int(size.ws_row))
+        guard let size = TerminalDevice(STDOUT_FILENO).size else { return ScreenSize() }
+        return ScreenSize(width: size.columns, height: size.rows)
     }
 }

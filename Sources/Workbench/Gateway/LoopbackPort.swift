@@ -1,5 +1,6 @@
 import Foundation
 import NIOCore
+import Platform
 
 /// Checks that a port of 127.0.0.1 is free before a cluster is started for it.
 package enum LoopbackPort {
@@ -8,8 +9,7 @@ package enum LoopbackPort {
         guard (0...65_535).contains(port) else {
             return GatewayError("\(port) is not a port; ports are 0 to 65535")
         }
-        let descriptor = socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)
-        guard descriptor >= 0 else { return nil }
+        guard let descriptor = Sockets.tcp() else { return nil }
         defer { _ = close(descriptor) }
         var yes: Int32 = 1
         let flagSize = socklen_t(MemoryLayout<Int32>.size)

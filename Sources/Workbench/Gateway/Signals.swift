@@ -1,13 +1,11 @@
 import Foundation
+import Platform
 
 /// Signals that are handled on a thread of the system's, where anything may be done.
 enum Signals {
     /// SIGTERM, and SIGHUP unless `nohup` has set it to be ignored.
     static var ending: [Int32] {
-        var action = sigaction()
-        sigaction(SIGHUP, nil, &action)
-        let handler = unsafeBitCast(action.__sigaction_handler.sa_handler, to: Int.self)
-        return handler == unsafeBitCast(SIG_IGN, to: Int.self) ? [SIGTERM] : [SIGTERM, SIGHUP]
+        OwnProcess.ignores(signal: SIGHUP) ? [SIGTERM] : [SIGTERM, SIGHUP]
     }
 
     /// Runs `action` for each signal `number`, until the source is cancelled.

@@ -1,4 +1,5 @@
 import Labs
+import Platform
 import Userland
 import Machine
 import Foundation
@@ -135,28 +136,14 @@ struct LearnerEditor: Sendable {
         -> Int32
     {
         let script = "cd \"${1%/*}/\" && exec \(editor) \"$1\""
-        let texts: [String] = ["/bin/sh", "-c", script, "sh", file]
-        let words: [UnsafeMutablePointer<CChar>?] = texts.map { strdup($0) } + [nil]
-        defer { for word in words { free(word) } }
-        let settings = ProcessInfo.processInfo.environment.map { "\($0.key)=\($0.value)" }
-        let environment: [UnsafeMutablePointer<CChar>?] = settings.map { strdup($0) } + [nil]
-        defer { for entry in environment { free(entry) } }
-        // What we ignore at the prompt would stay ignored in the program.
-        var attributes = posix_spawnattr_t()
-        posix_spawnattr_init(&attributes)
-        defer { posix_spawnattr_destroy(&attributes) }
-        var signals = sigset_t()
-        sigemptyset(&signals)
-        for number in [SIGQUIT, SIGHUP, SIGTERM] { sigaddset(&signals, number) }
-        posix_spawnattr_setsigdefault(&attributes, &signals)
-        posix_spawnattr_setflags(&attributes, Int16(POSIX_SPAWN_SETSIGDEF))
         return KeyboardSignals.lending {
             defer { look(true) }
-            var child: pid_t = 0
-            // It stays in our process group: another could not read from the terminal.
-            guard posix_spawn(&child, "/bin/sh", nil, &attributes, words, environment) == 0 else {
-                return 127
-            }
+            // What we ignore at the prompt would stay ignored in the program.
+            let child = Spawn.inOwnGroup(
+                ["/bin/sh", "-c", script, "sh", file],
+                environment: ProcessInfo.processInfo.environment,
+                resetting: [SIGQUIT, SIGHUP, SIGTERM])
+            guard let child else { return 127 }
             var status: Int32 = 0
             while case let ended = waitpid(child, &status, WNOHANG), ended != child {
                 if ended < 0 && errno != EINTR || KeyboardSignals.isEnding { return 1 }

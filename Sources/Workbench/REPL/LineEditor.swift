@@ -2,6 +2,7 @@ import Editors
 import Labs
 import Encoding
 import Phrases
+import Platform
 import Simulation
 import CReadline
 import Foundation
@@ -123,10 +124,7 @@ final class LineEditor {
     }
 
     /// How much has been typed that nobody has read yet.
-    static var unreadBytes: Int32 {
-        var count: Int32 = 0
-        return ioctl(STDIN_FILENO, UInt(FIONREAD), &count) == 0 ? count : 0
-    }
+    static var unreadBytes: Int32 { TerminalDevice(STDIN_FILENO).unreadBytes }
 
     /// Takes what has been typed while a command ran, so that the next reader does not get it.
     static func takeUnread() -> String {
@@ -138,7 +136,7 @@ final class LineEditor {
         tcsetattr(STDIN_FILENO, TCSANOW, &settings)
         defer { tcsetattr(STDIN_FILENO, TCSANOW, &original) }
         var bytes = [UInt8](repeating: 0, count: Int(unreadBytes))
-        let count = bytes.isEmpty ? 0 : Glibc.read(STDIN_FILENO, &bytes, bytes.count)
+        let count = bytes.isEmpty ? 0 : Foundation.read(STDIN_FILENO, &bytes, bytes.count)
         return String(decoding: bytes.prefix(max(0, count)), as: UTF8.self)
     }
 

@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 import Tutor
 
 /// Snapshots of the whole process, to which `undo` and `reset` return instead of replaying hours.
@@ -61,7 +62,7 @@ final class ProcessSnapshots<Mark, Message: Codable> {
         let target = snapshots[index]
         fflush(nil)
         // It reads up to the end of the stream, so it cannot begin before the keeper knows of it.
-        guard Self.send(data, to: target.socket) else { return end(index) }
+        guard Sockets.send(Array(data), to: target.socket) else { return end(index) }
         SnapshotKeeper.handOver(to: target.process)
         shutdown(target.socket, Int32(SHUT_WR))
         _exit(0)
@@ -69,28 +70,23 @@ final class ProcessSnapshots<Mark, Message: Codable> {
 
     /// Returns nil in the prompt, and in the copy the message that wakes it.
     private func leaveCopy(at mark: Mark) -> Message? {
-        var ends: [Int32] = [0, 0]
-        guard
-            socketpair(AF_UNIX, Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue), 0, &ends) == 0
-        else {
-            return nil
-        }
+        guard let ends = Sockets.pair() else { return nil }
         let isCopy = SnapshotKeeper.forkSibling()
-        close(ends[isCopy ? 0 : 1])
+        close(isCopy ? ends.own : ends.other)
         var process = getpid()
         guard isCopy else {
-            if recv(ends[0], &process, MemoryLayout<pid_t>.size, Int32(MSG_WAITALL))
+            if recv(ends.own, &process, MemoryLayout<pid_t>.size, Int32(MSG_WAITALL))
                 == MemoryLayout<pid_t>.size
             {
                 snapshots.append(
-                    Snapshot(mark: mark, process: process, socket: ends[0], work: work))
+                    Snapshot(mark: mark, process: process, socket: ends.own, work: work))
             } else {
-                close(ends[0])
+                close(ends.own)
             }
             return nil
         }
-        _ = Self.send(withUnsafeBytes(of: process) { Data($0) }, to: ends[1])
-        let data = try? FileHandle(fileDescriptor: ends[1], closeOnDealloc: true).readToEnd()
+        Sockets.send(withUnsafeBytes(of: process) { Array($0) }, to: ends.other)
+        let data = try? FileHandle(fileDescriptor: ends.other, closeOnDealloc: true).readToEnd()
         guard let message = data.flatMap({ try? JSONDecoder().decode(Message.self, from: $0) })
         else { _exit(0) }
         // The prompt may have ended some of the older ones meanwhile.
@@ -115,18 +111,6 @@ final class ProcessSnapshots<Mark, Message: Codable> {
         return recv(snapshot.socket, &byte, 1, Int32(MSG_DONTWAIT)) == 0
     }
 
-    private static func send(_ data: Data, to socket: Int32) -> Bool {
-        var rest = Array(data)[...]
-        while !rest.isEmpty {
-            let count = rest.withUnsafeBytes {
-                Glibc.send(socket, $0.baseAddress, $0.count, Int32(MSG_NOSIGNAL))
-            }
-            if count < 0, errno != EINTR { return false }
-            rest = rest.dropFirst(max(0, count))
-        }
-        return true
-    }
-
     // MARK: - The budget
 
     private func thinOut() {
@@ -139,17 +123,8 @@ final class ProcessSnapshots<Mark, Message: Codable> {
 
     /// What the snapshots and this process have together, shared pages counted once, beyond what this one has.
     private var heldBytes: Int {
-        let all = (snapshots.map(\.process) + [getpid()]).map { Self.memory("Pss_Anon", of: $0) }
-        return all.reduce(0, +) - Self.memory("Anonymous", of: getpid())
-    }
-
-    /// A line of the kernel's sums over a process's memory; 0 if there is none. **Unit**: bytes.
-    private static func memory(_ name: String, of process: pid_t) -> Int {
-        let data = try? FileHandle(forReadingAtPath: "/proc/\(process)/smaps_rollup")?.readToEnd()
-        let line = String(decoding: data ?? Data(), as: UTF8.self).split(separator: "\n").first {
-            $0.hasPrefix(name + ":")
-        }
-        return (line.flatMap { Int($0.filter(\.isNumber)) } ?? 0) << 10
+        let reports = snapshots.map { ProcessReport(of: $0.process) } + [.own]
+        return reports.map(\.anonymousShareBytes).reduce(0, +) - ProcessReport.own.anonymousBytes
     }
 }
 

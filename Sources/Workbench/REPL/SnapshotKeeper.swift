@@ -1,5 +1,5 @@
-import CReadline
 import Foundation
+import Platform
 import Tutor
 
 /// The process that the learner's shell waits for, while the prompt moves from one process to another.
@@ -22,13 +22,14 @@ package enum SnapshotKeeper {
     package static func start() -> Bool {
         if link != nil { return true }
         var ends: [Int32] = [0, 0]
-        guard ForkPool.canFork, creadline_adopt_orphans() == 0, pipe(&ends) == 0 else {
+        guard ForkPool.canFork, OwnProcess.adoptOrphans(), pipe(&ends) == 0 else {
             return false
         }
         _ = (fcntl(ends[0], F_SETFL, O_NONBLOCK), fcntl(ends[1], F_SETFD, FD_CLOEXEC))
         fflush(nil)
         let settings = TerminalSettings()
-        let (keeper, child) = (getpid(), fork())
+        let keeper = getpid()
+        let child = OwnProcess.makeCopy()
         if child > 0 { keep(child, successors: ends[0], settings) }
         close(ends[0])
         guard child == 0 else {
@@ -43,14 +44,14 @@ package enum SnapshotKeeper {
     /// Forks a further child of the keeper. Returns true in it, and false in the caller, also if the fork has failed.
     @MainActor static func forkSibling() -> Bool {
         fflush(nil)
-        let middle = fork()
+        let middle = OwnProcess.makeCopy()
         guard middle == 0 else {
             while middle > 0, waitpid(middle, nil, 0) < 0, errno == EINTR {}
             return false
         }
         // The system gives an orphan to the keeper.
         let parent = getpid()
-        if fork() != 0 { _exit(0) }
+        if OwnProcess.makeCopy() != 0 { _exit(0) }
         while getppid() == parent { usleep(1000) }
         endWithKeeper()
         return true
@@ -63,7 +64,7 @@ package enum SnapshotKeeper {
     }
 
     @MainActor private static func endWithKeeper() {
-        creadline_end_with_parent()
+        OwnProcess.endWithParent()
         if getppid() != link?.keeper { _exit(1) }
     }
 

@@ -2,6 +2,7 @@ package import EtcdGRPC
 import Foundation
 import NIOCore
 import NIOPosix
+import Platform
 
 /// A real etcd cluster of this machine: Debian's etcd-server.
 package final class EtcdProcesses {
@@ -77,15 +78,7 @@ package final class EtcdProcesses {
     package func pause(_ index: Int) {
         let process = members[index].processIdentifier
         kill(process, SIGSTOP)
-        while Self.hasRunningThread(process) { usleep(1000) }
-    }
-
-    private static func hasRunningThread(_ process: pid_t) -> Bool {
-        let folder = "/proc/\(process)/task"
-        return ((try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []).contains {
-            let status = try? String(contentsOfFile: "\(folder)/\($0)/status", encoding: .utf8)
-            return status?.contains(/State:\s+[RSD]/) == true
-        }
+        while ProcessReport(of: process).hasRunningThread { usleep(1000) }
     }
 
     package func resume(_ index: Int) { kill(members[index].processIdentifier, SIGCONT) }

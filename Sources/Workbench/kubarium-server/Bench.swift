@@ -1,6 +1,7 @@
 import Benchmarks
 import Commands
 import Foundation
+import Platform
 
 extension BenchCommand {
     func perform() throws {

@@ -5,6 +5,7 @@ import EtcdGRPC
 import Foundation
 import Gateway
 import PKI
+import Platform
 import Session
 import Simulation
 

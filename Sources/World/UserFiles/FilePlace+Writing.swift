@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 
 /// The system calls that change a file. They keep nothing, so only this module may call them.
 ///
@@ -70,7 +71,7 @@ extension FilePlace {
         if let mode { fchmod(handle, mode) }
         try Self.writeAll(bytes, to: handle)
         // Without this, a power cut can leave the new name with an empty file.
-        guard fdatasync(handle) == 0 || errno == EINVAL else { throw .last }
+        guard flushContent(of: handle) || errno == EINVAL else { throw .last }
     }
 
     private static func writeAll(_ bytes: [UInt8], to handle: Int32) throws(FileProblem) {

@@ -1,4 +1,5 @@
 import Foundation
+import Platform
 
 /// What the system says about a regular file without reading it. A file with the same version has
 /// the same content, if the version was `isSettled` before the content was read.
@@ -13,7 +14,8 @@ package struct FileVersion: Hashable, Sendable {
 
     fileprivate init(_ status: stat) {
         (inode, size) = (UInt(status.st_ino), status.st_size)
-        (modified, changed) = (Self.nanoseconds(status.st_mtim), Self.nanoseconds(status.st_ctim))
+        modified = Self.nanoseconds(status.modified)
+        changed = Self.nanoseconds(status.changed)
     }
 
     /// Whether a write from now on gets other times. The system's clock for files ticks coarsely, and

@@ -2,6 +2,8 @@ import API
 
 #if canImport(Glibc)
     import Glibc
+#else
+    import Darwin
 #endif
 
 /// Spreads matching pods over topology domains: zones, nodes, or the values of any node label.

@@ -1,6 +1,7 @@
 import Encoding
 import Foundation
 import Labs
+import Platform
 import Simulation
 import Session
 
@@ -161,7 +162,7 @@ package struct HandedFile: Sendable, Hashable {
             else { continue }
             var (status, time) = (stat(), tm())
             lstat(terminated(place), &status)
-            localtime_r(&status.st_mtim.tv_sec, &time)
+            localtime_r([status.modified.tv_sec], &time)
             let day = text(Int(time.tm_year) + 1900, Int(time.tm_mon) + 1, Int(time.tm_mday))
             if status.st_mode & S_IFMT != S_IFDIR {
                 files.append(HandedFile(path: path, day: day, content: .onDisk(terminated(place))))

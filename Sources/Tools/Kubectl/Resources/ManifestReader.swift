@@ -1,6 +1,11 @@
 import API
-import Glibc
 import Encoding
+
+#if canImport(Glibc)
+    import Glibc
+#else
+    import Darwin
+#endif
 
 /// Reads the objects in the files that `-f` names.
 ///

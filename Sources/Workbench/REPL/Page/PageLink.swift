@@ -2,6 +2,7 @@ package import API
 import Encoding
 import Foundation
 import Labs
+import Platform
 
 /// A session's end of the socket to the process that serves its page: one JSON object on each line.
 ///
@@ -24,14 +25,7 @@ package final class PageLink {
     }
 
     package func send(_ message: Value) {
-        var rest = (JSONWriter.compact(message) + [10])[...]
-        while !rest.isEmpty {
-            let count = rest.withUnsafeBytes {
-                Glibc.send(descriptor, $0.baseAddress, $0.count, Int32(MSG_NOSIGNAL))
-            }
-            if count < 0, errno != EINTR { return }
-            rest = rest.dropFirst(max(0, count))
-        }
+        Sockets.send(JSONWriter.compact(message) + [10], to: descriptor)
     }
 
     /// Tells a seat's page that `body` has the keyboard, and that the session takes no request meanwhile.

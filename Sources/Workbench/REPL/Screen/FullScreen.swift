@@ -1,5 +1,6 @@
 import Editors
 import Foundation
+import Platform
 
 /// The whole screen of the learner's terminal, for the pager and the editors.
 ///
@@ -85,9 +86,7 @@ final class FullScreen {
 extension ScreenSize {
     /// Of standard output; 80 by 24 if it does not say.
     static var current: ScreenSize {
-        var size = winsize()
-        guard ioctl(STDOUT_FILENO, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0, size.ws_row > 0
-        else { return ScreenSize() }
-        return ScreenSize(columns: Int(size.ws_col), rows: Int(size.ws_row))
+        guard let size = TerminalDevice(STDOUT_FILENO).size else { return ScreenSize() }
+        return ScreenSize(columns: size.columns, rows: size.rows)
     }
 }

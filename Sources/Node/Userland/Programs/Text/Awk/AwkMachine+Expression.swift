@@ -1,5 +1,10 @@
-import Glibc
 import Patterns
+
+#if canImport(Glibc)
+    import Glibc
+#else
+    import Darwin
+#endif
 
 /// Evaluation of expressions.
 extension AwkMachine {

@@ -1,8 +1,13 @@
 import Encoding
-import Glibc
 import Machine
 import Patterns
 import Simulation
+
+#if canImport(Glibc)
+    import Glibc
+#else
+    import Darwin
+#endif
 
 /// The program's functions, and awk's own.
 extension AwkMachine {

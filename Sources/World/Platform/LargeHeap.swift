@@ -1,4 +1,4 @@
-import CMalloc
+import CPlatform
 import Glibc
 
 /// Prepares `malloc` for many pods or a served cluster, which then misses the TLB far less often.
