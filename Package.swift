@@ -290,10 +290,7 @@ let teaching: [Target] =
     + component(
         "Labs", in: "Teaching",
         imports: inSession + ["Digests", "Drills", "Etcdctl", "Kubectl", "Scenes", "Userland"],
-        tests: [
-            "Authoring", "Evidence", "Gateway", "Grading", "PKI", "REPL", "Legacy",
-            "Tutor",
-        ],
+        tests: ["Authoring", "Evidence", "Grading", "Legacy", "REPL", "Tutor"],
         testdata: ["routes", "testdata"])
     + component(
         "Evidence", in: "Teaching", imports: ["Labs", "Session", "Simulation"],

@@ -142,6 +142,47 @@ struct KubeconfigFileTests {
         #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path) == ["config"])
     }
 
+    enum SessionEnd: CaseIterable { case exits, isKilled, setsNamespace }
+
+    @Test(
+        "after any three sessions, the user's context is current again and a chosen namespace is kept",
+        arguments: SessionEnd.allCases, SessionEnd.allCases)
+    func sessions(first: SessionEnd, second: SessionEnd) throws {
+        defer { try? FileManager.default.removeItem(at: folder) }
+        var entry = try entry(1, hasFixedPort: false)
+        entry.isOfSession = true
+        for third in SessionEnd.allCases {
+            try Self.other.write(toFile: path, atomically: true, encoding: .utf8)
+            var namespace: String?
+            for (number, end) in [first, second, third, .exits].enumerated() {
+                _ = try file.add(entry)
+                try #require(try names("contexts") == ["prod", "kubarium"])
+                #expect(try content()["current-context"] == "kubarium")
+                #expect(
+                    try content().list("contexts")[1]["context"]["namespace"].string == namespace)
+                if end == .isKilled { continue }
+                if end == .setsNamespace {
+                    namespace = "n\(number)"
+                    try setSecondNamespace(to: "n\(number)")
+                }
+                try file.withdraw("kubarium", isDead: true)
+                #expect(try content()["current-context"] == "prod")
+                #expect(try names("contexts").count == (namespace == nil ? 1 : 2))
+            }
+        }
+    }
+
+    /// Does what `kubectl config set-context` does to the file's second context.
+    private func setSecondNamespace(to namespace: String) throws {
+        var config = try content()
+        var contexts = config.list("contexts")
+        var fields = contexts[1]["context"] ?? [:]
+        fields["namespace"] = .string(namespace)
+        contexts[1]["context"] = fields
+        config["contexts"] = .array(contexts)
+        try JSONWriter.text(config).write(toFile: path, atomically: true, encoding: .utf8)
+    }
+
     @Test("a symbolic link leads where it led")
     func link() throws {
         defer { try? FileManager.default.removeItem(at: folder) }

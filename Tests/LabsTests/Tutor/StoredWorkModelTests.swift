@@ -51,12 +51,12 @@ private final class Game {
     /// The last move after which a window may hold a session that it has replayed.
     private var lastReplay = 0
     private var best: [String: Int] = [:]
-    private let others: OtherStoredWork
+    private let course: ShelvedCourse
     private var log: [String]
 
     init(seed: UInt64) throws {
         desk = try Desk(stateInWorkspace: seed.isMultiple(of: 2))
-        others = try OtherStoredWork(desk)
+        course = try ShelvedCourse(desk)
         labs = try desk.library.labs()
         (random, log) = (SeededGenerator(seed: seed), ["seed \(seed)"])
         try desk.put(Self.secret.text, Self.secret.name)
@@ -116,11 +116,7 @@ private final class Game {
         case 22: try submit(pick(labs))
         case 23: _ = type(pick(["submit", "submit 1", "submit 2"]), in: window)
         case 24, 25: try edit(pick(["a", "b"]), in: window)
-        case 26:
-            log[log.count - 1] += try others.changeCourse(pick(OtherStoredWork.CourseMove.allCases))
-        case 27:
-            log[log.count - 1] += try others.changeKubeconfig(
-                pick(OtherStoredWork.KubeconfigMove.allCases))
+        case 26, 27: log[log.count - 1] += try course.change(pick(ShelvedCourse.Move.allCases))
         default:
             let shown = type("cat \(name)", in: window)
             #expect(shown.contains(files[name] ?? "No such file"), story)
