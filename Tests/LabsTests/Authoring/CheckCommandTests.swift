@@ -41,7 +41,7 @@ struct CheckCommandTests {
     /// A test case has a time limit, so its work must not grow with the number of a lab's routes.
     static func batchesAfterFirstRoute(of lab: String) throws -> [Batch] {
         let routes = try texts(ofRoutesOf: lab)
-        let size = 16
+        let size = 40
         return stride(from: 1, to: routes.count, by: size).map {
             Batch(lab: lab, routes: routes[$0...].prefix(size))
         }
@@ -105,6 +105,22 @@ struct CheckCommandTests {
             #expect(output.contains("00-first-steps.txt: failed (3 routes)\n"))
             #expect(output.contains("bad.txt: # sums\n$ echo $((1 + 1))\nexpected: = 3\n2\n"))
             #expect(output.hasSuffix("good.txt: passed (1 exercise)\n"))
+        }
+    }
+
+    @Test("routes that begin with the lab's solution do not see each other's commands")
+    func sharedBeginning() async throws {
+        let routes = [
+            "== late\nsolve source\n!! source\nsolve",
+            "== early\nsolve environment\n!! environment\nsolve",
+            "== breaks\nsolve environment\nkubectl delete pod downward --now",
+            "== first\n!! create\nsolve", "== nowhere\nsolve nowhere\nsolve",
+            "== used\nlab 3\nsolve",
+        ]
+        try await with(["03-downward-env.txt": routes.joined(separator: "\n")]) { folder in
+            let (output, _) = try Self.check([folder])
+            let failed = output.matches(of: /\.txt: (\w+):/).map { String($0.1) }
+            #expect(failed == ["breaks", "nowhere"], "\(output)")
         }
     }
 

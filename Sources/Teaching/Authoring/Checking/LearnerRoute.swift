@@ -40,3 +40,14 @@ package struct LearnerRoute: Sendable {
         return routes.isEmpty ? nil : routes
     }
 }
+
+extension LearnerRoute {
+    /// Whether it begins with `lab N` or `labs`, in a session without a lab.
+    var opensLabItself: Bool { lines.first?.hasPrefix("lab") == true }
+
+    /// The step up to which its first line, `solve STEP`, types the lab's solution; nil for another first line.
+    var solvesUpTo: String? {
+        guard let line = lines.first, line.hasPrefix("solve ") else { return nil }
+        return String(line.dropFirst("solve ".count))
+    }
+}

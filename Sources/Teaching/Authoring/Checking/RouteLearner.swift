@@ -19,6 +19,8 @@ final class RouteLearner {
     /// What Kubarium has said since the last command.
     private let said = Locked("")
     private let screen = Locked("")
+    /// Whether `open` has opened the lab before the route begins.
+    private var isOpen = false
     private var random = SeededGenerator(seed: 0, stream: "")
 
     /// A learner on the cluster that `lab` starts on.
@@ -33,12 +35,23 @@ final class RouteLearner {
 
     func shutDown() { labSession.shutDown() }
 
+    /// Opens `lab` for the routes that forked copies of this learner follow.
+    func open(_ lab: Lab) {
+        _ = labSession.open(lab)
+        listen()
+        isOpen = true
+    }
+
+    /// The name of the open step; nil if the lab is done.
+    var stepName: String? { labSession.progress.step?.name }
+
+    /// Types `route` from where the learner is.
     func follow(_ route: LearnerRoute, through lab: Lab) -> CheckResult {
         random = SeededGenerator(seed: pauses?.seed ?? 0, stream: lab.name + route.name)
         rewriter = rewriteSeed.map { RouteRewriter(seed: $0, route: lab.name + route.name) }
         let width = rewriter?.width()
         if let width { labSession.columns = { width } }
-        if route.lines.first?.hasPrefix("lab") != true { _ = labSession.open(lab) }
+        if !isOpen, !route.opensLabItself { _ = labSession.open(lab) }
         listen()
         var problems = route.lines.flatMap { follow($0, in: lab) }
         typeHeld()
@@ -228,17 +241,23 @@ final class RouteLearner {
 
     /// Types the solutions of the open steps, up to the one called `end`.
     private func solve(_ lab: Lab, until end: String) {
-        while let step = labSession.progress.step, step.name != end {
-            let index = labSession.progress.stepIndex
-            for var command in Solution(lab).commands(of: step) {
-                if let pauses { think(pauses) }
-                if command.prompt.isHost, command.input.count == 1 {
-                    command.input[0] = rewriter?.rewritten(command.input[0]) ?? command.input[0]
-                }
-                labSession.whilePlaying { labSession.play(command) }
-            }
-            labSession.wait(for: step)
-            guard labSession.progress.stepIndex > index else { return }
+        while stepName != end {
+            guard solveOpenStep(of: lab) else { return }
         }
+    }
+
+    /// Types the solution of the open step; false if there is no such step, or if it stays open.
+    func solveOpenStep(of lab: Lab) -> Bool {
+        guard let step = labSession.progress.step else { return false }
+        let index = labSession.progress.stepIndex
+        for var command in Solution(lab).commands(of: step) {
+            if let pauses { think(pauses) }
+            if command.prompt.isHost, command.input.count == 1 {
+                command.input[0] = rewriter?.rewritten(command.input[0]) ?? command.input[0]
+            }
+            labSession.whilePlaying { labSession.play(command) }
+        }
+        labSession.wait(for: step)
+        return labSession.progress.stepIndex > index
     }
 }

@@ -2,7 +2,10 @@ package import Labs
 package import Tutor
 package import Cluster
 
-/// Plays routes. Those that start on the same cluster fork from one boot.
+/// Plays routes, each in a forked copy of this process.
+///
+/// What routes have in common is played once: they fork from one boot, and those that begin with
+/// `solve STEP` fork from one learner who types the lab's solution.
 package struct RoutePlayer {
     /// How slowly a person types.
     package struct Pauses {
@@ -33,6 +36,16 @@ package struct RoutePlayer {
         _ routes: [(route: LearnerRoute, lab: Lab)], finished: (Int, CheckResult) -> Void
     ) throws(ClusterError) {
         var waiting = Array(routes.indices)
+        // With pauses or other spellings, each route types the solution in its own way.
+        if pauses == nil, rewriteSeed == nil {
+            let byLab = Dictionary(grouping: waiting) {
+                [routes[$0].lab.file, routes[$0].lab.name]
+            }
+            waiting = try byLab.values.sorted { $0[0] < $1[0] }.map {
+                indices throws(ClusterError) in
+                try playAlongSolution(indices, of: routes, finished: finished)
+            }.flatMap(\.self)
+        }
         while let first = waiting.first {
             let model = routes[first].lab
             let isAlike = { (index: Int) in
@@ -49,5 +62,32 @@ package struct RoutePlayer {
             }
             learner.shutDown()
         }
+    }
+
+    /// Types one lab's solution, and forks each of its routes at the step where that route leaves the solution.
+    ///
+    /// Returns the indices of the routes that it has not played.
+    private func playAlongSolution(
+        _ indices: [Int], of routes: [(route: LearnerRoute, lab: Lab)],
+        finished: (Int, CheckResult) -> Void
+    ) throws(ClusterError) -> [Int] {
+        var waiting = indices.filter { !routes[$0].route.opensLabItself }
+        guard waiting.count > 1 else { return indices }
+        let lab = routes[indices[0]].lab
+        let learner = try RouteLearner(workbench, clusterOf: lab, pauses: nil, rewriteSeed: nil)
+        defer { learner.shutDown() }
+        learner.open(lab)
+        repeat {
+            let due = waiting.filter {
+                [nil, learner.stepName].contains(routes[$0].route.solvesUpTo)
+            }
+            waiting.removeAll(where: due.contains)
+            CheckResult.forEach(due.count) { job in
+                learner.follow(routes[due[job]].route, through: lab)
+            } finished: { job, result in
+                finished(due[job], result)
+            }
+        } while !waiting.isEmpty && learner.solveOpenStep(of: lab)
+        return waiting + indices.filter { routes[$0].route.opensLabItself }
     }
 }
