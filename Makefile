@@ -91,7 +91,7 @@ soak: build
 	@.build/release/kubarium soak --manifests --seeds $(or $(MANIFEST_SEEDS),200)
 	@.build/release/kubarium lint --faults --drills $(or $(DRILLS),1000)
 	@.build/release/kubarium lint --tasks --drills $(or $(TASKS),1000)
-	@FAILOVER_SEEDS=$(or $(FAILOVER_SEEDS),60) Scripts/test.sh --filter SessionTests.FailoverTests/faults
+	@FAILOVER_SEEDS=$(or $(FAILOVER_SEEDS),60) ONLY=Session Scripts/test.sh --filter SessionTests.FailoverTests/faults
 
 interop: build
 	@Scripts/interop.sh .build/release/kubarium

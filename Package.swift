@@ -400,7 +400,7 @@ let workbench: [Target] =
             swiftSettings: settings),
     ]
 
-/// The test targets that `make test ONLY=...` has chosen; nil for all. SwiftPM links all test
+/// The test targets that `Scripts/run-tests.py` has chosen; nil for all. SwiftPM links all test
 /// targets into one program, so the others must be missing from the package to stay unbuilt.
 let chosenTests = Context.environment["KUBARIUM_TESTS"]?.split(separator: ",").map(String.init)
 

@@ -1,8 +1,11 @@
-"""Runs the Swift and Python tests of a build, and shows how far it is. Scripts/test.sh builds and then calls this.
+"""Builds and runs the Swift and Python tests, and shows how far it is.
 
 Each suite runs in a process of its own, one test after another, and several such processes run at once. So the
 memory of a suite is freed when it ends, no suite can block the threads of another, and the test that has started
 last is the one that hangs or has crashed.
+
+  ONLY=Scheduler,Tutor   builds and runs only the tests in the folders of these names
+  BUILD=debug            uses a second build, which takes long at first, but then recompiles single files
 """
 
 import argparse
@@ -18,6 +21,8 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 
+import choose_tests
+
 ROOT = Path(__file__).resolve().parent.parent
 # What Swift Testing and unittest print when a test or one of its cases starts.
 START = re.compile(r"^\S+ +Test (?!run )(.*) started\.$|^(test\w* \(\S+\))", re.MULTILINE)
@@ -27,6 +32,7 @@ NOISE = re.compile(r"^\S+ +(Test|Suite) .*(started\.|passed after [\d.]+ seconds
 COLOR = re.compile(r"\033\[[\d;]*m")
 # A suite may take several hundred megabytes, and some fork a process for each core.
 MOST_AT_ONCE = 8
+BUILD_FOLDERS = {"quick": ROOT / ".build/quick/release", "debug": ROOT / ".build/debug"}
 
 
 @dataclass
@@ -36,6 +42,11 @@ class Suite:
     name: str
     command: list[str]
     environment: dict[str, str] = field(default_factory=dict)
+    share: str = ""
+
+    @property
+    def title(self) -> str:
+        return f"{self.name} {self.share}".rstrip()
 
 
 class Run:
@@ -112,38 +123,29 @@ def swift_program(build: Path) -> list[str]:
     return [str(build / "kubariumPackageTests.xctest"), "--testing-library", "swift-testing"]
 
 
-def python_tests() -> list[str]:
-    """Names such as `Manual/test_manual.py`."""
-    return sorted(str(file.relative_to(ROOT / "Tests")) for file in ROOT.glob("Tests/*/test_*.py"))
+def build(mode: str, prefixes: list[str], lines: list[choose_tests.LongLine]) -> None:
+    """Builds what the tests with these prefixes need, and no more. Exits if that fails."""
+    targets, programs = choose_tests.swift_targets(prefixes), choose_tests.programs(prefixes, lines)
+    if targets and "kubarium-server" in programs:
+        goals = [["--build-tests"]]
+    else:
+        goals = [["--product", name] for name in programs + (["kubariumPackageTests"] if targets else [])]
+    # Package.swift leaves out the other test targets.
+    variables = os.environ | {"KUBARIUM_TESTS": ",".join(targets)}
+    for goal in goals:
+        if code := subprocess.run([ROOT / "Scripts/build.sh", mode, *goal], env=variables, check=False).returncode:
+            sys.exit(code)
 
 
-def long_patterns() -> list[str]:
-    lines = (ROOT / "Tests/long.txt").read_text().splitlines()
-    return [line for line in lines if line and not line.startswith("#")]
-
-
-def choose(names: list[str], patterns: list[str], tier: str) -> list[str]:
-    """The tests of a tier. The long ones come first, in the order of their patterns."""
-    long = dict.fromkeys(name for pattern in patterns for name in names if name.startswith(pattern))
-    quick = [name for name in names if name not in long]
-    return {"quick": quick, "long": [*long], "all": [*long, *quick]}[tier]
-
-
-def suites(names: list[str], build: Path) -> list[Suite]:
-    groups: dict[str, list[str]] = {}
-    for name in names:
-        groups.setdefault(name if name.endswith(".py") else name.split("/")[0], []).append(name)
-    found = []
-    for name, tests in groups.items():
-        if name.endswith(".py"):
-            folder, file = name.split("/")
-            program = build / ("kubarium-server" if folder == "Browser" else "kubarium")
-            command = [sys.executable, "-B", "-W", "ignore", "-m", "unittest", "discover", "-v"]
-            found.append(Suite(name, [*command, "-s", f"Tests/{folder}", "-p", file], {"KUBARIUM": str(program)}))
-        else:
-            chosen = "^(" + "|".join(map(re.escape, tests)) + ")"
-            found.append(Suite(name, [*swift_program(build), "--no-parallel", "--filter", chosen]))
-    return found
+def suite(group: choose_tests.Group, build: Path) -> Suite:
+    if group.name.endswith(".py"):
+        folder, file = group.name.split("/")
+        program = build / ("kubarium-server" if folder == "Browser" else "kubarium")
+        command = [sys.executable, "-B", "-W", "ignore", "-m", "unittest", "discover", "-v"]
+        return Suite(group.name, [*command, "-s", f"Tests/{folder}", "-p", file], {"KUBARIUM": str(program)})
+    chosen = "^(" + "|".join(map(re.escape, group.tests)) + ")"
+    command = [*swift_program(build), "--no-parallel", "--filter", chosen]
+    return Suite(group.name, command, {"KUBARIUM_SHARE": group.share}, group.share)
 
 
 class Progress:
@@ -166,7 +168,7 @@ class Progress:
         self.next += self.interval
         failed = sum(bool(run.failure) for run in done)
         line = f"testing ({self.clock}): {len(done)} of {self.total} suites, {failed} failed; now "
-        line += ", ".join(run.suite.name for run in running)
+        line += ", ".join(run.suite.title for run in running)
         if self.is_terminal:
             print("\r\033[K" + line[: max(os.get_terminal_size().columns, 40) - 1], end="", flush=True)
         else:
@@ -192,7 +194,7 @@ def run_all(chosen: list[Suite], limit: float, progress: Progress) -> list[Run]:
                 running.remove(run)
                 done.append(run)
                 if run.failure:
-                    progress.say(f"{NOISE.sub('', run.output)}\nFAILED {run.suite.name}: {run.failure}\n")
+                    progress.say(f"{NOISE.sub('', run.output)}\nFAILED {run.suite.title}: {run.failure}\n")
             progress.show(done, running)
     finally:
         for run in running:
@@ -204,13 +206,13 @@ def report(done: list[Run], progress: Progress, times: bool) -> int:
     """Returns the exit code."""
     if times:
         for run in sorted(done, key=lambda run: run.processor_seconds):
-            progress.say(f"{run.processor_seconds:7.1f} s {run.megabytes:5} MB  {run.suite.name}")
+            progress.say(f"{run.processor_seconds:7.1f} s {run.megabytes:5} MB  {run.suite.title}")
     for run in done:
         for skipped in SKIP.finditer(run.output):
-            progress.say(f"{run.suite.name}: {skipped[0]}")
+            progress.say(f"{run.suite.title}: {skipped[0]}")
     failed = [run for run in done if run.failure]
     for run in failed:
-        progress.say(f"FAILED {run.suite.name}: {run.failure}")
+        progress.say(f"FAILED {run.suite.title}: {run.failure}")
     tests = sum(run.tests for run in done)
     progress.say(f"{len(done) - len(failed)} of {len(done)} suites passed ({tests} tests and cases, {progress.clock})")
     if failed:
@@ -219,8 +221,9 @@ def report(done: list[Run], progress: Progress, times: bool) -> int:
 
 
 def main() -> int:
-    parser = argparse.ArgumentParser(prog="Scripts/test.sh", description=__doc__)
-    parser.add_argument("--build", type=Path, required=True, help=argparse.SUPPRESS)
+    parser = argparse.ArgumentParser(
+        prog="Scripts/test.sh", description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
     parser.add_argument("--tier", choices=["quick", "long", "all"], default="all", help="see Tests/long.txt")
     parser.add_argument("--filter", type=re.compile, default="", help="only tests whose name matches this pattern")
     parser.add_argument("--seconds", type=float, default=600, help="the time limit of each test or case (600)")
@@ -229,15 +232,25 @@ def main() -> int:
     for number in signal.SIGTERM, signal.SIGHUP, signal.SIGINT:
         signal.signal(number, lambda number, _: sys.exit(128 + number))
 
-    build = options.build.resolve()
-    names, patterns = swift_tests(build), long_patterns()
-    # With `make test ONLY=...` the build has only the chosen Swift tests.
-    if "KUBARIUM_TESTS" not in os.environ:
-        names = python_tests() + names
-        for pattern in patterns:
-            if not any(name.startswith(pattern) for name in names):
-                sys.exit(f"Tests/long.txt: no test begins with {pattern}; correct or remove that line.")
-    chosen = suites([name for name in choose(names, patterns, options.tier) if options.filter.search(name)], build)
+    mode = os.environ.get("BUILD") or "quick"
+    only = [name.removesuffix("Tests") for name in os.environ.get("ONLY", "").replace(",", " ").split()]
+    lines = choose_tests.long_lines()
+    if mode not in BUILD_FOLDERS:
+        parser.exit(2, f"kubarium: BUILD is quick or debug, not {mode}.\n")
+    try:
+        prefixes = choose_tests.chosen_prefixes(only, options.tier, lines)
+    except choose_tests.ChoiceError as error:
+        parser.exit(2, f"kubarium: {error}\n")
+    build(mode, prefixes, lines)
+
+    folder = BUILD_FOLDERS[mode]
+    names = choose_tests.python_tests() + (swift_tests(folder) if choose_tests.swift_targets(prefixes) else [])
+    if not only and options.tier != "quick":
+        for line in lines:
+            if not any(name.startswith(line.prefix) for name in names):
+                sys.exit(f"Tests/long.txt: no test begins with {line.prefix}; correct or remove that line.")
+    names = [name for name in names if name.startswith(tuple(prefixes)) and options.filter.search(name)]
+    chosen = [suite(group, folder) for group in choose_tests.groups(names, lines, options.tier)]
     if not chosen:
         sys.exit(f"No test matches '{options.filter.pattern}'. Names look like LabsTests.LintTests/texts().")
     progress = Progress(len(chosen))

@@ -1,4 +1,4 @@
-"""Scripts/run-tests.py names the test that hangs or crashes, and its two tiers hold each test once."""
+"""Scripts/run-tests.py names the test that hangs or crashes."""
 
 import contextlib
 import importlib.util
@@ -11,6 +11,7 @@ import unittest
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
+sys.path.append(str(ROOT / "Scripts"))
 SPEC = importlib.util.spec_from_file_location("run_tests", ROOT / "Scripts/run-tests.py")
 runner = sys.modules["run_tests"] = importlib.util.module_from_spec(SPEC)
 SPEC.loader.exec_module(runner)
@@ -67,12 +68,6 @@ class RunnerTests(unittest.TestCase):
         self.assertEqual(code, 0)
         self.assertIn('suite0: ➜ Test "with etcd" skipped: "etcd is missing"', shown)
         self.assertNotIn("skipped", run("""echo '◇ Test "a turn is skipped: it is idle" started.'""")[1])
-
-    def test_the_two_tiers_together_hold_each_test_once(self):
-        names, patterns = ["A.B/c()", "A.B/d(_:)", "A.E/f()", "G/test_h.py"], ["G/", "A.B/d(", "G/test"]
-        self.assertEqual(runner.choose(names, patterns, "quick"), ["A.B/c()", "A.E/f()"])
-        self.assertEqual(runner.choose(names, patterns, "long"), ["G/test_h.py", "A.B/d(_:)"])
-        self.assertEqual(sorted(runner.choose(names, patterns, "all")), names)
 
 
 class SizeTests(unittest.TestCase):

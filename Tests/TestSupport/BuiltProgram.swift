@@ -2,7 +2,7 @@ package import Foundation
 
 /// The `kubarium` that was built with the tests.
 ///
-/// `make test ONLY=...` builds the programs only for tests that name this type.
+/// `make test ONLY=...` builds it only for tests that name this type.
 package enum BuiltProgram {
     /// The checkout.
     package static let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent()

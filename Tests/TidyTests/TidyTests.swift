@@ -157,7 +157,7 @@ struct TidyTests {
             try (head + "<!-- generated -->\n" + expected)
                 .write(to: page, atomically: true, encoding: .utf8)
         }
-        #expect(listed == expected, "run: REWRITE=1 Scripts/test.sh --filter TidyTests")
+        #expect(listed == expected, "run: REWRITE=1 make test ONLY=Tidy")
     }
 
     /// Components in the order in which a learner meets them; the others follow by name.

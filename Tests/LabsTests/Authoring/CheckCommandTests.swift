@@ -62,7 +62,7 @@ struct CheckCommandTests {
 
     @Test(
         "the other routes of each lab end with the lab done",
-        arguments: try RealLab.chosen.flatMap(batchesAfterFirstRoute))
+        arguments: try RealLab.chosen.flatMap(batchesAfterFirstRoute).share)
     func otherRoutes(_ batch: Batch) async throws { try await play(batch) }
 
     @Test(

@@ -65,7 +65,7 @@ private struct ExampleLab: ~Copyable {
 struct LintTests {
     @Test(
         "a lab is good, and no variant of its solution gets a wrong verdict",
-        arguments: RealLab.chosen)
+        arguments: RealLab.chosen.share)
     func realLabs(_ name: String) async throws {
         try await onOwnThread {
             let ended = try BuiltProgram.run(

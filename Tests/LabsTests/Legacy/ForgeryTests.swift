@@ -82,7 +82,7 @@ private struct HonestSession {
 struct ForgeryTests {
     @Test(
         "any one line changed, dropped, doubled or invented is rejected",
-        arguments: RealLab.chosen.filter { (try? RealLab.lab($0).needsStamps) != true })
+        arguments: RealLab.chosen.filter { (try? RealLab.lab($0).needsStamps) != true }.share)
     func oneLine(_ name: String) throws {
         let session = try HonestSession(name)
         var accepted: [String] = []

@@ -79,7 +79,7 @@ struct SlowLearnerTests {
 
     @Test(
         "the lab's solution passes, as a proof and as a screen, with and without the use of its stamps",
-        arguments: RealLab.chosen)
+        arguments: RealLab.chosen.share)
     func solution(_ name: String) throws {
         let lab = try RealLab.lab(name)
         let (screen, proof) = try session(of: lab)
