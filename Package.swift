@@ -18,9 +18,13 @@ let isQuick = Context.environment["KUBARIUM_BUILD"] == "quick"
 func optimization(of name: String, in tier: String) -> [SwiftSetting] {
     // Labs spend most of their time in these.
     let hot = ["Simulation", "Encoding", "API", "Machine"]
+    // These take much of the remaining time for their size, so optimizing them costs less than it saves in the tests.
+    let warm = [
+        "APIServer", "Client", "Drills", "Etcd", "JQ", "Patterns", "Phrases", "PodNetwork", "Raft",
+    ]
     if isQuick {
         // The flag overrides that build's `-Onone`. It compiles faster than `-O`, and runs as fast.
-        let isHot = (hot + ["APIServer", "Client", "Etcd", "PodNetwork", "Raft"]).contains(name)
+        let isHot = (hot + warm).contains(name)
         return isHot ? [.unsafeFlags(["-Xfrontend", "-Osize"])] : []
     }
     if (hot + ["Raft", "RaftSimulation"]).contains(name) {
