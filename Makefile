@@ -1,14 +1,5 @@
 # Kubarium: everything a fresh Debian machine with a Swift toolchain needs, and the commands to use it.
-#
-#   make run     install what is missing, build, open the prompt (ARGS='run 3' for a lab)
-#   make test    the same, and run the unit tests and one route through every lab; ONLY=JQ,CEL chooses modules
-#   make test-all  run the long tests as well (Tests/long.txt); make test-long runs only those
-#   make lint    check the Swift, Python, shell and JavaScript files; make linters installs the tools
-#   make build   build with full optimization: .build/release/kubarium and kubarium-server
-#   make install build and install below PREFIX (/usr/local)
-#   make site    write the whole course as web pages in dist/site
-#   make pictures  take the pictures of the README and the manual again
-#   make package build a Debian package and a tar archive in dist/
+# `make help` lists the targets, with the text that follows ## beside each, under the headings that begin with ##.
 
 export SWIFT ?= swift
 PREFIX ?= /usr/local
@@ -17,75 +8,69 @@ PYTHON = /usr/bin/python3
 PAGE_PACKAGES = libjs-xterm node-xterm libjs-codemirror libjs-marked
 CLASS_PACKAGES = $(PAGE_PACKAGES) python3-websocket
 BROWSER_PACKAGES = $(CLASS_PACKAGES) chromium-driver firefox-esr python3-selenium
+COMPARE = Scripts/compare$(WITH:%=-%).sh
 
-.PHONY: pictures site run build server install package package-test test test-long test-all bench soak lint linters format generate setup
-.PHONY: interop interop-go compare compare-extensions compare-labs compare-nodes compare-scheduler compare-tools
-.PHONY: record-faults compare-prometheus bench-real bench-class browser-test homework check-generated test-releases
+# No target is a file.
+.PHONY: $(shell grep -o '^[a-z-]*:' Makefile | tr -d :)
 .NOTPARALLEL:
 
-run: setup
+## Every day
+
+run: setup ## build, and open the prompt; ARGS='run 3' opens a lab
 	@$(if $(filter web class --page --html,$(ARGS)),Scripts/setup.sh $(PAGE_PACKAGES))
 	@Scripts/build.sh quick --product kubarium
 	@KUBARIUM_SERVER="$(CURDIR)/Scripts/run-server.sh" .build/quick/release/kubarium $(ARGS)
 
-build: server
-	@Scripts/build.sh release --product kubarium
-
-server: setup
-	@Scripts/build.sh release --product kubarium-server
-
-install: server
-	@Scripts/setup.sh $(PAGE_PACKAGES)
-	@Scripts/package/install.sh "$(DESTDIR)$(PREFIX)"
-
-package:
-	@Scripts/setup.sh $(PAGE_PACKAGES) dpkg-dev libicu-dev python3 xz-utils
-	@Scripts/package/package.sh
-
-package-test:
-	@Scripts/package/test.sh $(ARGS)
-
-test:
+test: ## run the quick tests; ONLY=JQ,Tutor chooses folders of Tests
 	@Scripts/setup.sh python3
 	@Scripts/test.sh --tier quick $(ARGS)
 
-test-long:
+format: ## format the Swift files
+	@$(SWIFT) format --in-place --recursive --parallel Sources Tests Package.swift
+
+lint: setup ## check the Swift, Python, shell and JavaScript files
+	@Scripts/lint.sh
+
+linters: ## install the tools that lint needs
+	@Scripts/lint/install.sh
+
+generate: ## write the generated sources again
+	@Scripts/setup.sh python3-yaml
+	@$(PYTHON) -B Scripts/schema/make-schema.py
+	@$(PYTHON) -B Scripts/make-bootstrap.py >Sources/ControlPlane/APIServer/Bootstrap/BootstrapRBACData.swift
+	@Scripts/embed.sh
+	@$(SWIFT) format --in-place --recursive --parallel Sources/Machinery/API
+
+setup: ## check the toolchain, and install missing libraries
+	@Scripts/setup.sh
+
+help: ## print this list
+	@awk -F ' ?## ' '/^## / { print "\n" $$2 } /^[a-z-]+:/ { sub(/:.*/, "", $$1); printf "  %-16s %s\n", $$1, $$2 }' Makefile
+
+## More tests
+
+test-long: ## run the tests that Tests/long.txt lists
 	@Scripts/setup.sh $(BROWSER_PACKAGES)
 	@Scripts/test.sh --tier long --seconds 1800 $(ARGS)
 
-test-all:
+test-all: ## run the quick and the long tests
 	@Scripts/setup.sh $(BROWSER_PACKAGES)
 	@Scripts/test.sh --tier all --seconds 1800 $(ARGS)
 
-browser-test:
+browser-test: ## run the tests of the page
 	@Scripts/setup.sh $(BROWSER_PACKAGES)
 	@Scripts/test.sh --filter '^Browser/'
 
-test-releases: build
+test-releases: build ## grade all fixtures of earlier releases, not only a sample
 	@ALL=1 KUBARIUM=$(CURDIR)/.build/release/kubarium $(PYTHON) -B -m unittest discover -s Tests/Releases
 
-site: build
-	@Scripts/setup.sh libjs-marked python3
-	@$(PYTHON) -B Scripts/site.py .build/release/kubarium dist/site
+check-generated: ## fail if generate would change a file
+	@Scripts/check-generated.sh
 
-pictures: server
-	@Scripts/setup.sh $(BROWSER_PACKAGES) python3-pil
-	@KUBARIUM=$(CURDIR)/.build/release/kubarium-server $(PYTHON) -B Tests/Browser/pictures.py
-
-bench-class: server
-	@Scripts/setup.sh $(CLASS_PACKAGES) procps
-	@KUBARIUM=.build/release/kubarium-server $(PYTHON) -B Tests/Browser/load.py
-
-bench: build
-	@.build/release/kubarium bench
-
-bench-real: server
-	@Scripts/bench-real.sh .build/release/kubarium-server
-
-homework: server
+homework: server ## play all routes with a person's pauses and spellings
 	@Scripts/homework.sh .build/release/kubarium-server $(ARGS)
 
-soak: build
+soak: build ## run the random tests with many seeds
 	@.build/release/kubarium soak --seeds $(or $(SEEDS),10000)
 	@.build/release/kubarium soak --requests --seeds $(or $(REQUEST_SEEDS),180)
 	@.build/release/kubarium soak --manifests --seeds $(or $(MANIFEST_SEEDS),200)
@@ -93,54 +78,60 @@ soak: build
 	@.build/release/kubarium lint --tasks --drills $(or $(TASKS),1000)
 	@FAILOVER_SEEDS=$(or $(FAILOVER_SEEDS),60) ONLY=Session Scripts/test.sh --filter SessionTests.FailoverTests/faults
 
-interop: build
+## Install and release
+
+build: server ## build both programs with full optimization, in .build/release
+	@Scripts/build.sh release --product kubarium
+
+server: setup ## the same, only kubarium-server
+	@Scripts/build.sh release --product kubarium-server
+
+install: server ## build, and install below PREFIX (/usr/local)
+	@Scripts/setup.sh $(PAGE_PACKAGES)
+	@Scripts/package/install.sh "$(DESTDIR)$(PREFIX)"
+
+package: ## build a Debian package and a tar archive in dist/
+	@Scripts/setup.sh $(PAGE_PACKAGES) dpkg-dev libicu-dev python3 xz-utils
+	@Scripts/package/package.sh
+
+package-test: ## try each way to install
+	@Scripts/package/test.sh $(ARGS)
+
+site: build ## write the whole course as web pages in dist/site
+	@Scripts/setup.sh libjs-marked python3
+	@$(PYTHON) -B Scripts/site.py .build/release/kubarium dist/site
+
+pictures: server ## take the pictures of the README and the manual again
+	@Scripts/setup.sh $(BROWSER_PACKAGES) python3-pil
+	@KUBARIUM=$(CURDIR)/.build/release/kubarium-server $(PYTHON) -B Tests/Browser/pictures.py
+
+## Measure
+
+bench: build ## run the benchmarks
+	@.build/release/kubarium bench
+
+bench-class: server ## measure a class of many learners
+	@Scripts/setup.sh $(CLASS_PACKAGES) procps
+	@KUBARIUM=.build/release/kubarium-server $(PYTHON) -B Tests/Browser/load.py
+
+bench-real: server ## put the same load on Kubarium and on a real API server
+	@Scripts/bench-real.sh .build/release/kubarium-server
+
+## Beside the real programs (docs/contribute/comparing.md)
+
+compare: ## compare with a real control plane; WITH=scheduler and others choose a part
+	@$(if $(wildcard $(COMPARE)),,$(error WITH takes one of: $(patsubst Scripts/compare-%.sh,%,$(wildcard Scripts/compare-*.sh))))
+	@$(MAKE) --no-print-directory $(if $(filter labs,$(WITH)),server,build)
+	@$(COMPARE) .build/release/kubarium$(if $(filter labs,$(WITH)),-server) $(ARGS)
+
+compare-%:
+	@$(MAKE) --no-print-directory compare WITH=$*
+
+interop: build ## run kubectl, curl and the Python client against kubarium serve
 	@Scripts/interop.sh .build/release/kubarium
 
-interop-go: build
+interop-go: build ## the same with client-go
 	@Scripts/interop-go.sh .build/release/kubarium $(ARGS)
 
-compare: build
-	@Scripts/compare.sh .build/release/kubarium $(ARGS)
-
-compare-extensions: build
-	@Scripts/compare-extensions.sh .build/release/kubarium $(ARGS)
-
-compare-labs: server
-	@Scripts/compare-labs.sh .build/release/kubarium-server $(ARGS)
-
-compare-nodes: build
-	@Scripts/compare-nodes.sh .build/release/kubarium $(ARGS)
-
-compare-scheduler: build
-	@Scripts/compare-scheduler.sh .build/release/kubarium $(ARGS)
-
-compare-tools: build
-	@Scripts/compare-tools.sh .build/release/kubarium $(ARGS)
-
-record-faults:
+record-faults: ## record what real programs do with wrong flags
 	@Scripts/record-faults.sh $(ARGS)
-
-compare-prometheus: build
-	@Scripts/compare-prometheus.sh .build/release/kubarium
-
-lint: setup
-	@Scripts/lint.sh
-
-linters:
-	@Scripts/lint/install.sh
-
-generate:
-	@Scripts/setup.sh python3-yaml
-	@$(PYTHON) -B Scripts/schema/make-schema.py
-	@$(PYTHON) -B Scripts/make-bootstrap.py >Sources/ControlPlane/APIServer/Bootstrap/BootstrapRBACData.swift
-	@Scripts/embed.sh
-	@$(SWIFT) format --in-place --recursive --parallel Sources/Machinery/API
-
-check-generated:
-	@Scripts/check-generated.sh
-
-format:
-	@$(SWIFT) format --in-place --recursive --parallel Sources Tests Package.swift
-
-setup:
-	@Scripts/setup.sh

@@ -67,7 +67,7 @@ def write() -> None:
     hosts.append(row("helm", ["helm"], listed("\n".join(helm))))
     tables = [("hosts", hosts), ("busyBox", busybox)]
     DATA.write_text(
-        "// Written by `make compare-tools`. Each line has a program, its exit code for a wrong option,\n"
+        "// Written by `make compare WITH=tools`. Each line has a program, its exit code for a wrong option,\n"
         "// its letters and its long names.\n"
         "enum RealOptionsData {\n"
         + "\n".join(

@@ -6,7 +6,7 @@ import Testing
 @testable import PromQL
 
 /// `samples.txt` has a value each 15 seconds, or `_` for none. `answers.txt` has the answers of
-/// Prometheus 2.42 to `queries.txt`; `make compare-prometheus` records them.
+/// Prometheus 2.42 to `queries.txt`; `make compare WITH=prometheus` records them.
 @Suite("PromQL", .contained)
 struct QueryTests {
     private static let start = 1_700_000_000_000

@@ -1,4 +1,4 @@
-"""The prompt's tools against the answers that `make compare-tools` has recorded."""
+"""The prompt's tools against the answers that `make compare WITH=tools` has recorded."""
 
 import difflib
 import os

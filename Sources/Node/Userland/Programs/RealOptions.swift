@@ -2,7 +2,7 @@ import Machine
 
 /// The options that a real program knows, so that a missing one is not blamed on the learner.
 ///
-/// `make compare-tools` asks the real programs and writes `RealOptionsData.swift`.
+/// `make compare WITH=tools` asks the real programs and writes `RealOptionsData.swift`.
 struct RealOptions: Sendable {
     /// The exit code for a wrong option.
     let status: Int32

@@ -1,4 +1,4 @@
-// Written by `make compare-tools`. Each line has a program, its exit code for a wrong option,
+// Written by `make compare WITH=tools`. Each line has a program, its exit code for a wrong option,
 // its letters and its long names.
 enum RealOptionsData {
     static let hosts = """
