@@ -59,7 +59,7 @@ test-all: ## run the quick and the long tests
 
 browser-test: ## run the tests of the page
 	@Scripts/setup.sh $(BROWSER_PACKAGES)
-	@Scripts/test.sh --filter '^Browser/'
+	@ONLY=Browser Scripts/test.sh
 
 test-releases: build ## grade all fixtures of earlier releases, not only a sample
 	@ALL=1 KUBARIUM=$(CURDIR)/.build/release/kubarium $(PYTHON) -B -m unittest discover -s Tests/Releases
