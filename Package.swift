@@ -297,7 +297,7 @@ let teaching: [Target] =
         tests: ["Authoring", "Evidence", "Grading", "Legacy", "REPL", "Tutor"],
         testdata: ["routes", "testdata"])
     + component(
-        "Evidence", in: "Teaching", imports: ["Labs", "Session", "Simulation"],
+        "Evidence", in: "Teaching", imports: ["Cluster", "Labs", "Session", "Simulation"],
         tests: nil)
     + component(
         "Tutor", in: "Teaching",
@@ -372,8 +372,8 @@ let workbench: [Target] =
     + component(
         "Classroom", in: "Workbench",
         imports: [
-            "API", "Digests", "Drills", "Encoding", "Evidence", "Grading", "Labs", "PKI", "Phrases",
-            "Platform", "REPL", "Session", "Simulation", "Tutor", "UserFiles",
+            "API", "Cluster", "Digests", "Drills", "Encoding", "Evidence", "Grading", "Labs", "PKI",
+            "Phrases", "Platform", "REPL", "Session", "Simulation", "Tutor", "UserFiles",
             websocket,
         ]
             + nio, testdata: ["testdata"])

@@ -1,3 +1,4 @@
+import Cluster
 import Drills
 import Foundation
 import Session
@@ -124,7 +125,7 @@ struct RestartTests {
     )
     func firstRelease() throws {
         for (lesson, stored) in [
-            (try Lesson(), "\(Session.Defaults.release)\n"), (try Lesson(release2: true), nil),
+            (try Lesson(), "\(Release.current.number)\n"), (try Lesson(release2: true), nil),
         ] {
             _ = try ClassFolder(lesson.path).load()
             #expect(lesson.text("hand-ins/.first-release") == stored)

@@ -58,7 +58,7 @@ class Repository:
         return is_below_top or bool(SOURCE_FILE.search(text) or SOURCE_FOLDER.match(text))
 
     def has(self, text: str) -> bool:
-        """A Swift file may stand without its extension, or with a member: `Session/Defaults.release`."""
+        """A Swift file may stand without its extension, or with a member: `Session/Defaults.seed`."""
         names = [text.rstrip("/"), text + ".swift"]
         if not SOURCE_FILE.search(text):
             names.append(text.rpartition(".")[0] + ".swift")

@@ -3,8 +3,8 @@ import AddOnSupport
 import Encoding
 import Userland
 
-/// The charts as releases 1 to 3 served them. Their work has no seal, so it keeps its points only if a replay gets these.
-enum ChartsOfRelease3 {
+/// The charts that a site serves with `hasEarlierCharts`. Some stored work keeps its points only if its replay gets these.
+enum EarlierCharts {
     /// The images' tags in the versions 2.0.0 and 1.0.0 of Bitnami's charts.
     private static let tags = [
         "nginx": ["1.29.3", "1.28.0"], "apache": ["2.4.65", "2.4.62"], "redis": ["8.2.1", "7.4.2"],

@@ -1,5 +1,5 @@
+import Cluster
 package import Labs
-import Session
 
 /// Which receipts count for a step that today's replay does not reach.
 package enum ReceiptTrust: Sendable {
@@ -24,9 +24,10 @@ extension Receipt.Origin {
     /// Whether the user has had this version of `lab`, or whether it is too old for Kubarium to tell.
     package func isKnown(to lab: Lab) -> Bool {
         // Each seed gives a drill another version, so no list has those of earlier releases.
-        let oldest =
-            lab.drill == nil ? Session.Defaults.firstCheckedRelease : Session.Defaults.release
-        return release < oldest || version == lab.version
+        let isChecked =
+            lab.drill == nil
+            ? Release(release).hasCheckedVersions : release >= Release.current.number
+        return !isChecked || version == lab.version
             || version.flatMap { lab.knownVersions[$0] } != nil
     }
 }

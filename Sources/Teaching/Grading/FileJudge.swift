@@ -2,7 +2,6 @@ package import Evidence
 package import Labs
 import Simulation
 package import Tutor
-import Legacy
 package import Cluster
 import Session
 

@@ -3,7 +3,6 @@ import Evidence
 package import Labs
 import Simulation
 package import Tutor
-import Legacy
 import Cluster
 import Session
 import Transcript
@@ -34,7 +33,7 @@ package struct Grader {
     /// Whether the files are a class's own hand-ins. A class sets its exams with another word than its labs.
     package var isOfClass = false
     /// The work of an earlier release earns nothing.
-    package var oldestRelease = 1
+    package var oldestRelease = Release.first.number
     /// These are judged with the seed that they name.
     package var accepted = AcceptedProofs()
 
@@ -114,8 +113,9 @@ package struct Grader {
     /// `verdict` under `oldestRelease`.
     private func applyingRules(to verdict: Verdict) -> Verdict {
         var verdict = verdict
-        // Release 2 was the last whose screens had no stamps.
-        let release = verdict.release ?? (verdict.points > 0 ? 2 : oldestRelease)
+        let release =
+            verdict.release
+            ?? (verdict.points > 0 ? Release.lastWithoutStamps.number : oldestRelease)
         if release < oldestRelease {
             verdict.refuse(texts.tooOld(verdict.release, since: oldestRelease))
             verdict.unchecked = nil

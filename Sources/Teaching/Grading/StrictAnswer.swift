@@ -1,6 +1,5 @@
 package import Evidence
 import Labs
-package import Legacy
 import API
 import Transcript
 
@@ -19,7 +18,7 @@ package enum StrictAnswer: Sendable {
                 .object(
                     Object([
                         ("failed", .int(Int64(fault.step))),
-                        ("behavior", .optional(fault.behavior)),
+                        ("earlier", .bool(fault.isOfEarlierScreen)),
                         ("reread", .array(fault.reread.sorted().map { .int(Int64($0)) })),
                         ("line", .int(Int64(finding.line))),
                         ("message", .string(finding.message)),
@@ -48,7 +47,7 @@ package enum StrictAnswer: Sendable {
         }
         let reread = Set(json["reread"].array?.compactMap(\.int) ?? [])
         var fault = UnstampedText.Fault(finding, step: step, reread: reread)
-        fault.behavior = json["behavior"].int
+        fault.isOfEarlierScreen = json["earlier"] == true
         self = .failed(fault)
     }
 }

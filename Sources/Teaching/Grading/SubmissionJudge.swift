@@ -1,7 +1,7 @@
 package import Evidence
 package import Labs
 package import Tutor
-package import Legacy
+import Legacy
 import Cluster
 package import Session
 import Transcript
@@ -53,31 +53,28 @@ package struct SubmissionJudge {
         return fault.map { .failed($0) } ?? .decided(passed(marks: marks))
     }
 
-    /// The same for a text that may be a screen of release 1 or 2: if it fails on `console`, it may
-    /// still pass, or come further, on a cluster that acts as that release's did.
+    /// The same for a text that may be an `EarlierScreen`: if it fails on `console`, it may
+    /// still pass, or come further, as such.
     package func strict(_ text: String, on console: any Console, _ workbench: LabWorkbench)
         -> StrictAnswer
     {
         let answer = strict(text, on: console) { try? UnstampedText.console(for: lab, workbench) }
-        let (earlier, judge) = (workbench.acting(like: 2), asEarlier(workbench))
-        func spare() -> (any Console)? { try? UnstampedText.console(for: judge.lab, earlier) }
+        let earlier = EarlierScreen(of: lab, workbench)
+        let judge = SubmissionJudge(earlier.lab, texts: texts)
+        func spare() -> (any Console)? {
+            try? UnstampedText.console(for: earlier.lab, earlier.workbench)
+        }
         guard case .failed(let today) = answer, let console = spare() else { return answer }
         switch judge.strict(text, on: console, spare: spare) {
         case .decided(var verdict):
             (verdict.reason, verdict.limit) = (texts.earlierScreen, lab.points)
             return .decided(verdict)
         case .failed(var fault):
-            fault.behavior = earlier.topology.behavior
+            fault.isOfEarlierScreen = true
             // An open step is found at the text's end, so the lines may be equal.
             let isFurther = (fault.finding.line, fault.step) > (today.finding.line, today.step)
             return isFurther ? .failed(fault) : answer
         }
-    }
-
-    /// The judge of the same lab as the releases without seals had it.
-    private func asEarlier(_ workbench: LabWorkbench) -> SubmissionJudge {
-        SubmissionJudge(
-            workbench.library.flatMap { EarlierLabs($0).lab(like: lab) } ?? lab, texts: texts)
     }
 
     /// Everything is done.
@@ -105,10 +102,11 @@ package struct SubmissionJudge {
         _ text: String, after fault: UnstampedText.Fault, _ workbench: LabWorkbench,
         in unused: LearnerSession?
     ) -> Verdict {
-        let judge = fault.behavior == nil ? self : asEarlier(workbench)
+        let earlier = fault.isOfEarlierScreen ? EarlierScreen(of: lab, workbench) : nil
+        let judge = SubmissionJudge(earlier?.lab ?? lab, texts: texts)
         do {
             let console = try UnstampedText.console(
-                for: judge.lab, workbench, in: unused, after: fault)
+                for: judge.lab, earlier?.workbench ?? workbench, in: earlier == nil ? unused : nil)
             var verdict = judge.partial(text, after: fault, on: console)
             verdict.limit = lab.points
             return verdict

@@ -1,3 +1,4 @@
+import Cluster
 import Drills
 import Encoding
 import Foundation
@@ -11,7 +12,8 @@ package struct EarlierLabs {
 
     package init(_ library: LabLibrary) {
         folder = library.shared("legacy")
-        var frozen = LabLibrary(root: folder + "/release-3", language: library.language)
+        var frozen = LabLibrary(
+            root: library.folder(of: .lastWithoutSeals), language: library.language)
         frozen.ownFaults = library.ownFaults
         release3 = frozen
     }
@@ -19,7 +21,7 @@ package struct EarlierLabs {
     /// The first release that had `lab`, as far as that is known. A teacher's own lab may be of any.
     package func firstRelease(of lab: Lab) -> Int {
         if lab.course != nil { return 3 }
-        if lab.drill?.isBuilding == true { return Session.Defaults.firstSealedRelease }
+        if lab.drill?.isBuilding == true { return 4 }
         let names = lab.drill?.entries.map(\.key) ?? [lab.name]
         let listed = lines(of: "first-releases.txt").compactMap { line -> Int? in
             guard let (name, release) = line.splitOnce(" "), names.contains(name) else {
@@ -41,10 +43,12 @@ package struct EarlierLabs {
         return lab.hasLearnersSeed ? earlier.with(seed: lab.seed) : earlier
     }
 
-    /// `lab` of release 3 with the goals that it had in release 2, and the places of the steps whose goals differ.
+    /// `lab` of release 3 with the goals that it had in `release`, and the places of the steps whose goals differ.
     ///
     /// **Throws** if the file of those goals is damaged.
-    package func release2(of lab: Lab) throws(LabError) -> (lab: Lab, changed: [Int]) {
+    package func goals(of lab: Lab, in release: Int) throws(LabError) -> (lab: Lab, changed: [Int])
+    {
+        if release > 2 { return (lab, []) }
         let file = "release-2/goals.txt"
         var parsers: [StepParser] = []
         var isOwn = false

@@ -24,8 +24,10 @@ package struct KubectlEnvironment: Sendable {
     package var host: (any KubectlHost)?
     /// Shared by the commands of one cluster.
     package var memory: KubectlMemory
-    /// Whether it replays work of releases 1 to 3, whose outputs must stay as they were.
-    package var isOfRelease3 = false
+    /// Whether a workload's name stands for a ready pod if there is one. Otherwise any running pod will do.
+    package var prefersReadyPods = true
+    /// Whether `rollout status` looks at the update strategy, and spells `statefulset` as kubectl does.
+    package var checksUpdateStrategy = true
 
     package init(
         simulation: Simulation,

@@ -1,3 +1,4 @@
+import Cluster
 import Grading
 import Encoding
 import Foundation
@@ -54,7 +55,7 @@ final class ClassFolder: Sendable {
         if saved == nil {
             if record.seats.isEmpty {
                 try? folder.folder("hand-ins").write(
-                    Array("\(Session.Defaults.release)\n".utf8), to: HandedFile.firstRelease)
+                    Array("\(Release.current.number)\n".utf8), to: HandedFile.firstRelease)
             }
             // The work of a class that has begun was done with its seeds.
             let isNew = record.seats.isEmpty && !wantingOneSeed

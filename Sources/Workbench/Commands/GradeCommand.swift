@@ -1,3 +1,4 @@
+import Cluster
 import Encoding
 import Evidence
 import Legacy
@@ -67,8 +68,6 @@ struct GradeCommand: ParsableCommand {
     var ofClass = false
     @OptionGroup var language: LanguageOptions
 
-    private static let releases = 1...Session.Defaults.release
-
     func validate() throws {
         if seedPerLearner != nil, roster != nil {
             throw ValidationError(
@@ -86,8 +85,8 @@ struct GradeCommand: ParsableCommand {
         if format == .junit, gradebook || fill != nil {
             throw ValidationError("a gradebook has the formats table, csv, excel and json")
         }
-        if let since, !Self.releases.contains(since) {
-            throw ValidationError("--since is a release from 1 to \(Session.Defaults.release)")
+        if let since, !Release.numbers.contains(since) {
+            throw ValidationError("--since is a release from 1 to \(Release.current.number)")
         }
         if let jobs, !(1...64).contains(jobs) {
             throw ValidationError("--jobs is a number from 1 to 64")
@@ -130,7 +129,7 @@ struct GradeCommand: ParsableCommand {
         grader.takesOnlyProofs = proofsOnly
         grader.isOfClass = ofClass || files.contains { $0.path == HandedFile.seedWord }
         grader.accepted = AcceptedProofs(among: files)
-        grader.oldestRelease = try since ?? firstRelease(files) ?? 1
+        grader.oldestRelease = try since ?? firstRelease(files) ?? Release.first.number
         grader.expected = list.map { Array($0.seeds.keys) } ?? (gradebook ? emptyFolders : [])
         let bar = ProgressBar("grade")
         bar.show(0, of: submissions.all.count)
@@ -191,7 +190,7 @@ struct GradeCommand: ParsableCommand {
             return nil
         }
         guard let release = (try? file.text().trimmed).flatMap({ Int($0) }),
-            Self.releases.contains(release)
+            Release.numbers.contains(release)
         else {
             throw Failure(
                 "\(folder)/\(file.path) names no release that this Kubarium knows; install a newer one, or give --since"

@@ -1,4 +1,5 @@
 package import ArgumentParser
+import Cluster
 import Session
 
 /// The executable: arguments in, a session or a verdict out.
@@ -8,7 +9,7 @@ package struct Kubarium: ParsableCommand {
     package static let configuration = CommandConfiguration(
         commandName: "kubarium",
         abstract: "A whole simulated Kubernetes cluster, at a prompt.",
-        version: "\(Session.Defaults.release).0.0",
+        version: "\(Release.current.number).0.0",
         subcommands: [
             PromptCommand.self, RunCommand.self, DrillCommand.self, ExamCommand.self,
             LabsCommand.self, ProgressCommand.self,

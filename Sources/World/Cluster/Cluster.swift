@@ -56,8 +56,8 @@ package final class Cluster: Sendable {
     let kubectlMemory: KubectlMemory
     /// The Internet, as far as there is one.
     let outside: OutsideWorld
-    /// Whether it replays work of releases 1 to 3, with their charts and their kubectl.
-    package let isOfRelease3: Confined<Bool>
+    /// How the tools act in its session. It is set after the boot, which follows `Topology.behavior`.
+    package let behavior: Confined<Behavior>
     /// Woken when the control plane's etcd has started.
     let etcdStarts: WaitQueue
     /// How often the data of `store` have been replaced.
@@ -88,8 +88,8 @@ package final class Cluster: Sendable {
         ipam = IPAM(simulation, pool: topology.podNetwork)
         (etcdStarts, storeReplacements) = (WaitQueue(simulation), Confined(simulation, 0))
         hiddenNotes = Confined(simulation, [:])
-        isOfRelease3 = Confined(simulation, false)
-        outside = try OutsideWorld(network, topology, isOfRelease3: isOfRelease3)
+        behavior = Confined(simulation, .current)
+        outside = try OutsideWorld(network, topology, behavior: behavior)
         if let refusal = Self.refusal(of: topology, storage) { throw ClusterError(refusal) }
         etcdGroup = try EtcdGroup(topology, network, directory: storage.directory)
         stackedEtcd = StackedEtcd(etcdGroup)

@@ -102,5 +102,5 @@ package struct ClusterPKI: Sendable {
 
 extension Topology {
     /// The group of the user in `admin.conf`.
-    var adminGroup: String { has(.adminGroup) ? "kubeadm:cluster-admins" : "system:masters" }
+    var adminGroup: String { behavior.hasAdminGroup ? "kubeadm:cluster-admins" : "system:masters" }
 }

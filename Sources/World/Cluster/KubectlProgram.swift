@@ -19,7 +19,8 @@ package struct KubectlProgram: Program {
         var environment = Self.environment(cluster, process, variables: process.variables)
         // kubectl cannot wait for a file, so `-f /dev/stdin` is read before it starts.
         let values = process.arguments.prefix { $0 != "--" }.flatMap { $0.parts(between: "=") }
-        if !environment.isOfRelease3, let path = values.first(where: Process.inputPaths.contains),
+        if cluster.behavior.value.kubectlReadsInputPaths,
+            let path = values.first(where: Process.inputPaths.contains),
             let bytes = try? await process.readFileOrInput(path)
         {
             if Task.isCancelled { return 130 }
@@ -66,7 +67,9 @@ package struct KubectlProgram: Program {
             isOutputTerminal: process.streams.isOutputTerminal, variables: variables,
             workingDirectory: process.workingDirectory, files: MachineFiles(files: process.files),
             host: MachineHost(process: process), memory: cluster.kubectlMemory)
-        environment.isOfRelease3 = cluster.isOfRelease3.value
+        let behavior = cluster.behavior.value
+        environment.prefersReadyPods = behavior.kubectlPrefersReadyPods
+        environment.checksUpdateStrategy = behavior.kubectlChecksUpdateStrategy
         return environment
     }
 }

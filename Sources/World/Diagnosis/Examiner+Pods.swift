@@ -167,7 +167,7 @@ extension Examiner {
                     see: "kubectl logs \(pod.argument) -c \(name)")
             }
             // A container that has just been restarted is unready because it has ended before.
-            let lastEnd = isOfRelease3 ? nil : status["lastState"]["terminated"]
+            let lastEnd = knowsAllCauses ? status["lastState"]["terminated"] : nil
             return probeFault(status["started"] == true ? .readiness : .startup, of: spec, in: pod)
                 ?? lastEnd.map { self.end($0, of: name, in: pod) }
         }

@@ -15,11 +15,12 @@ package import Simulation
 package struct Examiner: Sendable {
     let reader: ClusterReader
 
-    /// Whether it answers as releases 2 and 3 did, so that their proofs and screens replay to the byte.
-    let isOfRelease3: Bool
+    /// False for the shorter answers that some stored sessions need (`Behavior.whyKnowsAllCauses`).
+    let knowsAllCauses: Bool
 
-    package init(_ reader: ClusterReader, isOfRelease3: Bool = false) {
-        (self.reader, self.isOfRelease3) = (reader, isOfRelease3)
+    package init(_ reader: ClusterReader, knowsAllCauses: Bool = true) {
+        self.reader = reader
+        self.knowsAllCauses = knowsAllCauses
     }
 
     var cluster: Cluster { reader.cluster }
@@ -75,13 +76,13 @@ package struct Examiner: Sendable {
             .last
         let note = waits.map { " (\($0.component) waits for \($0.awaited ?? ""))" } ?? ""
         var conclusion = Conclusion(
-            isOfRelease3
+            knowsAllCauses
                 ? Phrase(
-                    "Nothing has failed: \(item.title) needs more time\(note).",
-                    "没有出错：\(item.title) 还需要一些时间。")
-                : Phrase(
                     "None found: \(item.title) may only need more time\(note).",
-                    "没有找到原因：\(item.title) 可能只是还需要一些时间。"))
+                    "没有找到原因：\(item.title) 可能只是还需要一些时间。")
+                : Phrase(
+                    "Nothing has failed: \(item.title) needs more time\(note).",
+                    "没有出错：\(item.title) 还需要一些时间。"))
         conclusion.isUnderWay = true
         return conclusion
     }

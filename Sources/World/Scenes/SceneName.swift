@@ -8,11 +8,11 @@ package struct SceneName: Hashable, Sendable, CustomStringConvertible {
         case pod, request, loop, owners, versions, raft, packet, scheduler, nodes
         case cluster, access, service
 
-        /// The scenes that `draw` names, as it did up to release 3 or as it does now.
-        package static func listed(isOfRelease3: Bool) -> [Kind] {
-            isOfRelease3
-                ? allCases.filter { ![.cluster, .access, .service].contains($0) }
-                : [.cluster] + allCases.filter { $0 != .cluster }
+        /// The scenes that `draw` names. Without `hasAllScenes`, it lacks `cluster`, `access` and `service`.
+        package static func listed(hasAllScenes: Bool) -> [Kind] {
+            hasAllScenes
+                ? [.cluster] + allCases.filter { $0 != .cluster }
+                : allCases.filter { ![.cluster, .access, .service].contains($0) }
         }
 
         /// A line of `draw`'s list: how it is called, and what it shows.
@@ -97,12 +97,12 @@ package struct SceneName: Hashable, Sendable, CustomStringConvertible {
     }
 
     /// **Throws** a sentence if `words` name no scene.
-    package init(_ words: [String], namespace: String? = nil, isOfRelease3: Bool = false)
+    package init(_ words: [String], namespace: String? = nil, hasAllScenes: Bool = true)
         throws(SceneRefusal)
     {
         // `pod/web` is how every other command names a pod.
         let words = words.count == 1 && words[0].hasPrefix("pod/") ? ["pod"] + words : words
-        let kinds = Kind.listed(isOfRelease3: isOfRelease3)
+        let kinds = Kind.listed(hasAllScenes: hasAllScenes)
         guard let kind = words.first.flatMap(Kind.init), kinds.contains(kind) else {
             let (word, all) = (
                 words.first ?? "", kinds.map(\.rawValue).joined(separator: ", ")

@@ -44,13 +44,6 @@ package enum Defaults {
     package static let workspaceFileBytes = 8 << 20
     /// How many files of a workspace folder are brought into the session.
     package static let workspaceFiles = 2000
-    /// Counts the releases whose sessions show other texts or are written in another way; the first
-    /// line of a recording has it. `docs/reference/releases.md` lists them.
-    package static let release = 5
-    /// The first release whose proofs, sessions and stamps carry their result.
-    package static let firstSealedRelease = 4
-    /// The first release whose receipts count only if the teacher has had their version of the lab.
-    package static let firstCheckedRelease = 5
     /// The most that a lab, or one of its steps, can be worth. It keeps sums from overflowing.
     package static let mostPoints = 1_000_000
     /// How many files are mirrored once the session has added its own.

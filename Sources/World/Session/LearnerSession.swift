@@ -179,7 +179,9 @@ package final class LearnerSession {
             home.noteCourseTypes(begins, nextCommand: simulation.history.nextID)
         case .told:
             note(input, for: name)
-            if !control.explainsAsRelease3 { control.failures.look(at: ClusterReader(cluster)) }
+            if cluster.behavior.value.whyRemembersFailures {
+                control.failures.look(at: ClusterReader(cluster))
+            }
         case .lab, .word, .carried: note(input, for: name)
         }
     }

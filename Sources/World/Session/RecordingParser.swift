@@ -22,7 +22,7 @@ extension RecordingText {
     static func release(ofLine line: some Sequence<UInt8>) -> Int? {
         let line = String(decoding: Array(line.prefix(200)), as: UTF8.self)
         guard line.hasPrefix(magic), let release = Int(line.dropFirst(magic.count).trimmedEnd),
-            release > 0
+            release >= Release.first.number
         else { return nil }
         return release
     }
@@ -30,13 +30,14 @@ extension RecordingText {
     /// The recording in `text` as `rendered` writes it: mail and editors change the ends of lines,
     /// and those of the file. The learner's name is left out.
     ///
-    /// Before release 3 a typed line could end in a blank. There, blanks are dropped only if the first
+    /// Without `Release.trimsLineEnds`, a typed line can end in a blank. There, blanks are dropped only if the first
     /// line shows that they were added.
     package static func withOwnLineEnds(_ text: String) -> String {
         var lines = SavedText.lines(text)
         _ = takeLearner(from: &lines)
         let first = lines.first ?? ""
-        let trims = release(ofLine: first.utf8) ?? 0 > 2 || first.trimmedEnd != first
+        let writer = release(ofLine: first.utf8).map(Release.init)
+        let trims = writer?.trimsLineEnds == true || first.trimmedEnd != first
         return lines.map { (trims ? $0.trimmedEnd : $0) + "\n" }.joined()
     }
 
@@ -89,7 +90,7 @@ private struct RecordingParser {
             guard let release = RecordingText.release(ofLine: line.utf8) else {
                 throw Problem(message: "not a recorded session")
             }
-            guard release <= Defaults.release else {
+            guard release <= Release.current.number else {
                 throw Problem(
                     message: "a later release of Kubarium wrote this session; install that one")
             }
@@ -104,7 +105,7 @@ private struct RecordingParser {
         } else if words.first == "end" {
             hasEnded = true
         } else if line.hasPrefix(RecordingText.sealMark) {
-            guard recording.release >= Defaults.firstSealedRelease else {
+            guard Release(recording.release).hasSeals else {
                 throw Problem(
                     message:
                         "release \(recording.release) wrote no seal; the first line was changed")
@@ -128,7 +129,8 @@ private struct RecordingParser {
             recording.etcdMembers = try count(
                 text, nodes: recording.nodeCount, members: Int(text) ?? 0)
         case ("began-in", let text):
-            guard let first = Int(text), (2..<max(2, recording.release)).contains(first) else {
+            guard let first = Int(text), Release(first).isTakenOver, first < recording.release
+            else {
                 throw Problem(message: "no earlier release: \(text)")
             }
             recording.firstRelease = first
@@ -207,7 +209,7 @@ private struct RecordingParser {
             let parts = fields(rest)
             guard (4...5).contains(parts.count), let points = Int(parts[1]),
                 (0...Defaults.mostPoints).contains(points), ["done", "shown"].contains(parts[2]),
-                let release = Int(parts[3]), (1...Defaults.release).contains(release)
+                let release = Int(parts[3]), Release.numbers.contains(release)
             else { throw Problem(message: "carried STEP POINTS done|shown RELEASE [VERSION]") }
             return .carried(
                 CarriedStep(

@@ -107,7 +107,9 @@ package struct RecordingText: Sendable {
         let terminal = entry.terminal.isEmpty ? "." : entry.terminal
         let head = "@\(entry.instant.nanosecondsSinceEpoch) \(terminal) "
         let words = Self.words(entry.input)
-        guard recording.release > 2, words.utf8.last == 32 else { return head + words }
+        guard Release(recording.release).trimsLineEnds, words.utf8.last == 32 else {
+            return head + words
+        }
         // The blank stands before an empty text, or is the last that was typed.
         let isTyped =
             switch entry.input {

@@ -25,7 +25,6 @@ package final class SessionControl: Sendable {
         var language = Language.english
         var scene: SceneName?
         var isInExam = false
-        var explainsAsRelease3 = false
         var hasNamedCause = false
     }
 
@@ -47,7 +46,7 @@ package final class SessionControl: Sendable {
         }
     }
 
-    /// Whether pace step holds reconciles. It does not during the boot, or in sessions of release 1.
+    /// Whether pace step holds reconciles. It does not during the boot.
     package var holdsReconciles: Bool {
         get { state.value.holdsReconciles }
         set {
@@ -56,16 +55,10 @@ package final class SessionControl: Sendable {
         }
     }
 
-    /// Whether `ContainerWords` work. They do not in sessions of releases 1 and 2.
+    /// Whether `ContainerWords` work.
     package var hasContainerWords: Bool {
         get { state.value.hasContainerWords }
         set { state.value.hasContainerWords = newValue }
-    }
-
-    /// Whether `why` answers as it did up to release 3.
-    package var explainsAsRelease3: Bool {
-        get { state.value.explainsAsRelease3 }
-        set { state.value.explainsAsRelease3 = newValue }
     }
 
     /// Whether `why` has named a cause. The tutor resets it after each command.

@@ -9,7 +9,7 @@ package import Simulation
 /// nothing else that could make a difference.
 package struct SessionRecording: Sendable, Hashable {
     /// The release of Kubarium that made it. A later one may show other texts for the same input.
-    package var release = Defaults.release
+    package var release = Release.current.number
     /// The release in which it began, if a later one has gone on with it.
     package var firstRelease: Int?
     package var seed: UInt64
@@ -39,22 +39,23 @@ package struct SessionRecording: Sendable, Hashable {
         (self.spent, self.entries) = (spent, entries)
     }
 
-    /// The release whose behaviour its cluster has (`Correction`).
-    package var behavior: Int { firstRelease ?? release }
+    /// How Kubarium acts in it.
+    package var behavior: Behavior { Behavior(release: release, firstRelease: firstRelease) }
 
     /// Whether its cluster acts otherwise than a new one does.
-    package var hasEarlierCluster: Bool { behavior < Correction.newestRelease }
+    package var hasEarlierCluster: Bool { behavior.boot != .current }
 
     /// Makes it a recording that this release goes on with. The digests that are written from now on
     /// are this release's; the cluster acts as it did. One of release 1 stays as it is.
     package mutating func continueInThisRelease() {
-        guard (2..<Defaults.release).contains(release) else { return }
-        (firstRelease, release) = (behavior, Defaults.release)
+        guard Release(release).isTakenOver else { return }
+        firstRelease = firstRelease ?? release
+        release = Release.current.number
     }
 
     /// Gives it `options` if it is of a release that did not record them, and had to be given them again.
     package mutating func assume(_ options: ClusterOptions) {
-        if release < Defaults.firstSealedRelease { self.options = options }
+        if !Release(release).recordsOptions { self.options = options }
     }
 
     /// The language in which its last line was typed; nil if none was.

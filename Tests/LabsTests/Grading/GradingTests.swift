@@ -1,6 +1,5 @@
 import Evidence
 import Phrases
-import Legacy
 
 @testable import Grading
 import API

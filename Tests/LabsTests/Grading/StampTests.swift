@@ -4,7 +4,6 @@ import TestSupport
 import Userland
 import Grading
 import Labs
-import Legacy
 import Session
 import Simulation
 import Testing

@@ -1,5 +1,5 @@
 import Phrases
-@testable import Legacy
+@testable import Grading
 import Session
 import TestSupport
 import Testing

@@ -1,6 +1,6 @@
 import Phrases
 @testable import Tutor
-@testable import Legacy
+@testable import Grading
 import Foundation
 import Session
 import TestSupport

@@ -1,7 +1,6 @@
 import Evidence
 import Phrases
 @testable import Tutor
-@testable import Legacy
 @testable import Grading
 import Encoding
 import Session

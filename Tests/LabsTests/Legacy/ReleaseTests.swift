@@ -2,7 +2,6 @@ import Drills
 import Evidence
 import Phrases
 @testable import Tutor
-@testable import Legacy
 @testable import Grading
 import Cluster
 import Encoding
@@ -59,7 +58,7 @@ struct ReleaseTests {
         let other = try ProofJudge(lab, workbench).judge(corrected)
         #expect(other.finding == nil && other.verdict.unchecked?.contains("release 1") == true)
         let today = corrected.replacing(
-            "kubarium-session 1", with: "kubarium-session \(Session.Defaults.release)")
+            "kubarium-session 1", with: "kubarium-session \(Release.current.number)")
         #expect(try ProofJudge(lab, workbench).judge(today).finding != nil)
         let forged = proof.replacing("\"stock\":\"5\"", with: "\"stock\":\"6\"")
         #expect(try ProofJudge(lab, workbench).judge(forged).finding != nil)

@@ -1,5 +1,5 @@
 import Phrases
-import Legacy
+import Grading
 import Authoring
 import Foundation
 import Labs

@@ -1,5 +1,5 @@
 import Phrases
-import Legacy
+import Grading
 import Labs
 import Session
 import Simulation

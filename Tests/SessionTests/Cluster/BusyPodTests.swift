@@ -76,7 +76,7 @@ struct BusyPodTests {
     @Test("in a session of release 2, an endless pipe and awk loop still end at their limits")
     func earlierRelease() throws {
         var topology = Topology(nodeCount: 1)
-        topology.behavior = 2
+        topology.behavior = Behavior(release: 2).boot
         let console = SessionConsole(
             try LearnerSession(.init(simulation: Simulation(seed: 1), topology: topology)))
         #expect(console.type("cat /dev/zero | wc -c").first?.contains("out of memory") == true)

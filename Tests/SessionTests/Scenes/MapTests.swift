@@ -461,7 +461,7 @@ struct MapTests {
                 "pod p containers: [\(container)], volumes: [{name: v, configMap: {name: missing}}]"
             ) + "; sleep 5")
         #expect(console.type("draw nodes --sentences").contains("p ContainerCreating."))
-        console.session.control.explainsAsRelease3 = true
+        console.session.cluster.behavior.value = Behavior(release: 3)
         #expect(console.type("draw nodes --sentences").contains("Problem: p ContainerCreating."))
         #expect(
             console.type("draw cluster") == [

@@ -6,8 +6,8 @@ package import Session
 import Transcript
 package import Tutor
 
-/// A console text that does not say when its lines were typed: a screen of release 1 or 2, or what
-/// `demo --plain` prints.
+/// A console text that does not say when its lines were typed: what `demo --plain` prints, or a
+/// screen without stamps.
 package struct UnstampedText {
     private let lab: Lab
     private let texts: Texts
@@ -29,8 +29,8 @@ package struct UnstampedText {
         package let step: Int
         /// The places of the broken rows whose second reading was the right one.
         package let reread: Set<Int>
-        /// The release that the cluster acted like (`Topology.behavior`); nil for this one.
-        package var behavior: Int?
+        /// Whether it was found in the lab and on the cluster of an `EarlierScreen`.
+        package var isOfEarlierScreen = false
 
         package init(_ finding: Finding, step: Int = 0, reread: Set<Int> = []) {
             (self.finding, self.step, self.reread) = (finding, step, reread)
@@ -52,17 +52,12 @@ package struct UnstampedText {
         (screen, transcript) = try CopiedScreen.read(copied, of: lab, texts, reread: reread)
     }
 
-    /// The console on which such a text is judged, in an `unused` session or in a new one. After a
-    /// `fault`, its cluster acts like the one on which that was found.
+    /// The console on which such a text is judged, in an `unused` session or in a new one.
     ///
     /// **Throws** if no cluster can be made.
     package static func console(
-        for lab: Lab, _ workbench: LabWorkbench, in unused: LearnerSession? = nil,
-        after fault: Fault? = nil
+        for lab: Lab, _ workbench: LabWorkbench, in unused: LearnerSession? = nil
     ) throws(ClusterError) -> any Console {
-        if let behavior = fault?.behavior {
-            return try Self.console(for: lab, workbench.acting(like: behavior))
-        }
         func console(in session: LearnerSession) -> SessionConsole {
             // Some commands wait for a Job of a quarter of an hour.
             LabWorkbench.console(for: lab, in: session, commandLimit: .hours(1))

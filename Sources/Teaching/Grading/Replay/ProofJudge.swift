@@ -1,7 +1,6 @@
 package import Cluster
 package import Evidence
 package import Labs
-import Legacy
 import Session
 import Simulation
 package import Tutor
@@ -12,12 +11,12 @@ package import Tutor
 /// | --- | --- | --- |
 /// | this release and this version of the lab | the replay's receipts | must show the same bytes |
 /// | an earlier release or another version | the share of the seal's receipts, or that of the replay if it is larger | confirms them, or not |
-/// | release 1, 2 or 3 | the receipts of a replay in that release's lab | nothing more |
+/// | a release without seals | the receipts of a replay in that release's lab | nothing more |
 /// | a later release | nothing: it is `broken` | |
 package struct ProofJudge {
-    private let lab: Lab
-    private let workbench: LabWorkbench
-    private var texts: Texts { workbench.texts }
+    let lab: Lab
+    let workbench: LabWorkbench
+    var texts: Texts { workbench.texts }
 
     package init(_ lab: Lab, _ workbench: LabWorkbench) {
         (self.lab, self.workbench) = (lab, workbench)
@@ -84,7 +83,7 @@ package struct ProofJudge {
                 try exact(work, in: fresh)
             } else if let seal = work.seal {
                 try sealed(work, seal, in: fresh)
-            } else if work.release < Session.Defaults.firstSealedRelease {
+            } else if !Release(work.release).hasSeals {
                 try unsealed(work, in: fresh, reading: reading)
             } else {
                 refused(Finding(line: work.end, message: texts.headDeparts, next: nil))
@@ -205,71 +204,15 @@ package struct ProofJudge {
         return check?.finish() ?? []
     }
 
-    // MARK: - Releases without seals
-
-    /// A teacher may have had an own version of one of Kubarium's labs, so today's lab is tried, too.
-    private func unsealed(
-        _ work: ReplayedWork, in fresh: LabWorkbench.FreshSession?, reading: (Lab) -> ReplayedWork?
-    ) throws(ClusterError) -> Judgement {
-        if let finding = refusal(ofRelease: work.release) { return refused(finding) }
-        guard let labs = workbench.library.map(EarlierLabs.init), let earlier = labs.lab(like: lab),
-            let earlierWork = reading(earlier)
-        else {
-            var judgement = try unsealed(work, in: lab, goals: (lab, []), fresh: fresh)
-            if judgement.finding != nil { judgement.verdict.unchecked? += texts.hasNoReceipts }
-            return judgement
-        }
-        let goals: (lab: Lab, changed: [Int])
-        do { goals = work.release > 2 ? (earlier, []) : try labs.release2(of: earlier) } catch {
-            throw ClusterError(error.description)
-        }
-        var then = try unsealed(
-            earlierWork, in: earlier, goals: goals, fresh: earlier.start == lab.start ? fresh : nil)
-        then.verdict.scale(to: lab.points)
-        if then.finding == nil { return then }
-        let today = try unsealed(work, in: lab, goals: (lab, []), fresh: nil)
-        return today.verdict.points > then.verdict.points ? today : then
-    }
-
-    /// The replay follows `goals.lab`; the steps at `goals.changed` must reach the goals of `lab`, too.
-    private func unsealed(
-        _ work: ReplayedWork, in lab: Lab, goals: (lab: Lab, changed: [Int]),
-        fresh: LabWorkbench.FreshSession?
-    ) throws(ClusterError) -> Judgement {
-        if let finding = refusal(of: work, in: lab) { return refused(finding) }
-        let changed = ChangedSteps(goals.changed, of: lab, texts)
-        let (core, departure) = try work.replay(in: goals.lab, workbench, fresh: fresh) { core in
-            core.session.cluster.isOfRelease3.value = true
-            return { _, events in changed.take(events, of: core) }
-        }
-        let refused = changed.refused(
-            of: core.progress.receipts(of: lab).count, on: SessionConsole(core.session))
-        let reasons = Dictionary(refused.map { (lab.steps[$0].name, $1) }) { first, _ in first }
-        var judgement = replayed(core, of: lab, refusing: reasons, at: work.end)
-        let origin = texts.madeWith(release: work.release, version: nil)
-        guard let line = departure?.finding.line else {
-            judgement.verdict.unchecked = origin + texts.outputsAgree
-            return judgement
-        }
-        judgement.doubt([], because: origin + texts.outputsDiffer(from: line))
-        return judgement
-    }
-
     // MARK: - Verdicts
 
-    private func refusal(of work: ReplayedWork, in lab: Lab) -> Finding? {
+    func refusal(of work: ReplayedWork, in lab: Lab) -> Finding? {
         var finding = workbench.refusal(of: work.recording, in: lab)
         if case .screen = work.source { finding?.line = work.end }
         return finding
     }
 
-    private func refusal(ofRelease release: Int) -> Finding? {
-        guard let library = workbench.library, release < EarlierLabs(library).firstRelease(of: lab)
-        else { return nil }
-        return Finding(line: 1, message: texts.releaseLacked(lab, release), next: nil)
-    }
-
-    private func refused(_ finding: Finding) -> Judgement {
+    func refused(_ finding: Finding) -> Judgement {
         let judge = SubmissionJudge(lab, texts: texts)
         return Judgement(
             finding: finding,
@@ -285,7 +228,7 @@ package struct ProofJudge {
 
     /// The steps that `core` has done in `lab`. `refused` has, by a step's name, why it earns nothing all the same.
     /// The file ends at `line`.
-    private func replayed(
+    func replayed(
         _ core: TutorCore, of lab: Lab, refusing refused: [String: String] = [:],
         namesOpenGoal: Bool = true, at line: Int
     ) -> Judgement {
@@ -360,7 +303,7 @@ extension ProofJudge.Judgement {
     }
 
     /// Notes what could not be checked, and that the steps called `names` count by their receipts alone.
-    fileprivate mutating func doubt(_ names: Set<String>, because reason: String) {
+    mutating func doubt(_ names: Set<String>, because reason: String) {
         for index in verdict.steps.indices where names.contains(verdict.steps[index].name) {
             verdict.steps[index].isConfirmed = false
         }

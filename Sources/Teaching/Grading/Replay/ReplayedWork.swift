@@ -49,15 +49,15 @@ struct ReplayedWork {
             || screen.results.allSatisfy {
                 $0?.release == workbench.release && $0?.version == lab.version
             }
-        if release < Session.Defaults.firstSealedRelease {
-            recording.profile = workbench.library?.profileOfRelease3(for: lab) ?? lab.profile
+        if !Release(release).hasSeals {
+            recording.profile = workbench.library?.earlierProfile(for: lab) ?? lab.profile
         }
     }
 
     /// The release that made it; of a screen, that of its oldest stamp.
     var release: Int {
         guard case .screen(let screen) = source else { return recording.release }
-        return screen.results.map { $0?.release ?? StampedScreen.releaseWithoutResult }.min()
+        return screen.results.map { $0?.release ?? Release.lastWithoutSeals.number }.min()
             ?? recording.release
     }
 

@@ -66,7 +66,7 @@ struct ScreenReplay {
     }
 
     func run(onEntry: (InputLogEntry, [TutorEvent]) -> Void) {
-        let mayShortenFiles = core.recording.release > 3
+        let mayShortenFiles = core.recording.behavior.shortensEditedFiles
         core.replay(entries) { entry, events in
             onEntry(entry, events)
             guard let ended = events.endedCommand else { return }

@@ -32,9 +32,6 @@ struct StampedScreen {
         let parent: Int?
     }
 
-    /// The one release whose stamps have no result.
-    static let releaseWithoutResult = 3
-
     /// Each stamp is tried behind all earlier ones, so their number has a limit.
     private static let mostStamps = 1000
 

@@ -1,3 +1,4 @@
+import Cluster
 import Drills
 package import Labs
 import Session
@@ -21,8 +22,7 @@ package struct Submissions {
                     $0.name == name.stem || $0.course != nil && name.stem.hasPrefix($0.name + "-")
                 }
                 ?? labs.first { $0.course == nil && $0.number == name.labNumber }
-            // In release 1 one session could hold several labs, and named only the first.
-            let isExact = RecordingText.release(of: text) != 1
+            let isExact = RecordingText.release(of: text).map(Release.init)?.mixesLabs != true
             let own: [String?] =
                 if let lab {
                     [lab.name]

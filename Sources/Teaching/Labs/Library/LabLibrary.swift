@@ -1,4 +1,4 @@
-package import Cluster
+import Cluster
 import Drills
 package import Phrases
 import Encoding
@@ -80,28 +80,6 @@ package struct LabLibrary: Sendable {
     package func shared(_ name: String) -> String {
         let own = "\(root)/labs/\(name)"
         return FileManager.default.fileExists(atPath: own) ? own : "\(home)/labs/\(name)"
-    }
-
-    /// The profile that `lab` had in release 3, if it has a built-in one that has changed since.
-    package func profileOfRelease3(for lab: Lab) -> Profile? {
-        guard let text = lab.profile?.text else { return nil }
-        let (today, then) = (
-            LabFolder(trusted: home), LabFolder(trusted: shared("legacy") + "/release-3")
-        )
-        let path = then.files(below: "labs/profiles/").map { "labs/profiles/" + $0 }.first {
-            (try? today.bytes($0)).map(SavedText.text) == text
-        }
-        return path.flatMap { try? Profile(parsing: then.text($0)) }
-    }
-
-    /// The manifests of releases 1 and 2, for `Topology.earlierManifests`.
-    package var earlierManifests: [String: String] {
-        let folder = LabFolder(trusted: shared("legacy") + "/release-2")
-        var manifests: [String: String] = [:]
-        for name in folder.files(below: "manifests/") {
-            manifests[name.droppingSuffix(".yaml")] = try? folder.text("manifests/" + name)
-        }
-        return manifests
     }
 
     static func parents(of path: String) -> [String] {

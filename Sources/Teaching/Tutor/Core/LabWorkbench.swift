@@ -14,7 +14,7 @@ package struct LabWorkbench: Sendable {
     package let texts: Texts
     package var topology: Topology
     /// The release whose proofs must replay exactly.
-    package var release = Session.Defaults.release
+    package var release = Release.current.number
     /// Which receipts a judge believes.
     package var trust = ReceiptTrust.all
     /// Hears how far each cluster is that this workbench starts.
@@ -32,13 +32,13 @@ package struct LabWorkbench: Sendable {
         workbench.topology = recording.options.applied(
             to: recording.profile?.topology
                 ?? Topology(nodeCount: recording.nodeCount, etcdMembers: recording.etcdMembers))
-        return recording.hasEarlierCluster ? workbench.acting(like: recording.behavior) : workbench
+        return recording.hasEarlierCluster ? workbench.withEarlierCluster : workbench
     }
 
-    /// The same for a cluster that acts as that of release 1 or 2 did.
-    package func acting(like release: Int) -> LabWorkbench {
+    /// The same for a cluster that has the earlier behaviour and manifests.
+    package var withEarlierCluster: LabWorkbench {
         var workbench = self
-        workbench.topology.behavior = release
+        workbench.topology.behavior = .earlier
         workbench.topology.earlierManifests = library?.earlierManifests ?? [:]
         return workbench
     }

@@ -90,9 +90,10 @@ package final class TutorCore {
         }
         (self.workbench, self.known, plan) = (workbench, known, recording)
         plan.entries = []
-        session.control.holdsReconciles = plan.release > 1
-        session.control.hasContainerWords = plan.release > 2
-        session.control.explainsAsRelease3 = plan.release < 4
+        let behavior = recording.behavior
+        session.cluster.behavior.value = behavior
+        session.control.holdsReconciles = behavior.holdsReconciles
+        session.control.hasContainerWords = behavior.hasContainerWords
     }
 
     // MARK: - The session as data
@@ -144,7 +145,7 @@ package final class TutorCore {
     }
 
     private func text(of recording: SessionRecording, outputs: [[UInt8]]?) -> RecordingText {
-        let isSealed = plan.release >= Session.Defaults.firstSealedRelease
+        let isSealed = Release(plan.release).hasSeals
         return RecordingText(recording, outputs: outputs, seal: isSealed ? seal?.lines ?? [] : [])
     }
 
@@ -173,7 +174,7 @@ package final class TutorCore {
             default: break
             }
             let events = follow(entry.input, at: entry.terminal)
-            if plan.release == 1 { openInPlace(after: events) }
+            if plan.behavior.opensLabsInPlace { openInPlace(after: events) }
             onEntry(entry, events)
         }
     }
@@ -194,7 +195,7 @@ package final class TutorCore {
         progress.reword(translated?.questions ?? lab.questions)
     }
 
-    /// In release 1, `lab N` opened the lab in the cluster at hand, and left no entry of its own.
+    /// Opens the lab that `lab N` has asked for (`Behavior.opensLabsInPlace`).
     private func openInPlace(after events: [TutorEvent]) {
         for case .grant(let request) in events.duties {
             if let word = request.wantedLab, let lab = try? workbench.library?.lab(word) {
@@ -280,7 +281,8 @@ package final class TutorCore {
         toldKnocks = session.calls.knocks
         let ended = EndedCommand(
             command: command, result: result, written: takeWritten(), step: progress.stepIndex,
-            hasNamedCause: session.control.hasNamedCause || session.control.explainsAsRelease3)
+            hasNamedCause: session.control.hasNamedCause
+                || !session.cluster.behavior.value.whyMustNameCause)
         session.control.hasNamedCause = false
         let news = progress.active.take(
             ended, texts, files: { terminal.text(ofFile: $0) }, in: console)
@@ -295,7 +297,8 @@ package final class TutorCore {
         events += end(after: ended.step)
         // The learner has asked for help with the step that was on the screen, and not with the one that has just opened.
         let isOtherStep =
-            progress.stepIndex != ended.step && progress.step != nil && plan.release > 3
+            progress.stepIndex != ended.step && progress.step != nil
+            && plan.behavior.keepsHelpToItsStep
         for request in progress.takeRequests() {
             events +=
                 isOtherStep && [.hint, .solution, .skip].contains(request.word)

@@ -1,3 +1,4 @@
+import Cluster
 package import Evidence
 package import Labs
 import Session
@@ -95,7 +96,7 @@ extension Attempts {
             let isBelieved = verdict.points >= candidate.claimed ?? 0
             if !isBelieved, loss == nil {
                 let isUnsealed =
-                    RecordingText.release(of: text) ?? .max < Session.Defaults.firstSealedRelease
+                    RecordingText.release(of: text).map(Release.init)?.hasSeals == false
                 loss = HandIn.Loss(
                     claimed: candidate.claimed ?? 0, reason: verdict.reason ?? "",
                     remedy: isUnsealed
@@ -137,7 +138,7 @@ extension Attempts {
             let seal = session.seal
             let claimed = seal.points(in: lab)
             let isOfEditedLab =
-                seal.release == Session.Defaults.release && seal.version != lab.version
+                seal.release == Release.current.number && seal.version != lab.version
             return Candidate(
                 attempt: session.attempt, claimed: claimed, steps: seal.receipts.count,
                 mostPoints: isOfEditedLab ? lab.points : claimed,

@@ -13,7 +13,7 @@ extension LabWorkbench {
         // An attempt that began in release 3 keeps its cluster.
         guard recording.nodeCount == nodes,
             recording.profile == lab.profile
-                || recording.profile == library?.profileOfRelease3(for: lab) ?? lab.profile,
+                || recording.profile == library?.earlierProfile(for: lab) ?? lab.profile,
             !lab.isStaged || recording.options == lab.start.options
         else {
             return Finding(line: 3, message: texts.otherCluster(nodes), next: nil)

@@ -51,7 +51,7 @@ extension LabSession {
     /// worth less than its prompt had given, the progress of that time says which steps were done.
     private func seal(of attempt: Attempts.Kept, at lab: Lab) -> Seal? {
         let recording = attempt.recording
-        guard recording.release < Session.Defaults.firstSealedRelease else { return attempt.seal }
+        guard !Release(recording.release).hasSeals else { return attempt.seal }
         guard
             let verdict = judge?(RecordingText(recording).rendered, lab.with(seed: recording.seed))
         else { return nil }

@@ -1,3 +1,4 @@
+import Cluster
 import Phrases
 import Labs
 import Encoding
@@ -184,7 +185,7 @@ extension Stamp {
             var numbers: [Int] = []
             for _ in 0..<8 { numbers.append(try number()) }
             let (points, shown) = (try self.numbers(), try self.numbers())
-            guard numbers[1] >= Session.Defaults.firstSealedRelease,
+            guard Release(numbers[1]).hasSeals,
                 let version = UInt32(exactly: numbers[2]),
                 (numbers.suffix(4) + points).allSatisfy({ $0 <= Session.Defaults.mostPoints })
             else { throw Damaged() }

@@ -63,7 +63,7 @@ struct Stamper {
             \.offset)
         var stamp = Stamp(steps: steps, pace: plan.pace, spent: spent, entries: [])
         stamp.result = Stamp.Result(
-            release: Session.Defaults.release, version: lab.version,
+            release: Release.current.number, version: lab.version,
             seed: Stamp.checksum(seed: plan.seed), stepCount: lab.steps.count,
             points: seal.receipts.map(\.points),
             shown: seal.receipts.indices.filter { seal.receipts[$0].isShown },

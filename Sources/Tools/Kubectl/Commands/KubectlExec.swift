@@ -211,8 +211,8 @@ enum PodTarget {
     ) -> ResourceInfo? {
         func faults(_ info: ResourceInfo) -> [Bool] {
             let (pod, isStopped) = (Pod(info.object), info.object["status"]["phase"] != "Running")
-            return environment.isOfRelease3
-                ? [isStopped] : [isStopped, !pod.isReady, !forLogs && pod.metadata.isBeingDeleted]
+            return environment.prefersReadyPods
+                ? [isStopped, !pod.isReady, !forLogs && pod.metadata.isBeingDeleted] : [isStopped]
         }
         return pods.min { faults($0).lexicographicallyPrecedes(faults($1)) { !$0 && $1 } }
     }

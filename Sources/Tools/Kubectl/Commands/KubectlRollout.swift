@@ -164,9 +164,8 @@ private struct RolloutProgress {
         let (spec, status) = (object["spec"], object["status"])
         func count(_ name: String) -> Int { status[name].int ?? 0 }
         let kind = info.mapping.kind
-        // Releases 1 to 3 did not look at the strategy, and had another name for a StatefulSet.
-        let strategy = environment.isOfRelease3 ? nil : spec["updateStrategy"]
-        let set = environment.isOfRelease3 ? "stateful set" : "statefulset"
+        let strategy = environment.checksUpdateStrategy ? spec["updateStrategy"] : nil
+        let set = environment.checksUpdateStrategy ? "statefulset" : "stateful set"
         guard strategy["type"] != "OnDelete" else {
             throw .message("rollout status is only available for RollingUpdate strategy type")
         }

@@ -129,9 +129,9 @@ struct APIServerComponent: Component {
         return nil
     }
 
-    /// Tries with gRPC's back-off. Nil where the flag is not read (`Correction.kubeadmManifests`).
+    /// Tries with gRPC's back-off. Nil where the flag is not read (`hasFullStaticPods`).
     private func connect(_ dialer: EtcdDialer) async throws -> EtcdPort? {
-        guard cluster.topology.has(.kubeadmManifests) else { return nil }
+        guard cluster.topology.behavior.hasFullStaticPods else { return nil }
         let simulation = cluster.simulation
         let deadline = simulation.now.advanced(by: Defaults.etcdDialTimeout)
         var pause = Duration.seconds(1)

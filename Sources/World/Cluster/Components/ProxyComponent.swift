@@ -37,7 +37,7 @@ struct ProxyComponent: Component {
             start.settings,
             modes: [.iptables, .ipvs, start.version == Self.oldVersion ? .userspace : .nftables],
             serviceCIDR: cluster.topology.serviceNetwork)
-        configuration.rewritesAlways = !cluster.topology.has(.proxyRepair)
+        configuration.rewritesAlways = !cluster.topology.behavior.proxyRepairsHourly
         await KubeProxyProcess(
             configuration, client: SystemPrograms.inClusterClient(cluster, process, direct: true),
             host: host, nodeName: host.name

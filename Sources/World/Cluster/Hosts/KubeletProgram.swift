@@ -62,7 +62,7 @@ struct KubeletProgram: Program {
         configuration.secondsFromUTC = cluster.topology.hostSecondsFromUTC
         configuration.kubeletVersion = version
         configuration.containerRuntimeVersion = "containerd://" + node.runtime.version
-        configuration.replacesMirrorsAtOnce = cluster.topology.has(.promptMirrors)
+        configuration.replacesMirrorsAtOnce = cluster.topology.behavior.replacesMirrorsAtOnce
         configuration.podDirectories = node.podDirectories
         (configuration.log, configuration.web) = (log, WebClient(process: process))
         return configuration

@@ -8,7 +8,7 @@ struct StaticPod {
     var requests: [String: String]
     var annotations: [String: String] = [:]
     var flags: [String]
-    /// Those that the manifests of releases 1 and 2 lack.
+    /// Those that a `reduced` manifest lacks.
     var laterFlags: [String]
     /// **Order**: as in the container.
     var mounts: [Mount]
@@ -52,8 +52,8 @@ struct StaticPod {
         (flags + laterFlags).sorted { $0.prefix { $0 != "=" } < $1.prefix { $0 != "=" } }
     }
 
-    /// Without what `Correction.kubeadmManifests` has added.
-    var asOfRelease2: StaticPod {
+    /// As it is without `Behavior.Boot.hasFullStaticPods`.
+    var reduced: StaticPod {
         var pod = self
         (pod.laterFlags, pod.probes) = ([], nil)
         pod.mounts = mounts.filter {

@@ -211,10 +211,10 @@ struct StaticPods {
         return flags
     }
 
-    // MARK: - Releases 1 and 2
+    // MARK: - Reduced static pods
 
-    /// The flags that releases 1 and 2 read.
-    private static let flagsOfRelease2 = [
+    /// The flags that the programs read without `hasFullStaticPods`.
+    private static let reducedFlags = [
         "etcd": "quota-backend-bytes",
         "kube-apiserver": "audit-log-path audit-policy-file authorization-mode "
             + "disable-admission-plugins enable-admission-plugins encryption-provider-config "
@@ -224,15 +224,15 @@ struct StaticPods {
         "kube-scheduler": "bind-address config kubeconfig leader-elect v",
     ]
 
-    /// The flags that `program` runs with. Before `Correction.kubeadmManifests` these are kubeadm's on
-    /// the master, and of its own only those that were read then. Two of those kept their defaults if the
-    /// value was not valid.
+    /// The flags that `program` runs with. Without `hasFullStaticPods` these are kubeadm's on
+    /// the master, and of its own only `reducedFlags`. Two of those keep their defaults if the
+    /// value is not valid.
     static func wordsAsRead(
         _ words: [String], by program: String, _ process: Process, _ cluster: Cluster
     ) -> [String] {
-        guard !cluster.topology.has(.kubeadmManifests),
+        guard !cluster.topology.behavior.hasFullStaticPods,
             process.network === cluster.controlPlane.network,
-            let names = flagsOfRelease2[program]?.parts(between: " "),
+            let names = reducedFlags[program]?.parts(between: " "),
             let pod = StaticPods(
                 topology: cluster.topology, configuration: KubeadmConfiguration(cluster.topology)
             ).plain

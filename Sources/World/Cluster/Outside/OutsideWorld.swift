@@ -34,7 +34,7 @@ final class OutsideWorld: Sendable {
     private let router: NetworkNamespace
     private let hosts: [Host]
     private let addOns: [AddOn]
-    private let hasChartsOfRelease3: Confined<Bool>
+    private let behavior: Confined<Behavior>
 
     /// A site with what it needs to be reached.
     private struct Host: Sendable {
@@ -43,19 +43,19 @@ final class OutsideWorld: Sendable {
         var identity: Identity
     }
 
-    init(_ network: SimulatedNetwork, _ topology: Topology, isOfRelease3: Confined<Bool>)
+    init(_ network: SimulatedNetwork, _ topology: Topology, behavior: Confined<Behavior>)
         throws(ClusterError)
     {
         addOns =
             AddOns.all.map { $0.fitting(topology) }
-            + (topology.has(.addOnManifests)
+            + (topology.behavior.hasUpstreamAddOns
                 ? [
                     .ingressNginxOnBareMetal, .gatewayFabricKinds, .gatewayFabric2Kinds,
                     .certManagerKinds,
                 ]
                     + AddOn.gatewayFabricVariants : [])
         simulation = network.simulation
-        hasChartsOfRelease3 = isOfRelease3
+        self.behavior = behavior
         router = network.makeHost("router", addresses: [topology.nameServer])
         do {
             let authority = try PublicAuthority.make()
@@ -94,11 +94,11 @@ final class OutsideWorld: Sendable {
             for host in hosts {
                 let name = host.site.name
                 serve(try host.namespace.listen(443), identity: host.identity) {
-                    [addOns, hasChartsOfRelease3, gaps = simulation.gaps] request in
+                    [addOns, behavior, gaps = simulation.gaps] request in
                     let asked = request.headers["Host"] ?? name
                     let response =
                         PublicSite(
-                            addOns, gaps: gaps, hasChartsOfRelease3: hasChartsOfRelease3.value
+                            addOns, gaps: gaps, hasEarlierCharts: behavior.value.servesEarlierCharts
                         ).answer(request.path, at: asked)
                         ?? host.site.answer(request)
                     if response.status == 404 {

@@ -33,7 +33,7 @@ extension SceneMaker {
     }
 
     func feeds(of container: Value, _ process: Process?, _ pod: Item) -> [Feed] {
-        (isOfRelease3 ? [] : Feed.imported(by: container, process, pod, reader))
+        (hasAllDetails ? Feed.imported(by: container, process, pod, reader) : [])
             + Feed.all(of: container, process, pod)
     }
 

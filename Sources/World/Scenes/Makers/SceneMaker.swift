@@ -12,12 +12,13 @@ import Simulation
 package struct SceneMaker {
     let reader: ClusterReader
 
-    /// Whether it draws as releases 2 and 3 did, so that their proofs and screens replay to the byte.
-    let isOfRelease3: Bool
+    /// False for the plainer pictures that some stored sessions need (`Behavior.drawsAllDetails`).
+    let hasAllDetails: Bool
     let exchanges: [Exchange]
 
-    package init(_ reader: ClusterReader, isOfRelease3: Bool = false) {
-        (self.reader, self.isOfRelease3) = (reader, isOfRelease3)
+    package init(_ reader: ClusterReader, hasAllDetails: Bool = true) {
+        self.reader = reader
+        self.hasAllDetails = hasAllDetails
         exchanges = Exchange.all(in: reader.cluster.simulation)
     }
 
@@ -177,7 +178,7 @@ package struct SceneMaker {
         let state: Phrase =
             status != "Running" ? " \(status)" : typed.isReady ? "" : Phrase(" not ready", " 未就绪")
         let isUnderWay =
-            !isOfRelease3 && status != "Running"
+            hasAllDetails && status != "Running"
             && [.waiting, .bound, .starting].contains(PodMark(pod).stage)
         let tone: Tone =
             pod.metadata.isBeingDeleted || status == "Completed"

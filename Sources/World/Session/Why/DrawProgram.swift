@@ -1,8 +1,10 @@
 import API
+import Cluster
 import Diagnosis
 import Machine
 import Phrases
 import Scenes
+import Simulation
 import Userland
 
 /// `draw SCENE`: shows the cluster as a diagram. Without a scene it draws the open step's, or lists them.
@@ -16,7 +18,8 @@ struct DrawProgram: Applet {
     func main(_ call: Call) async throws -> Int32 {
         if let refusal = control.refusalOfInsight { return try await call.fail(refusal) }
         let options = try Options(call.arguments, table: "n,namespace= svg= sentences json list")
-        let (language, isOfRelease3) = (control.language, control.explainsAsRelease3)
+        let language = control.language
+        let behavior = reader.cluster.behavior.value
         let forms = ["svg", "sentences", "json", "list"].filter(options.has)
         guard forms.count <= 1, options.operands.isEmpty || forms != ["list"] else {
             throw AppletFailure("", status: 2, showsUsage: true)
@@ -28,15 +31,17 @@ struct DrawProgram: Applet {
                 isNamed
                 ? try SceneName(
                     options.operands.isEmpty ? ["owners"] : options.operands,
-                    namespace: options["n"], isOfRelease3: isOfRelease3) : control.scene
+                    namespace: options["n"], hasAllScenes: behavior.drawsAllScenes) : control.scene
             scene =
                 forms == ["list"]
-                ? nil : try name.map(SceneMaker(reader, isOfRelease3: isOfRelease3).scene)
+                ? nil
+                : try name.map(SceneMaker(reader, hasAllDetails: behavior.drawsAllDetails).scene)
         } catch {
             return try await call.fail("draw: " + error.reason.text(in: language))
         }
         guard let scene else {
-            let lines = Self.list(SceneName.Kind.listed(isOfRelease3: isOfRelease3), in: language)
+            let lines = Self.list(
+                SceneName.Kind.listed(hasAllScenes: behavior.drawsAllScenes), in: language)
             if forms.isEmpty || forms == ["list"] { return try await call.succeed(lines) }
             return try await call.fail(
                 Phrase("draw: name a scene:", "draw：请指定一幅图：").text(in: language) + "\n" + lines)

@@ -15,7 +15,8 @@ struct WhyProgram: Applet {
     let reader: ClusterReader
     let control: SessionControl
 
-    private var examiner: Examiner { Examiner(reader, isOfRelease3: control.explainsAsRelease3) }
+    private var behavior: Behavior { reader.cluster.behavior.value }
+    private var examiner: Examiner { Examiner(reader, knowsAllCauses: behavior.whyKnowsAllCauses) }
 
     func main(_ call: Call) async throws -> Int32 {
         if let refusal = control.refusalOfInsight { return try await call.fail(refusal) }
@@ -43,9 +44,9 @@ struct WhyProgram: Applet {
         // A pipe is no screen: what reads it looks for a line, and must get them all.
         let isShort =
             !options.has("all") && call.process.streams.isOutputTerminal
-            && reader.cluster.topology.has(.shortStories)
+            && reader.cluster.topology.behavior.whyShortensStory
         let isElsewhere = !options.has("n") && !["", "default"].contains(subject.namespace)
-        let isOneOfSeveral = !control.explainsAsRelease3 && name.isAmbiguous(in: reader)
+        let isOneOfSeveral = behavior.whyTellsNamesakesApart && name.isAmbiguous(in: reader)
         let heading =
             isElsewhere || isOneOfSeveral ? ["\(subject) in namespace \(subject.namespace):"] : []
         let entries = CausalChain(reader.history).entries(leadingTo: subject)
@@ -81,7 +82,7 @@ struct WhyProgram: Applet {
     /// The last few things that Kubarium has lacked.
     private func gaps(_ call: Call, where fits: (GapLog.Entry) -> Bool = { _ in true }) -> [String]
     {
-        guard !control.explainsAsRelease3 else { return [] }
+        guard behavior.whyListsGaps else { return [] }
         return call.simulation.gaps.entries().withoutRepeats.filter {
             !$0.isToldElsewhere && fits($0)
         }.suffix(3)
