@@ -38,7 +38,7 @@ class ReleaseTests(InFolder):
         self.assertEqual(self.rows(*word)["b"]["points"], "0")
 
         self.write({"in/00-b.proof": as_release(copy, 2)})
-        listed = self.kubarium("grade", "in", *word, code=1).split("or name none:\n")[1]
+        listed = self.kubarium("grade", "in", *word, code=1).split("or version of their lab:\n")[1]
         self.assertRegex(listed, r"^  00-b.proof: made with release 2; its outputs differ")
         self.assertNotIn("00-a", listed)
         rows = self.rows(*word, "--since", 4)
@@ -48,13 +48,27 @@ class ReleaseTests(InFolder):
         self.write({"in/.first-release": "4\n"})
         self.assertEqual(self.rows(*word), rows)
 
-    def test_a_drill_of_release_2_and_a_text_without_stamps_are_refused(self):
+    def test_a_drill_of_release_2_is_refused(self):
         drill = self.proof("a", "drill", "--fault", "selector", "--seed", 1, typed=["true"])
-        self.write({"in/a.proof": as_release(drill, 2), "in/00-b.txt": self.kubarium("demo", 0, "--plain")})
-        rows = self.rows()
-        self.assertIn("release 2, which did not have drill-", rows["a"]["reason"])
-        self.assertIn("no stamps", rows["b"]["unchecked"])
-        self.assertEqual((rows["b"]["points"], self.rows("--since", 3)["b"]["points"]), ("15", "0"))
+        self.write({"in/a.proof": as_release(drill, 2)})
+        self.assertIn("release 2, which did not have drill-", self.rows()["a"]["reason"])
+
+    def test_a_text_without_stamps_has_a_note_and_since_takes_only_a_whole_demo_outside_a_class(self):
+        def points(*words):
+            return [row["points"] for row in self.rows(*words).values()]
+
+        demo = self.kubarium("demo", 0, "--plain")
+        cut = demo[: demo.rindex("\n", 0, demo.index("expose deployment blog")) + 1]
+        self.write({"in/00-a.txt": demo, "in/00-b.txt": cut})
+        table = self.kubarium("grade", "in", code=1)
+        self.assertEqual(table.count("; no stamps\n"), 2)
+        self.assertNotIn("release", table)
+        self.assertIn("no stamps", self.rows()["a"]["unchecked"])
+        self.assertEqual(points(), ["15", "9"])
+        self.assertEqual(points("--since", 5), ["15", "0"])
+        self.assertEqual(points("--since", 5, "--of-class"), ["0", "0"])
+        self.write({"in/.first-release": "5\n"})
+        self.assertEqual(points(), ["0", "0"])
 
     def test_every_format_marks_a_step_that_is_not_confirmed(self):
         self.kubarium("course", "new", "spring")

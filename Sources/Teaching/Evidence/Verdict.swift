@@ -40,7 +40,7 @@ package struct Verdict: Sendable, Hashable {
     package var understanding: Understanding?
     /// The oldest release that has made a part of the hand-in; nil if it names none.
     package var release: Int?
-    /// What the judge could not check, because the hand-in is of another release or version of the lab.
+    /// What the judge could not check, because the hand-in has no stamps, or is of another release or version of the lab.
     package var unchecked: String?
     /// What the lab is worth today, if `steps` may be those of another version.
     package var limit: Int?

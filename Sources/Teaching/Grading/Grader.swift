@@ -34,6 +34,8 @@ package struct Grader {
     package var isOfClass = false
     /// The work of an earlier release earns nothing.
     package var oldestRelease = Release.first.number
+    /// Whether what today's `demo --plain` prints is work of the running release. Otherwise it names none.
+    package var takesDemoTexts = false
     /// These are judged with the seed that they name.
     package var accepted = AcceptedProofs()
 
@@ -73,7 +75,7 @@ package struct Grader {
     ) -> GradeReport {
         var verdicts: [Int: Verdict] = [:]
         func note(_ position: Int, _ verdict: Verdict) {
-            verdicts[position] = applyingRules(to: verdict)
+            verdicts[position] = verdict
             onProgress(verdicts.count)
         }
         for lab in labs {
@@ -86,8 +88,11 @@ package struct Grader {
         let models = Dictionary(labs.map { ($0.name, ModelSolution($0)) }) { first, _ in first }
         var rows: [GradeReport.Row] = []
         for (position, submission) in submissions.enumerated() {
-            let verdict =
+            let judged =
                 verdicts[position] ?? Verdict(.broken, reason: whyNoLab(submission, in: folder))
+            let model = judged.points > 0 ? models[submission.lab ?? ""] : nil
+            let isModel = model?.isAll(of: (try? submission.text(in: folder)) ?? "") ?? false
+            let verdict = applyingRules(to: judged, isModel: isModel)
             var row = GradeReport.Row(submission, verdict)
             if let doubt = submission.doubt { row.remark(doubt) }
             if verdict.points == 0, case let shown = submission.label.labs, !shown.isEmpty,
@@ -95,11 +100,7 @@ package struct Grader {
             {
                 row.verdict.reason = texts.screenShows(shown)
             }
-            if verdict.points > 0, let model = models[submission.lab ?? ""],
-                model.isAll(of: (try? submission.text(in: folder)) ?? "")
-            {
-                row.remark(texts.isModelSolution)
-            }
+            if verdict.points > 0, isModel { row.remark(texts.isModelSolution) }
             rows.append(row)
         }
         var report = GradeReport(rows: rows + missing(submissions))
@@ -110,12 +111,14 @@ package struct Grader {
         return report
     }
 
-    /// `verdict` under `oldestRelease`.
-    private func applyingRules(to verdict: Verdict) -> Verdict {
+    /// `verdict` under `oldestRelease`. `isModel` says that the file has exactly the commands of the model solution.
+    private func applyingRules(to verdict: Verdict, isModel: Bool) -> Verdict {
         var verdict = verdict
-        let release =
-            verdict.release
-            ?? (verdict.points > 0 ? Release.lastWithoutStamps.number : oldestRelease)
+        // A text that passes only as an `EarlierScreen` has a reason that says so.
+        let isDemo =
+            takesDemoTexts && isModel && verdict.outcome == .passed && verdict.reason == nil
+        let assumed = isDemo ? Release.current : Release.lastWithoutStamps
+        let release = verdict.release ?? (verdict.points > 0 ? assumed.number : oldestRelease)
         if release < oldestRelease {
             verdict.refuse(texts.tooOld(verdict.release, since: oldestRelease))
             verdict.unchecked = nil

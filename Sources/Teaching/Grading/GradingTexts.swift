@@ -114,6 +114,7 @@ extension Texts {
             "it has no stamps, or not all of them, so its release is unknown, and a deleted `solution` or `skip` would not be noticed",
             "没有 stamp 或 stamp 不全，因此无法得知其版本，也无法发现被删去的 `solution` 或 `skip`")
     }
+    var noStamps: String { pick("no stamps", "没有 stamp") }
     func notConfirmed(_ steps: [String]) -> String {
         pick(
             "not confirmed: " + steps.joined(separator: ", "),
@@ -121,8 +122,8 @@ extension Texts {
     }
     var uncheckedHeading: String {
         pick(
-            "These hand-ins are of another release or version of their lab, or name none:",
-            "以下提交来自其他版本的 Kubarium 或实验，或未标明版本：")
+            "These hand-ins are of another release or version of their lab:",
+            "以下提交来自其他版本的 Kubarium 或实验：")
     }
     func earns(_ points: Int, in lab: Lab) -> String {
         pick("its finished steps earn ", "已完成的步骤得 ") + self.points(points, of: lab.points)

@@ -66,8 +66,8 @@ struct GradeProgram: Sendable {
         }
         guard (try? folder.write(proof, to: name)) != nil,
             let output = try? run(
-                [folder.path, "--lab", lab.description, "--format", "json"]
-                    + (seedWord.map { ["--seed-per-learner=" + $0, "--of-class"] } ?? [])
+                [folder.path, "--lab", lab.description, "--format", "json", "--of-class"]
+                    + (seedWord.map { ["--seed-per-learner=" + $0] } ?? [])
                     + (firstRelease.map { ["--since=" + $0] } ?? [])),
             let verdict = (try? JSONParser.parse(output))?.list("submissions").first,
             let points = verdict["points"].int, let most = verdict["of"].int

@@ -128,6 +128,8 @@ struct GradeCommand: ParsableCommand {
             secondsPerFile: seconds)
         grader.takesOnlyProofs = proofsOnly
         grader.isOfClass = ofClass || files.contains { $0.path == HandedFile.seedWord }
+        grader.takesDemoTexts =
+            !grader.isOfClass && !files.contains { $0.path == HandedFile.firstRelease }
         grader.accepted = AcceptedProofs(among: files)
         grader.oldestRelease = try since ?? firstRelease(files) ?? Release.first.number
         grader.expected = list.map { Array($0.seeds.keys) } ?? (gradebook ? emptyFolders : [])

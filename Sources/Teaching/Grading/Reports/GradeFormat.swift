@@ -61,7 +61,8 @@ package enum GradeFormat: String, Sendable, CaseIterable {
     static func uncheckedText(_ rows: [GradeReport.Row], _ texts: Texts, _ width: Int = .max)
         -> String
     {
-        let lines = rows.filter { $0.verdict.unchecked != nil }.map { row in
+        let lines = rows.filter { $0.verdict.unchecked != nil && !$0.verdict.lacksStamps }.map {
+            row in
             let notes = row.verdict.doubts(texts).joined(separator: "; ")
             return TextWidth.row(
                 "  " + printable(row.submission.path) + ": ", printable(notes), width: width)
@@ -81,8 +82,9 @@ package enum GradeFormat: String, Sendable, CaseIterable {
         // The other formats have all of it.
         let text = notes.joined(separator: "; ")
         let short = text.count > noteWidth ? text.prefix(noteWidth - 3) + "..." : text
-        return [short, row.verdict.understanding.map(texts.summary) ?? ""].filter { !$0.isEmpty }
-            .joined(separator: "; ")
+        let stamps = row.verdict.lacksStamps ? texts.noStamps : ""
+        return [short, stamps, row.verdict.understanding.map(texts.summary) ?? ""]
+            .filter { !$0.isEmpty }.joined(separator: "; ")
     }
 
     /// **Unit**: characters; a row is to fit the window.
@@ -260,6 +262,9 @@ package enum GradeFormat: String, Sendable, CaseIterable {
 }
 
 extension Verdict {
+    /// Whether it gives points to a text without stamps. Every other hand-in names its release.
+    fileprivate var lacksStamps: Bool { release == nil && unchecked != nil }
+
     /// What the judge could not check, and the steps that it has not confirmed.
     func doubts(_ texts: Texts) -> [String] {
         [unchecked, unconfirmed.isEmpty ? nil : texts.notConfirmed(unconfirmed)].compactMap(\.self)
