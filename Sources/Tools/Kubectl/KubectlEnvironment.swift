@@ -28,6 +28,11 @@ package struct KubectlEnvironment: Sendable {
     package var prefersReadyPods = true
     /// Whether `rollout status` looks at the update strategy, and spells `statefulset` as kubectl does.
     package var checksUpdateStrategy = true
+    /// Whether `create` sorts a role's groups, reads `*` as the core group and gives a changed container name a suffix,
+    /// and whether `set` also changes init containers.
+    package var generatesAsUpstream = true
+    /// Whether `cp DIR/. POD:PATH` copies the contents of `DIR`. Otherwise it copies the folder.
+    package var copiesFolderContents = true
 
     package init(
         simulation: Simulation,

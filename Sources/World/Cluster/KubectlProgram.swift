@@ -70,6 +70,8 @@ package struct KubectlProgram: Program {
         let behavior = cluster.behavior.value
         environment.prefersReadyPods = behavior.kubectlPrefersReadyPods
         environment.checksUpdateStrategy = behavior.kubectlChecksUpdateStrategy
+        environment.generatesAsUpstream = behavior.kubectlGeneratesAsUpstream
+        environment.copiesFolderContents = behavior.kubectlCopiesFolderContents
         return environment
     }
 }

@@ -116,7 +116,8 @@ enum KubectlSet {
         var isFound = false
         for list in ["containers", "initContainers"] {
             guard var containers = spec[list].array else { continue }
-            if wanted == "*", list == "initContainers", invocation.environment.isOfRelease3 {
+            if wanted == "*", list == "initContainers", !invocation.environment.generatesAsUpstream
+            {
                 continue
             }
             for index in containers.indices

@@ -51,7 +51,7 @@ enum KubectlCopy {
         var target = FilePath.clean(destination.file)
         if await container.isDirectory(target) {
             // The last name of `d/.` is `.`, so the contents of `d` go into the target itself.
-            let path = invocation.environment.isOfRelease3 ? FilePath.clean(source) : source
+            let path = invocation.environment.copiesFolderContents ? source : FilePath.clean(source)
             target = FilePath.join(target, FilePath.last(path))
         }
         let archive = try LocalArchive(invocation.environment)

@@ -62,6 +62,10 @@ package struct Behavior: Sendable, Hashable {
     var kubectlPrefersReadyPods: Bool { !isJudgingUnsealedWork }
     /// `kubectl rollout status` looks at the update strategy.
     var kubectlChecksUpdateStrategy: Bool { !isJudgingUnsealedWork }
+    /// `kubectl create` and `kubectl set` make exactly the objects that the real kubectl makes.
+    var kubectlGeneratesAsUpstream: Bool { !isJudgingUnsealedWork }
+    /// `kubectl cp DIR/.` copies the contents of `DIR`.
+    var kubectlCopiesFolderContents: Bool { !isJudgingUnsealedWork }
     /// `kubectl -f /dev/stdin` reads the standard input.
     var kubectlReadsInputPaths: Bool { !isJudgingUnsealedWork }
     /// Helm's repositories have `EarlierCharts`.
