@@ -44,6 +44,7 @@ package final class Simulation: Sendable {
         var onEndlessWork: (@Sendable (EndlessWork) -> Void)?
         var onCheckpoint: (@Sendable () -> Void)?
         var jobsSinceCheckpoint = 0
+        var jobs = 0
         /// When the last ordinary timer fired, or the driver last had the chance to change something.
         var idleSince = SimulatedInstant.distantFuture
         /// From when on `watched` work counts as side work.
@@ -360,6 +361,9 @@ package final class Simulation: Sendable {
     /// How many ticks their shortcuts have taken since the start.
     package var skippedTicks: Int { state.value.skippedTicks }
 
+    /// How many jobs have run since the start. It measures what a replay costs, and is the same on every machine.
+    package var jobs: Int { state.value.jobs }
+
     /// How many objects, watchers and nodes the components have looked at; tests of growth read it.
     package var examined: Int {
         get { state.value.examined }
@@ -417,6 +421,7 @@ package final class Simulation: Sendable {
             let count = executor.runReadyJobs(limit: limit, admitting: admitting, until: isDone)
             state.value.work.add(jobs: count)
             state.value.jobsSinceCheckpoint += count
+            state.value.jobs += count
         }
         run(state.value.work.allowance)
         if isDone() { return }
