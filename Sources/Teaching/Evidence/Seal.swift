@@ -26,7 +26,7 @@ package struct Seal: Hashable, Sendable {
     package var labSeed: UInt64?
     /// What that version was worth; nil in a stamp, and in a seal of release 4.
     package var total: Int?
-    /// The keys of what is `Spent`.
+    /// The keys of the `UsedHelp`.
     package var spent: [String] = []
 
     package init(

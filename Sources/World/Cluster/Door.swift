@@ -5,14 +5,14 @@ import Simulation
 /// The way by which clients on the learner's own machine reach a session's cluster.
 ///
 /// ```
-///   sockets ── Knock: call 7, CallInput ──▶ session: records it, carries it out
-///           ◀──────── CallOutput ──────────
+///   sockets ── ClientInput: call 7, CallInput ──▶ session: records it, carries it out
+///           ◀─────────── CallOutput ─────────────
 /// ```
 /// A *call* is one request with all that follows on its connection. The session never waits for a
-/// client, so what a cluster does depends only on the knocks and their instants.
+/// client, so what a cluster does depends only on the inputs and their instants.
 package protocol Door: Sendable {
     /// The next thing that a client has sent; nil if nothing waits.
-    func nextKnock() -> Knock?
+    func nextInput() -> ClientInput?
     /// Never waits. Output for a call that is over is dropped.
     func send(_ output: CallOutput, to call: Int)
     /// Ends the calls up to `last`, because their cluster is gone. A watch gets `status` first.
@@ -20,7 +20,7 @@ package protocol Door: Sendable {
 }
 
 /// Something that a client has sent. Calls are numbered in the order in which they begin.
-package struct Knock: Sendable, Hashable, Codable {
+package struct ClientInput: Sendable, Hashable, Codable {
     package let call: Int
     package let input: CallInput
 

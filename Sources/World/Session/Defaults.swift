@@ -59,17 +59,17 @@ package enum Defaults {
     /// The seed of a session where nothing else is said: the first pod lands on server6-node2.
     package static let seed: UInt64 = 3
 
-    /// How much a recording takes from clients outside: knocks, and their bytes. Its text stays below
+    /// How much a recording takes from clients outside: inputs, and their bytes. Its text stays below
     /// `proofBytes`.
-    static let (outsideKnocks, outsideBytes) = (30_000, 6 << 20)
+    static let (outsideInputs, outsideBytes) = (30_000, 6 << 20)
     /// Requests of one connection with shorter pauses are one `Visit`.
     static let visitPause: Duration = .milliseconds(500)
     /// How long a client without an open call counts as connected.
     static let clientPause: Duration = .seconds(30)
-    /// How often a session looks whether a client has knocked. **Unit**: real time.
+    /// How often a session looks whether a client has sent something. **Unit**: real time.
     package static let doorPoll: Duration = .milliseconds(5)
-    /// How many knocks are taken before the keyboard has its turn.
-    static let knocksAtOnce = 64
+    /// How many client inputs are taken before the keyboard has its turn.
+    static let clientInputsAtOnce = 64
     /// How far the clock may run ahead of the wall for their answers.
     static let answerTime: Duration = .milliseconds(50)
 

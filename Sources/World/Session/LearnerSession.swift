@@ -25,7 +25,7 @@ package final class LearnerSession {
     /// What clients outside do in the cluster.
     package let calls: OutsideCalls
     /// Set while they come in live.
-    weak var doorway: Doorway?
+    weak var dispatcher: ClientDispatcher?
     /// What a replay has still to give.
     var upcoming: ArraySlice<InputLogEntry> = []
     /// Whether Ctrl-C ends hidden scripts. It does in a course's lab, whose scripts may never end.
@@ -171,9 +171,9 @@ package final class LearnerSession {
         case .language(let language):
             note(input, for: name)
             control.language = language
-        case .knock(let knock):
+        case .client(let sent):
             note(input, for: name)
-            calls.take(knock, entry: isInScript ? nil : log.entries.count - 1)
+            calls.take(sent, entry: isInScript ? nil : log.entries.count - 1)
         case .courseTypes(let begins):
             note(input, for: name)
             home.noteCourseTypes(begins, nextCommand: simulation.history.nextID)
@@ -236,11 +236,11 @@ package final class LearnerSession {
 
     /// Ends the calls whose clients are gone: those of a replay, or of a session that was set aside.
     package func endOutsideCalls() {
-        for call in calls.open { feed(.knock(Knock(call: call, .leave)), to: "") }
+        for call in calls.open { feed(.client(ClientInput(call: call, .leave)), to: "") }
     }
 
-    /// Lets the cluster go on until `isDone`, and takes knocks meanwhile: live ones at the wall's pace, or a
-    /// replay's. Both stop at the end of the same instant, and take no knock once `isDone`.
+    /// Lets the cluster go on until `isDone`, and takes client inputs meanwhile: live ones at the wall's pace, or a
+    /// replay's. Both stop at the end of the same instant, and take no input once `isDone`.
     ///
     /// Returns false if Ctrl-C has ended the wait.
     func advanceWithClients(limit: Duration, until isDone: () -> Bool) -> Bool {
@@ -249,15 +249,15 @@ package final class LearnerSession {
         defer { isInScript = false }
         while !isDone(), simulation.now < end {
             if takeScriptInterrupt() { return false }
-            if let entry = upcoming.first, case .knock = entry.input {
+            if let entry = upcoming.first, case .client = entry.input {
                 simulation.advance(to: min(entry.instant, end), until: isDone)
                 simulation.settle()
                 if !isDone(), simulation.now < end { feed(upcoming.removeFirst().input, to: "") }
-            } else if let doorway {
+            } else if let dispatcher {
                 usleep(UInt32(Defaults.doorPoll.nanoseconds / 1000))
                 simulation.advance(
                     to: min(simulation.now.advanced(by: Defaults.doorPoll), end), until: isDone)
-                doorway.serve(self) { isDone() || simulation.now >= end }
+                dispatcher.serve(self) { isDone() || simulation.now >= end }
             } else if mayInterruptScripts {
                 let next = simulation.now.advanced(by: Defaults.scriptPoll)
                 let recorded = upcoming.first.flatMap {

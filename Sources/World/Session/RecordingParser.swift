@@ -217,10 +217,10 @@ private struct RecordingParser {
                     release: release,
                     version: parts.dropFirst(4).first.flatMap { UInt32($0, radix: 16) }))
         case "knock":
-            guard let knock = Knock(words: try fields(rest).map(unescaped)) else {
+            guard let sent = ClientInput(words: try fields(rest).map(unescaped)) else {
                 throw Problem(message: "not a request from outside")
             }
-            return .knock(knock)
+            return .client(sent)
         case "language":
             guard let language = Language(rawValue: rest) else {
                 throw Problem(message: "no language: \(rest)")

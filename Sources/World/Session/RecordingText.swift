@@ -155,7 +155,7 @@ package struct RecordingText: Sendable {
         case .carried(let step):
             "carried \(escaped(step.name)) \(step.points) \(step.isShown ? "shown" : "done") \(step.release)"
                 + (step.version.map { " " + String($0, radix: 16) } ?? "")
-        case .knock(let knock): "knock " + knock.words.map { escaped($0) }.joined(separator: " ")
+        case .client(let sent): "knock " + sent.words.map { escaped($0) }.joined(separator: " ")
         }
     }
 

@@ -141,7 +141,7 @@ package enum SessionInput: Sendable, Hashable, Codable {
     /// `skip` begins, or ceases, to type the solution of a course's lab.
     case courseTypes(Bool)
     /// A client outside has sent something.
-    case knock(Knock)
+    case client(ClientInput)
     /// A step counts as it did in an earlier attempt, whose replay no longer earns its points.
     case carried(CarriedStep)
 

@@ -131,7 +131,7 @@ struct SavedWorkTests {
         labSession.session.advance(until: { false }, limit: .seconds(30))
         let shown = window.type(word)
         #expect(shown.contains("step create done") && shown.contains("has cost you nothing"))
-        #expect(labSession.progress.spent.isEmpty && labSession.progress.stepIndex == 1)
+        #expect(labSession.progress.usedHelp.isEmpty && labSession.progress.stepIndex == 1)
         #expect(window.type("solution").contains("solution of step environment"))
     }
 

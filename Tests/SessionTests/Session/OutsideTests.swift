@@ -10,7 +10,7 @@ import Testing
 /// A door without sockets.
 private final class TestDoor: Door {
     private struct State {
-        var knocks: [Knock] = []
+        var inputs: [ClientInput] = []
         var last = 0
         var outputs: [Int: [CallOutput]] = [:]
         var endedUpTo = 0
@@ -26,12 +26,12 @@ private final class TestDoor: Door {
             headers: ["User-Agent:tool/1.0 (linux)", "Content-Type:\(type)"], body: Array(body.utf8)
         )
         let call = state.withLock { exchange(&$0.last, with: $0.last + 1) + 1 }
-        knock(call, .request(asked))
+        submit(call, .request(asked))
         return call
     }
 
-    func knock(_ call: Int, _ input: CallInput) {
-        state.withLock { $0.knocks.append(Knock(call: call, input)) }
+    func submit(_ call: Int, _ input: CallInput) {
+        state.withLock { $0.inputs.append(ClientInput(call: call, input)) }
     }
 
     func status(of call: Int) -> Int? {
@@ -41,8 +41,8 @@ private final class TestDoor: Door {
     func outputs(of call: Int) -> [CallOutput] { state.withLock { $0.outputs[call] ?? [] } }
     var endedUpTo: Int { state.withLock { $0.endedUpTo } }
 
-    func nextKnock() -> Knock? {
-        state.withLock { $0.knocks.isEmpty ? nil : $0.knocks.removeFirst() }
+    func nextInput() -> ClientInput? {
+        state.withLock { $0.inputs.isEmpty ? nil : $0.inputs.removeFirst() }
     }
     func send(_ output: CallOutput, to call: Int) {
         state.withLock { $0.outputs[call, default: []].append(output) }
@@ -67,7 +67,7 @@ struct OutsideTests {
     func replay(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
         let (live, door) = (try session(seed: seed), TestDoor())
-        let doorway = Doorway(door)
+        let dispatcher = ClientDispatcher(door)
         SessionConsole(live).type("kubectl run web --image=nginx; sleep 10")
         var streams: [Int] = []
         for turn in 0..<60 {
@@ -81,20 +81,20 @@ struct OutsideTests {
             case 3: streams.append(door.ask("GET", Self.maps + "?watch=1&timeoutSeconds=3"))
             case 4:
                 let call = door.ask("GET", Self.pod + "/exec?command=sh&stdin=true&stdout=true")
-                door.knock(call, .start)
-                door.knock(call, .bytes(Array("date +%s.$RANDOM >> /tmp/log\n".utf8)))
+                door.submit(call, .start)
+                door.submit(call, .bytes(Array("date +%s.$RANDOM >> /tmp/log\n".utf8)))
                 streams.append(call)
             case 5:
                 let call = door.ask("GET", Self.pod + "/portforward")
-                door.knock(call, .connect(port: 80))
-                door.knock(call, .bytes(Array("GET /\(turn) HTTP/1.0\r\n\r\n".utf8)))
+                door.submit(call, .connect(port: 80))
+                door.submit(call, .bytes(Array("GET /\(turn) HTTP/1.0\r\n\r\n".utf8)))
             case 6:
                 if let call = streams.popLast() {
-                    door.knock(call, turn % 2 == 0 ? .leave : .endOfBytes)
+                    door.submit(call, turn % 2 == 0 ? .leave : .endOfBytes)
                 }
             default: door.ask("GET", [Self.maps, "/version", Self.pod][turn % 3], on: connection)
             }
-            doorway.serve(live)
+            dispatcher.serve(live)
             live.advance(
                 until: { false }, limit: .microseconds(Int.random(in: 0...400_000, using: &random)))
         }
@@ -114,19 +114,19 @@ struct OutsideTests {
     @Test("polls are answered but recorded once, and another cluster makes a watcher list again")
     func pollsAndChanges() throws {
         let (first, door) = (try session(), TestDoor())
-        let doorway = Doorway(door)
+        let dispatcher = ClientDispatcher(door)
         func status(_ target: String, in session: LearnerSession) -> Int? {
             let call = door.ask("GET", target)
-            doorway.serve(session)
+            dispatcher.serve(session)
             return door.status(of: call)
         }
         #expect(
             (0..<5).map { _ in status(Self.maps, in: first) } == Array(repeating: 200, count: 5))
-        #expect(first.calls.knocks == 1)
-        doorway.forgetReads()
-        #expect(status(Self.maps, in: first) == 200 && first.calls.knocks == 2)
+        #expect(first.calls.inputCount == 1)
+        dispatcher.forgetReads()
+        #expect(status(Self.maps, in: first) == 200 && first.calls.inputCount == 2)
         let resumed = Self.maps + "?watch=true&resourceVersion=\(first.origin.revision)"
-        #expect(status(resumed, in: first) == 200 && doorway.isConnected)
+        #expect(status(resumed, in: first) == 200 && dispatcher.isConnected)
 
         let second = try session()
         second.replay(first.inputLog)

@@ -63,7 +63,7 @@ struct StampedScreen {
         (recording.pace, recording.etcdMembers) = (newest.pace, lab.etcdMembers)
         // The places mean something else in another version of the lab.
         let spent = newest.result?.version ?? lab.version == lab.version ? newest.spent : []
-        recording.spent = lab.spendable.enumerated().filter { spent.contains($0.offset) }
+        recording.spent = lab.availableHelp.enumerated().filter { spent.contains($0.offset) }
             .map { $0.element.key(in: lab) }.sorted()
     }
 

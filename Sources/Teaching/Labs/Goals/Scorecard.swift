@@ -111,7 +111,9 @@ package struct Scorecard {
         let isGiven =
             command?.isEditor == true
             || lab.format < 4
-                && result.record.runs.contains { $0.arguments.first == Spent.Insight.draw.rawValue }
+                && result.record.runs.contains {
+                    $0.arguments.first == UsedHelp.Insight.draw.rawValue
+                }
         let turn = Turn(
             input: command?.input ?? [], output: isGiven ? [] : output,
             record: result.record)

@@ -103,7 +103,7 @@ struct Turn {
     var insights: [Effect] {
         record.ownEffects.filter {
             guard case .run(let run) = $0.action else { return false }
-            return Spent.Insight(rawValue: run.arguments.first ?? "") != nil
+            return UsedHelp.Insight(rawValue: run.arguments.first ?? "") != nil
         }
     }
 

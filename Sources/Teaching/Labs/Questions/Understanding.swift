@@ -10,8 +10,8 @@ package struct Understanding: Hashable, Sendable {
     }
 }
 
-/// What `undo` does not take back.
-package enum Spent: Hashable, Sendable {
+/// Help that a learner has used, or the result of a first answer. `undo` takes neither back.
+package enum UsedHelp: Hashable, Sendable {
     /// The solution of the step with this name was shown.
     case solution(String)
     /// The question with this name was answered wrongly, or not in time.
@@ -47,17 +47,17 @@ package enum Spent: Hashable, Sendable {
 }
 
 extension Lab {
-    /// All that can be spent in it. A stamp names each by its place here.
-    package var spendable: [Spent] {
+    /// All help that can be used in it. A stamp names each by its place here.
+    package var availableHelp: [UsedHelp] {
         steps.map { .solution($0.name) }
-            + questions.flatMap { [Spent.question($0.name), .understood($0.name)] }
+            + questions.flatMap { [UsedHelp.question($0.name), .understood($0.name)] }
             + steps.flatMap { step in step.hints.indices.map { .hint(step: step.name, $0) } }
             + insights
     }
 
-    private var insights: [Spent] {
+    private var insights: [UsedHelp] {
         steps.filter { !$0.clues.isEmpty }.flatMap { step in
-            Spent.Insight.allCases.map { .insight(step: step.name, $0) }
+            UsedHelp.Insight.allCases.map { .insight(step: step.name, $0) }
         }
     }
 }

@@ -35,7 +35,7 @@ extension Texts {
             "隐藏的准备脚本失败了，这一步无法完成；请试试 undo，或重新打开本实验：") + reason
     }
 
-    package func countsAsHint(_ insight: Spent.Insight) -> String {
+    package func countsAsHint(_ insight: UsedHelp.Insight) -> String {
         switch insight {
         case .why: pick("here, why counts as a hint", "在这里，why 算作一次提示")
         case .draw: pick("here, the scenes count as a hint", "在这里，示意图算作一次提示")

@@ -15,7 +15,7 @@ package final class LabProgress: Sendable {
         /// Follows the lab's optional steps, once the learner has opened them.
         var optional: LabProgress?
         var book = ProgressBook()
-        /// The keys of what is `Spent`.
+        /// The keys of the `UsedHelp`.
         var spent: Set<String>
         var requests: [PromptRequest] = []
         /// The places of the hints that were given in the open step.
@@ -52,7 +52,7 @@ package final class LabProgress: Sendable {
     /// What has been done in this session.
     package var book: ProgressBook { state.value.book }
     /// **Order**: sorted.
-    package internal(set) var spent: [String] {
+    package internal(set) var usedHelp: [String] {
         get { state.value.spent.sorted() }
         set {
             state.value.spent = Set(newValue)
@@ -103,21 +103,21 @@ package final class LabProgress: Sendable {
     package var hasClues: Bool { step?.clues.isEmpty == false }
 
     /// Counts `insight` as a hint of the open step; returns its key if it has not counted before.
-    func spend(_ insight: Spent.Insight) -> String? {
+    func use(_ insight: UsedHelp.Insight) -> String? {
         guard let lab, let step, hasClues else { return nil }
-        let key = Spent.insight(step: step.name, insight).key(in: lab)
+        let key = UsedHelp.insight(step: step.name, insight).key(in: lab)
         return state.value.spent.insert(key).inserted ? key : nil
     }
 
     /// The open step's solution is known from now on: it brings no points any more.
-    func spend() {
+    func useSolution() {
         guard let lab, let step else { return }
-        state.value.spent.insert(Spent.solution(step.name).key(in: lab))
+        state.value.spent.insert(UsedHelp.solution(step.name).key(in: lab))
     }
 
     /// Whether `step` of `lab` brings no points in this attempt, because its solution is known.
     package func knowsSolution(of step: Lab.Step, in lab: Lab) -> Bool {
-        state.value.spent.contains(Spent.solution(step.name).key(in: lab))
+        state.value.spent.contains(UsedHelp.solution(step.name).key(in: lab))
     }
 
     /// Notes for later attempts that a step's solution has been seen.
@@ -150,7 +150,7 @@ package final class LabProgress: Sendable {
     /// The questions understood and the hints taken in this session of the open lab.
     package var understanding: Understanding? {
         lab.map { lab in
-            let hints = lab.spendable.count {
+            let hints = lab.availableHelp.count {
                 $0.isHint && state.value.spent.contains($0.key(in: lab))
             }
             return Understanding(
@@ -200,12 +200,12 @@ package final class LabProgress: Sendable {
     /// The wrong answers since the last call.
     func takeMisses() -> [(place: Int, text: String)] { state.value.quiz.takeMisses() }
 
-    /// Changes the quiz, and enters its results. They are `Spent`, so `undo` changes none.
+    /// Changes the quiz, and enters its results. They are `UsedHelp`, so `undo` changes none.
     private func changeQuiz<Result>(_ change: (inout Quiz) -> Result) -> Result {
         var quiz = state.value.quiz
         guard let lab else { return change(&quiz) }
         func key(_ name: String, _ isRight: Bool) -> String {
-            (isRight ? Spent.understood(name) : .question(name)).key(in: lab)
+            (isRight ? UsedHelp.understood(name) : .question(name)).key(in: lab)
         }
         for name in lab.questions.map(\.name) {
             for isRight in [false, true] where state.value.spent.contains(key(name, isRight)) {
@@ -255,12 +255,12 @@ package final class LabProgress: Sendable {
             state.value.clues.take(line, result)
         }
         let programs = result.record.runs.compactMap(\.arguments.first)
-        let counted = Spent.Insight.allCases.filter {
+        let counted = UsedHelp.Insight.allCases.filter {
             programs.contains($0.rawValue) && ($0 != .why || ended.hasNamedCause)
-                && spend($0) != nil
+                && use($0) != nil
         }
         let isFruitless =
-            hasClues && programs.contains(Spent.Insight.why.rawValue) && !ended.hasNamedCause
+            hasClues && programs.contains(UsedHelp.Insight.why.rawValue) && !ended.hasNamedCause
             && lab?.isExam == false
         let event = scorecard.take(command, result, written: ended.written, in: view)
         state.value.scorecard = scorecard
@@ -537,7 +537,7 @@ package final class LabProgress: Sendable {
             ?? fitting.last
         guard let next else { return .note(texts.noHint) }
         state.value.givenHints.insert(next)
-        state.value.spent.insert(Spent.hint(step: step.name, next).key(in: lab))
+        state.value.spent.insert(UsedHelp.hint(step: step.name, next).key(in: lab))
         return [.hint(hints[next].text, isMarkdown: step.checker != nil)]
     }
 

@@ -159,7 +159,7 @@ extension TutorCore {
         guard let events = body(step, Solution(lab).commands(of: step), points) else {
             return .note(texts.noSolution)
         }
-        active.spend()
+        active.useSolution()
         return (lab.isOptional ? [] : [.duty(.noteSolution(step.name))]) + events
     }
 }

@@ -37,8 +37,8 @@ package final class TutorCore {
     private(set) var carriedEntries = 0
     /// Whether a step was left only because it was carried, so that the cluster may lack what it makes.
     private(set) var hasPassedStep = false
-    /// How many knocks of clients outside the lab has been told about.
-    private(set) var toldKnocks = 0
+    /// How many inputs of outside clients the lab has been told about.
+    private(set) var toldClientInputs = 0
     /// How many entries of the recording it has been told about.
     private var toldEntries = 0
     /// What each `told` found shown.
@@ -81,7 +81,7 @@ package final class TutorCore {
             fresh.session.cluster.topology.profile == recording.profile
         {
             fresh.session.control.pace = recording.pace
-            fresh.progress.spent = recording.spent
+            fresh.progress.usedHelp = recording.spent
             (session, progress) = fresh
         } else {
             (session, progress) = try workbench.session(
@@ -112,7 +112,7 @@ package final class TutorCore {
             understanding: progress.understanding)
         seal.labSeed = lab.ownSeed
         seal.total = lab.points
-        seal.spent = progress.spent
+        seal.spent = progress.usedHelp
         return seal
     }
 
@@ -230,7 +230,7 @@ package final class TutorCore {
             (carriedEntries, stepStart) = (session.inputLog.count, nil)
             passOverSetUp()
             noteStart()
-        case .open, .interrupt, .suspend, .editor, .editorFile, .outside, .file, .language, .knock,
+        case .open, .interrupt, .suspend, .editor, .editorFile, .outside, .file, .language, .client,
             .courseTypes:
             break
         }
@@ -278,7 +278,7 @@ package final class TutorCore {
         guard let terminal = session.existingTerminal(name) else { return [] }
         let (command, result, shown) = follower.take(at: terminal)
         outputs.append(shown)
-        toldKnocks = session.calls.knocks
+        toldClientInputs = session.calls.inputCount
         let ended = EndedCommand(
             command: command, result: result, written: takeWritten(), step: progress.stepIndex,
             hasNamedCause: session.control.hasNamedCause
@@ -380,8 +380,8 @@ package final class TutorCore {
                 edits.append(FileEdit(from: opened.popLast()?.contents ?? [], to: saved ?? []))
             case .file(_, let bytes): edits.append(FileEdit(from: [], to: bytes ?? []))
             // An update sends back what the client has read.
-            case .knock(let knock):
-                guard case .request(let asked) = knock.input,
+            case .client(let sent):
+                guard case .request(let asked) = sent.input,
                     ["POST", "PATCH"].contains(asked.method)
                 else { break }
                 edits.append(FileEdit(from: [], to: asked.body))

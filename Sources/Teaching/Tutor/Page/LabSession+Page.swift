@@ -55,7 +55,7 @@ extension LabSession {
 
     /// Counts a look at the page's scenes as a hint, where it is one; returns what to tell the learner.
     package func takeInsight() -> String? {
-        guard let key = progress.active.spend(.draw) else { return nil }
+        guard let key = progress.active.use(.draw) else { return nil }
         // No entry of the recording tells of the look, so its head must.
         core.plan.spent = (core.plan.spent + [key]).sorted()
         save()

@@ -51,7 +51,7 @@ extension LabSession {
             if let name = options.text("for") { return say(lines: try drillDesk().map(of: name)) }
             let report = ProgressReport(readableLabs, book: book, texts: texts)
             say(
-                lines: report.lines(open: progress.lab, spent: progress.spent)
+                lines: report.lines(open: progress.lab, spent: progress.usedHelp)
                     + ((try? drillDesk().belowProgress) ?? []))
         }
     }

@@ -39,7 +39,7 @@ package struct ProgressReport {
     }
 
     private func line(of step: Lab.Step, _ points: Int, _ lab: Lab, _ spent: [String]) -> String {
-        let isSpent = spent.contains(Spent.solution(step.name).key(in: lab))
+        let isSpent = spent.contains(UsedHelp.solution(step.name).key(in: lab))
         let (state, earned): (String, Int) =
             switch book.mark(step, of: lab) {
             case .done: (texts.stepIsDone, points)

@@ -13,21 +13,21 @@ extension LabSession {
 
     /// Lets clients in through `door`, to whichever cluster is open.
     package func open(_ door: any Door, saying line: String) {
-        doorway = Doorway(door)
+        dispatcher = ClientDispatcher(door)
         say(line)
     }
 
-    package var hasDoor: Bool { doorway != nil }
+    package var hasDoor: Bool { dispatcher != nil }
 
     /// Whether a client outside is at work.
-    package var hasClients: Bool { doorway?.isConnected == true }
+    package var hasClients: Bool { dispatcher?.isConnected == true }
 
     /// Carries out what clients have sent.
-    package func serveClients() { doorway?.serve(session) }
+    package func serveClients() { dispatcher?.serve(session) }
 
     /// Whether the lab should be told of requests from outside now.
     package var hasUntoldRequests: Bool {
-        session.calls.knocks > core.toldKnocks && isAtRest
+        session.calls.inputCount > core.toldClientInputs && isAtRest
     }
 
     /// The change from outside at which `undo` begins; nil if that is the typed command at entry `typed`.
@@ -66,7 +66,7 @@ extension LabSession {
 
     /// The sentence about what has changed since the last call: a lost or regained connection, a full recording.
     package func takeOutsideNews() -> String? {
-        var trouble = doorway?.hasRefused == true ? texts.doorIsFull : nil
+        var trouble = dispatcher?.hasRefused == true ? texts.doorIsFull : nil
         if let real = session.cluster.real, let reason = real.lostBecause {
             trouble = texts.lostConnection(to: real.cluster, because: reason)
         }

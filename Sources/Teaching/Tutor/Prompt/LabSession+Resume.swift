@@ -73,8 +73,8 @@ extension LabSession {
         // The judge has given the receipts their share of today's total.
         seal.total = lab.points
         // A replay that has drifted may have taken `solution` for another step than the learner did.
-        let solutions = Set(lab.steps.map { Spent.solution($0.name).key(in: lab) })
-        seal.spent = progress.spent.filter { !solutions.contains($0) } + recording.spent
+        let solutions = Set(lab.steps.map { UsedHelp.solution($0.name).key(in: lab) })
+        seal.spent = progress.usedHelp.filter { !solutions.contains($0) } + recording.spent
         return seal
     }
 
@@ -137,7 +137,7 @@ extension LabSession {
         var start = lab.start
         (start.seed, start.pace) = (seed, core.plan.pace)
         if !lab.isStaged { start.options = core.plan.options }
-        let shown = steps.filter(\.isShown).map { Spent.solution($0.name).key(in: lab) }
+        let shown = steps.filter(\.isShown).map { UsedHelp.solution($0.name).key(in: lab) }
         start.spent = Set(seal.spent + shown).sorted()
         let edits = keepEdits(since: 0, cause: "--continue") { Workspace.name(inHome: $0) != nil }
         do { state = try makeState(for: start) } catch {

@@ -123,7 +123,7 @@ extension LabSession {
         let rewind = Rewind(
             index: index, instant: instant,
             entries: Array(log[..<index]) + outside,
-            spent: progress.spent, clues: progress.clues,
+            spent: progress.usedHelp, clues: progress.clues,
             message: [texts.tookBack(count, what), trashed.map(texts.editsInTrash)].compactMap(
                 \.self),
             hadPrediction: progress.hasPrediction, openStep: progress.active.step?.name,
@@ -173,7 +173,7 @@ extension LabSession {
 
     /// Replays the entries of `rewind` that this session has not had yet, without showing them.
     package func complete(_ rewind: Rewind) {
-        (core.plan.spent, progress.spent) = (rewind.spent, rewind.spent)
+        (core.plan.spent, progress.usedHelp) = (rewind.spent, rewind.spent)
         (state.attempt, kept) = (rewind.attempt, rewind.kept)
         replay(Array(rewind.entries.dropFirst(session.inputLog.count)), until: rewind.instant)
         progress.clues.remember(rewind.clues)

@@ -102,15 +102,15 @@ extension LabSession {
     }
 
     /// Takes the points of the open and later steps whose solution was seen in another attempt or window.
-    func spendSeenSolutions() {
+    func countSeenSolutions() {
         guard let lab = progress.lab, let kept = store?.book else { return }
         for step in lab.steps.dropFirst(progress.stepIndex)
         where kept.hasSeenSolution(of: step, in: lab) {
             if progress.knowsSolution(of: step, in: lab) { continue }
-            let key = Spent.solution(step.name).key(in: lab)
+            let key = UsedHelp.solution(step.name).key(in: lab)
             // No entry of the recording tells of it, so its head must.
-            (core.plan.spent, progress.spent) = (
-                (core.plan.spent + [key]).sorted(), progress.spent + [key]
+            (core.plan.spent, progress.usedHelp) = (
+                (core.plan.spent + [key]).sorted(), progress.usedHelp + [key]
             )
             say(texts.solutionStaysSeen(step.name))
         }

@@ -28,7 +28,7 @@ package final class LabSession {
     /// Set if the learner sits in a class.
     var seat: ClassSeat?
     /// Set if clients outside can come in.
-    var doorway: Doorway?
+    var dispatcher: ClientDispatcher?
     /// Whether the last of `takeOutsideNews` was bad news.
     var hasSaidTrouble = false
     private(set) var learnersSeed: UInt64?
@@ -305,10 +305,10 @@ package final class LabSession {
             session.simulation.settle()
             session.simulation.advance(to: Stamp.tick(notBefore: session.simulation.now))
         }
-        if input == .told, !isSilent { spendSeenSolutions() }
+        if input == .told, !isSilent { countSeenSolutions() }
         let start = core.stepStart?.instant
         let events = core.take(input, at: terminal)
-        if core.stepStart?.instant != start { doorway?.forgetReads() }
+        if core.stepStart?.instant != start { dispatcher?.forgetReads() }
         guard !isSilent, !events.isEmpty else { return events }
         if let ended = events.endedCommand {
             noteDetours(of: ended.result.record)
@@ -330,7 +330,7 @@ package final class LabSession {
         (known, core.known) = (lab, lab)
         feed(.lab(lab.name), to: "")
         layOutLabFiles(missingToo: true)
-        spendSeenSolutions()
+        countSeenSolutions()
         announceIfWithoutProof()
         if lab.drill != nil { save() }
         return text(of: progress.introduction(texts))

@@ -18,7 +18,7 @@ package struct Stamp: Equatable, Sendable {
     package var steps: Int
     /// The pace at the start of the session.
     package var pace: Pace
-    /// The places in `Lab.spendable` of what is spent.
+    /// The places in `Lab.availableHelp` of the help that was used.
     package var spent: [Int]
     package var entries: [Entry]
     /// Nil in a stamp of release 3.
@@ -100,7 +100,7 @@ package struct Stamp: Equatable, Sendable {
     static func isOnTick(_ input: SessionInput) -> Bool {
         switch input {
         case .line, .word, .endOfFile, .interrupt, .suspend, .told: true
-        case .open, .editor, .editorFile, .outside, .file, .lab, .labFile, .language, .knock,
+        case .open, .editor, .editorFile, .outside, .file, .lab, .labFile, .language, .client,
             .courseTypes, .carried:
             false
         }

@@ -52,14 +52,14 @@ struct Stamper {
             }) {
                 texts.noStampWithSecondFile(lab)
             } else {
-                session.calls.knocks > 0 ? texts.noStampWithClients(lab) : nil
+                session.calls.inputCount > 0 ? texts.noStampWithClients(lab) : nil
             }
         if let refusal {
             isBroken = true
             return .refusal(refusal)
         }
-        let keys = Set(progress.spent)
-        let spent = lab.spendable.enumerated().filter { keys.contains($1.key(in: lab)) }.map(
+        let keys = Set(progress.usedHelp)
+        let spent = lab.availableHelp.enumerated().filter { keys.contains($1.key(in: lab)) }.map(
             \.offset)
         var stamp = Stamp(steps: steps, pace: plan.pace, spent: spent, entries: [])
         stamp.result = Stamp.Result(
@@ -96,7 +96,7 @@ struct Stamper {
         case .line(let line):
             return .line(Stamp.Text(Array(line.utf8), isShown: PromptWord(beginning: line) == nil))
         case .word(let line): return .word(Stamp.Text(Array(line.utf8), isShown: false))
-        case .outside, .file, .labFile, .editorFile, .knock, .courseTypes, .carried: return nil
+        case .outside, .file, .labFile, .editorFile, .client, .courseTypes, .carried: return nil
         case .editor(let saved):
             edits += 1
             return .editor(saved.flatMap { edit(from: editor.openedFiles[edits - 1], to: $0) })

@@ -14,18 +14,18 @@ final class DoorCall: ByteSource, ByteSink {
     private let simulation: Simulation
     private let outputs: Mailbox<CallOutput>
     private let state: Confined<State>
-    private let onKnock: @Sendable (CallInput) -> Void
+    private let onInput: @Sendable (CallInput) -> Void
     private let onEnd: @Sendable () -> Void
 
     init(
-        _ simulation: Simulation, onKnock: @escaping @Sendable (CallInput) -> Void,
+        _ simulation: Simulation, onInput: @escaping @Sendable (CallInput) -> Void,
         onEnd: @escaping @Sendable () -> Void
     ) {
-        (self.simulation, self.onKnock, self.onEnd) = (simulation, onKnock, onEnd)
+        (self.simulation, self.onInput, self.onEnd) = (simulation, onInput, onEnd)
         (outputs, state) = (Mailbox(simulation), Confined(simulation, State()))
     }
 
-    func knock(_ input: CallInput) { if !outputs.isFinished { onKnock(input) } }
+    func submit(_ input: CallInput) { if !outputs.isFinished { onInput(input) } }
 
     /// The session does not wait for a client, so one that has stopped reading loses its call.
     func take(_ output: CallOutput) {
@@ -42,7 +42,7 @@ final class DoorCall: ByteSource, ByteSink {
     }
 
     func leave() {
-        knock(.leave)
+        submit(.leave)
         end()
     }
 
@@ -77,7 +77,7 @@ final class DoorCall: ByteSource, ByteSink {
     /// Starts the command, or opens the connection.
     func begin(_ input: CallInput) async throws(Status) {
         state.value.isStarted = true
-        knock(input)
+        submit(input)
         switch await next() {
         case .begun?: return
         case .outcome(.failed(let status))?: throw status
@@ -103,11 +103,11 @@ final class DoorCall: ByteSource, ByteSink {
             var size = TerminalSize()
             while let bytes = try? await session.standardInput.read() {
                 if exchange(&size, with: session.size) != size {
-                    knock(.resize(columns: size.columns, rows: size.rows))
+                    submit(.resize(columns: size.columns, rows: size.rows))
                 }
-                knock(.bytes(bytes))
+                submit(.bytes(bytes))
             }
-            if hasInput { knock(.endOfBytes) }
+            if hasInput { submit(.endOfBytes) }
             try? await session.waitForDeparture()
             leave()
         }
@@ -131,10 +131,10 @@ final class DoorCall: ByteSource, ByteSink {
 
     func write(_ bytes: [UInt8]) async throws(WriteError) {
         if outputs.isFinished { throw .broken }
-        knock(.bytes(bytes))
+        submit(.bytes(bytes))
     }
 
-    func closeWriting() { knock(.endOfBytes) }
+    func closeWriting() { submit(.endOfBytes) }
 }
 
 extension CallOutput {

@@ -4,13 +4,13 @@ import Encoding
 import Simulation
 import Synchronization
 
-/// Turns the gateway's requests into knocks, and a session's output into the gateway's answers.
+/// Turns the gateway's requests into client inputs, and a session's output into the gateway's answers.
 final class DoorCalls: Door {
     private let simulation: Simulation
     private let driver: RealTimeDriver
     /// DER of the only certificate that is let in. TLS has proved that its sender holds the key.
     private let admitted: [UInt8]
-    private let knocks = Mutex<ArraySlice<Knock>>([])
+    private let inputs = Mutex<ArraySlice<ClientInput>>([])
     /// What the session's thread has asked for, in order.
     private let orders = Mutex<[@Sendable () -> Void]>([])
     private let calls: Confined<(last: Int, open: [Int: DoorCall])>
@@ -22,7 +22,7 @@ final class DoorCalls: Door {
 
     // MARK: - On the session's thread
 
-    func nextKnock() -> Knock? { knocks.withLock { $0.popFirst() } }
+    func nextInput() -> ClientInput? { inputs.withLock { $0.popFirst() } }
 
     func send(_ output: CallOutput, to call: Int) {
         order { [calls] in calls.value.open[call]?.take(output) }
@@ -83,12 +83,12 @@ final class DoorCalls: Door {
         calls.value.last += 1
         let number = calls.value.last
         let call = DoorCall(simulation) { [self] input in
-            knocks.withLock { $0.append(Knock(call: number, input)) }
+            inputs.withLock { $0.append(ClientInput(call: number, input)) }
         } onEnd: { [calls] in
             calls.value.open[number] = nil
         }
         calls.value.open[number] = call
-        call.knock(.request(request))
+        call.submit(.request(request))
         return call
     }
 

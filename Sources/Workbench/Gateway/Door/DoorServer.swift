@@ -6,11 +6,11 @@ import Simulation
 /// A session's `Door` on a real socket: `--kubeconfig` of the prompt and of `run`.
 ///
 /// ```
-///   sockets ─▶ GatewayListener ─▶ DoorCalls ── knocks ──▶ the session's thread
+///   sockets ─▶ GatewayListener ─▶ DoorCalls ── inputs ──▶ the session's thread
 ///              a simulation of its own, at the wall's pace
 /// ```
 /// The gateway waits for clients and follows their pace. It does so in an empty simulation, so that the
-/// session's own depends on nothing but the knocks.
+/// session's own depends on nothing but the inputs.
 package struct DoorServer {
     package let door: any Door
     /// `https://127.0.0.1:PORT`.

@@ -29,7 +29,7 @@ package final class OutsideCalls: Sendable {
         var visits: [Int: (visit: Visit, last: SimulatedInstant)] = [:]
         var changes: [Change] = []
         var unanswered = 0
-        var recorded = (knocks: 0, bytes: 0)
+        var recorded = (inputs: 0, bytes: 0)
         var door: (any Door)?
     }
 
@@ -44,12 +44,12 @@ package final class OutsideCalls: Sendable {
     /// **Order**: as they were answered.
     package var changes: [Change] { state.value.changes }
 
-    /// How many knocks the recording has.
-    package var knocks: Int { state.value.recorded.knocks }
+    /// How many client inputs the recording has.
+    package var inputCount: Int { state.value.recorded.inputs }
 
     /// Whether the recording has no room for more.
     var isFull: Bool {
-        knocks >= Defaults.outsideKnocks || state.value.recorded.bytes >= Defaults.outsideBytes
+        inputCount >= Defaults.outsideInputs || state.value.recorded.bytes >= Defaults.outsideBytes
     }
 
     /// **Order**: ascending.
@@ -63,14 +63,14 @@ package final class OutsideCalls: Sendable {
     /// Sends the output of all calls there from now on.
     func answer(through door: any Door) { state.value.door = door }
 
-    /// Takes a knock of the recording. `entry` is its place there; nil if `undo` cannot go back to it.
-    func take(_ knock: Knock, entry: Int?) {
-        state.value.recorded.knocks += 1
-        switch knock.input {
+    /// Takes a recorded input of a client. `entry` is its place there; nil if `undo` cannot go back to it.
+    func take(_ sent: ClientInput, entry: Int?) {
+        state.value.recorded.inputs += 1
+        switch sent.input {
         case .request(let asked):
             state.value.recorded.bytes +=
                 asked.body.count + asked.target.utf8.count + asked.headers.joined().utf8.count
-            state.value.calls[knock.call]?.task.cancel()
+            state.value.calls[sent.call]?.task.cancel()
             let (inputs, visit) = (Mailbox<CallInput>(simulation), visit(for: asked))
             let change = entry.map {
                 Change(
@@ -80,7 +80,7 @@ package final class OutsideCalls: Sendable {
             state.value.unanswered += 1
             let task = simulation.spawn("outside call") { [self] in
                 let stream = OutsideStream(simulation: simulation, inputs: inputs) { [self] in
-                    if state.value.calls[knock.call]?.inputs === inputs { send($0, to: knock.call) }
+                    if state.value.calls[sent.call]?.inputs === inputs { send($0, to: sent.call) }
                 }
                 await visit.run {
                     let before = simulation.history.nextID
@@ -90,17 +90,17 @@ package final class OutsideCalls: Sendable {
                     }
                     await stream.carry(response)
                 }
-                if state.value.calls[knock.call]?.inputs === inputs {
-                    state.value.calls[knock.call] = nil
+                if state.value.calls[sent.call]?.inputs === inputs {
+                    state.value.calls[sent.call] = nil
                 }
             }
-            state.value.calls[knock.call] = Call(inputs: inputs, task: task)
-        case .leave: state.value.calls.removeValue(forKey: knock.call)?.task.cancel()
+            state.value.calls[sent.call] = Call(inputs: inputs, task: task)
+        case .leave: state.value.calls.removeValue(forKey: sent.call)?.task.cancel()
         case .bytes(let bytes):
             state.value.recorded.bytes += bytes.count
             fallthrough
         case .start, .connect, .endOfBytes, .resize:
-            state.value.calls[knock.call]?.inputs.send(knock.input)
+            state.value.calls[sent.call]?.inputs.send(sent.input)
         }
     }
 

@@ -1,8 +1,8 @@
 import Cluster
 import Encoding
 
-/// A knock as the words of a recording's line: `7 request 40312 GET /version - Accept:*/*`.
-extension Knock {
+/// A client's input as the words of a recording's line: `7 request 40312 GET /version - Accept:*/*`.
+extension ClientInput {
     /// Stands for no bytes, which would leave no word.
     private static let nothing = "-"
 

@@ -6,12 +6,12 @@ import Simulation
 
 /// Lets what comes through a `Door` into whichever session is open, and decides what is recorded.
 ///
-/// | knock | what happens |
+/// | input | what happens |
 /// | --- | --- |
 /// | a read that its connection has sent before | a `Peek`: k9s may poll for hours, and the proof does not grow |
 /// | a version from a cluster that is gone | 410 Gone, once, so that the client lists again |
 /// | anything else | an entry of the recording, until that is full |
-package final class Doorway {
+package final class ClientDispatcher {
     /// Who follows which collection.
     private struct Follower: Hashable {
         let userAgent: String
@@ -21,7 +21,7 @@ package final class Doorway {
     private let door: any Door
     private weak var session: LearnerSession?
     private var lastCall = 0
-    /// When a client has last knocked, or had a call open.
+    /// When a client has last sent something, or had a call open.
     private var lastSign: SimulatedInstant?
     private var reads: Set<OutsideRequest> = []
     /// Those that have watched the present cluster, and an earlier one.
@@ -51,13 +51,13 @@ package final class Doorway {
         if self.session !== session { change(to: session) }
         if !session.calls.open.isEmpty { lastSign = session.simulation.now }
         var hasTaken = false
-        for _ in 0..<Defaults.knocksAtOnce {
+        for _ in 0..<Defaults.clientInputsAtOnce {
             session.simulation.settle()
-            guard !isDone(), let knock = door.nextKnock() else { break }
+            guard !isDone(), let sent = door.nextInput() else { break }
             (lastCall, lastSign, hasTaken) = (
-                max(lastCall, knock.call), session.simulation.now, true
+                max(lastCall, sent.call), session.simulation.now, true
             )
-            take(knock, session)
+            take(sent, session)
         }
         // An answer takes milliseconds of the cluster's time, which need not follow the wall.
         guard hasTaken || session.calls.isAnswering && session.control.pace == .step else { return }
@@ -68,21 +68,21 @@ package final class Doorway {
     }
 
     private func change(to session: LearnerSession) {
-        self.session?.doorway = nil
+        self.session?.dispatcher = nil
         door.endCalls(upTo: lastCall, with: Self.gone)
         session.endOutsideCalls()
         session.calls.answer(through: door)
-        (self.session, session.doorway, reads, hasRefused) = (session, self, [], false)
+        (self.session, session.dispatcher, reads, hasRefused) = (session, self, [], false)
         lastSign = lastSign.map { _ in session.simulation.now }
         outdated.formUnion(exchange(&followers, with: []))
     }
 
-    private func take(_ knock: Knock, _ session: LearnerSession) {
-        guard case .request(let asked) = knock.input else {
-            guard session.calls.isOpen(knock.call) else { return }
-            guard session.calls.isFull else { return session.feed(.knock(knock), to: "") }
-            session.feed(.knock(Knock(call: knock.call, .leave)), to: "")
-            if knock.input != .leave { refuse(knock.call, .outcome(.failed(Self.full))) }
+    private func take(_ sent: ClientInput, _ session: LearnerSession) {
+        guard case .request(let asked) = sent.input else {
+            guard session.calls.isOpen(sent.call) else { return }
+            guard session.calls.isFull else { return session.feed(.client(sent), to: "") }
+            session.feed(.client(ClientInput(call: sent.call, .leave)), to: "")
+            if sent.input != .leave { refuse(sent.call, .outcome(.failed(Self.full))) }
             return
         }
         let request = asked.request
@@ -91,8 +91,8 @@ package final class Doorway {
         if asked.method == "GET", outdated.remove(follower) != nil,
             !["", "0"].contains(request.parameter("resourceVersion") ?? "")
         {
-            door.send(.refusal(Self.gone), to: knock.call)
-            return door.send(.end, to: knock.call)
+            door.send(.refusal(Self.gone), to: sent.call)
+            return door.send(.end, to: sent.call)
         }
         if info.verb == "watch" { followers.insert(follower) }
         // A watch and a stream stay in the cluster, and a pod may notice a request that is passed on to it.
@@ -100,11 +100,11 @@ package final class Doorway {
             asked.method == "GET" && ["get", "list"].contains(info.verb)
             && ["", "status", "scale"].contains(info.subresource)
         if onlyLooks, session.calls.isFull || !reads.insert(asked).inserted {
-            session.calls.peek(asked, in: knock.call)
+            session.calls.peek(asked, in: sent.call)
         } else if session.calls.isFull {
-            refuse(knock.call, .refusal(Self.full))
+            refuse(sent.call, .refusal(Self.full))
         } else {
-            session.feed(.knock(knock), to: "")
+            session.feed(.client(sent), to: "")
         }
     }
 
