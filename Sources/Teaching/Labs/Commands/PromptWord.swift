@@ -6,15 +6,23 @@ package import Transcript
 ///
 /// Such a word only queues a request, which the tutor carries out after the command has ended.
 /// Its output therefore cannot be confused with a program's.
+///
+/// A new word needs a case here. The compiler then asks for its rows in `PromptWord+Help.swift`, and
+/// for its action in `LabSession+Words.swift`.
 package enum PromptWord: String, CaseIterable, Sendable {
-    case answer, check, drill, exam, help, hint, images, lab, labs, next, optional, progress, reset
-    case save, skip, solution, start, submit, task, tutorial, undo
+    // `help` lists the words in this order.
+    case labs, lab, next, drill, exam, task, check, hint, answer, optional, solution, skip, undo
+    case reset, progress, submit, save, images, help, start, tutorial
 
     /// Whether it is a program of the master. The shell never sees the others, so they must stand alone in their line.
+    ///
+    /// A new word is not a program: one more file on the master would change what saved sessions replay.
     package var isProgram: Bool {
         switch self {
-        case .answer, .drill, .exam, .optional, .submit: false
-        default: true
+        case .check, .help, .hint, .images, .lab, .labs, .next, .progress, .reset, .save, .skip,
+            .solution, .start, .task, .tutorial, .undo:
+            true
+        default: false
         }
     }
 
@@ -56,7 +64,8 @@ package struct PromptRequest: Sendable, Hashable {
     package var arguments: [String]
 
     package init(_ word: PromptWord, arguments: [String] = []) {
-        (self.word, self.arguments) = (word, arguments)
+        self.word = word
+        self.arguments = arguments
     }
 
     /// The request that `line` is, if the shell that `reader` names is not to see it. Nil for other lines.
