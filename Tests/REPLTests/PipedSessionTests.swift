@@ -14,10 +14,11 @@ struct PipedSessionTests {
         _ lines: [String], limits: PipedSession.Limits = .init(), language: Language = .english
     ) throws -> (code: Int32, screen: String) {
         let screen = Screen()
+        let host = PipeHost(write: screen.show)
         let labSession = try LabSession(
             LabWorkbench(library: nil, texts: Texts(language)),
-            recording: SessionRecording(seed: 1), onShown: screen.show)
-        let code = PipedSession(labSession, limits: limits, show: screen.show).run(lines: lines)
+            recording: SessionRecording(seed: 1), host: host)
+        let code = PipedSession(labSession, host: host, limits: limits).run(lines: lines)
         return (code, screen.text)
     }
 

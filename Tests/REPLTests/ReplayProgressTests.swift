@@ -13,8 +13,9 @@ struct ReplayProgressTests {
     @Test("a session that goes on counts its lines, and is done only after the last has ended")
     func lines() throws {
         var workbench = LabWorkbench(library: nil, texts: Texts(.english))
-        let first = try LabSession(workbench, recording: SessionRecording(seed: 1))
-        _ = PipedSession(first) { _ in }.run(lines: ["true", "sleep 60"], lab: nil)
+        let host = PipeHost { _ in }
+        let first = try LabSession(workbench, recording: SessionRecording(seed: 1), host: host)
+        _ = PipedSession(first, host: host).run(lines: ["true", "sleep 60"], lab: nil)
         let reports = Mutex<[[Int]]>([])
         workbench.onReplay = { done, total in reports.withLock { $0.append([done, total]) } }
         _ = try LabSession(workbench, recording: first.recording)

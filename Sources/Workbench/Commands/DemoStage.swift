@@ -158,7 +158,7 @@ final class DemoStage {
         keyboard.end()
         print(Texts.mark + texts.demoTakenOver)
         fflush(nil)
-        rehearsal.labSession.lendPrompt(at: script.terminal(at: player.itemIndex), page: nil)
+        rehearsal.lendPrompt(at: script.terminal(at: player.itemIndex), page: nil)
         rehearsal.followSession()
         keyboard.begin()
         screen.resume()

@@ -37,12 +37,12 @@ struct Lectern {
         let (script, rehearsal) = (DemoScript(lab), try Rehearsal(lab, workbench))
         let (items, labSession) = (script.items.prefix(max(0, played)), rehearsal.labSession)
         rehearsal.play(items)
-        labSession.scriptEntries = labSession.session.inputLog.count
+        labSession.protectScript()
         keyboard.end()
         say(workbench.texts.demoTakenOver)
         let place = script.items.dropFirst(items.count).first?.step ?? lab.steps.count
         page.inDetour(from: lab, at: place) {
-            labSession.lendPrompt(at: script.terminal(at: items.count), page: page)
+            rehearsal.lendPrompt(at: script.terminal(at: items.count), page: page)
         }
         labSession.shutDown()
         say(workbench.texts.demoReturns)
@@ -52,21 +52,6 @@ struct Lectern {
     private func say(_ text: String) {
         print(Texts.mark + text)
         fflush(nil)
-    }
-}
-
-extension LabSession {
-    /// Gives the teacher the prompt of a demonstration's cluster, and returns when it is given back.
-    @MainActor
-    func lendPrompt(at terminal: String, page: PageFeed?) {
-        let appearance = Appearance()
-        (session.control.terminal, session.control.pace) = (terminal, .real)
-        show(on: PromptLoop.printer(appearance))
-        _ = PromptLoop(self, appearance: appearance, givesBack: true, page: page).run()
-        show(on: { _ in })
-        // The teacher may have opened a lab, which has another cluster than the script.
-        comeBack()
-        session.control.pace = .instant
     }
 }
 

@@ -107,22 +107,23 @@ struct RecordCommand: ParsableCommand {
         _ workbench: LabWorkbench, _ start: SessionRecording, draft: String
     ) throws -> LabSession {
         let isTerminal = isatty(STDIN_FILENO) == 1
-        let appearance = Appearance()
+        let terminal = TerminalHost()
+        let pipe = PipeHost(write: StandardOutput.show)
+        let file = SessionFile(path: draft, cause: "kubarium record")
         let labSession: LabSession
         do {
             labSession = try LabSession(
-                workbench, recording: start,
-                onShown: isTerminal ? PromptLoop.printer(appearance) : StandardOutput.show)
+                workbench, recording: start, host: isTerminal ? terminal : pipe,
+                environment: SessionEnvironment(proofOutput: .file(file)))
         } catch { throw Failure("\(error)", code: 1) }
-        labSession.file = SessionFile(path: draft, cause: "kubarium record")
         if isTerminal { print(workbench.texts.recordingBegins) }
         if isTerminal, !start.entries.isEmpty {
             print(Texts.mark + workbench.texts.wentOn(labSession.commands.count))
         }
         _ =
             isTerminal
-            ? PromptLoop(labSession, appearance: appearance).run()
-            : PipedSession(labSession, show: StandardOutput.show).run(lines: StandardInputLines())
+            ? PromptLoop(labSession, host: terminal).run()
+            : PipedSession(labSession, host: pipe).run(lines: StandardInputLines())
         labSession.save()
         return labSession
     }

@@ -1,5 +1,6 @@
 import Authoring
 import Labs
+import REPL
 import Session
 import Transcript
 import Tutor
@@ -9,15 +10,29 @@ struct Rehearsal {
     let labSession: LabSession
     private(set) var console: SessionConsole
     private let lab: Lab
+    private let host = TerminalHost(isHidden: true)
 
     init(_ lab: Lab, _ workbench: LabWorkbench) throws {
-        labSession = try LabSession(workbench, recording: lab.start)
+        labSession = try LabSession(workbench, recording: lab.start, host: host)
         LabWorkbench.layOut(lab, in: labSession.session)
         console = SessionConsole(labSession.session)
         self.lab = lab
     }
 
     var runner: LabRunner { LabRunner(lab, on: console, texts: labSession.texts) }
+
+    /// Gives the teacher the prompt of this cluster, and returns when it is given back.
+    @MainActor
+    func lendPrompt(at terminal: String, page: PageFeed?) {
+        labSession.session.control.terminal = terminal
+        labSession.session.control.pace = .real
+        host.isHidden = false
+        _ = PromptLoop(labSession, host: host, givesBack: true, page: page).run()
+        host.isHidden = true
+        // The teacher may have opened a lab, which has another cluster than the script.
+        labSession.comeBack()
+        labSession.session.control.pace = .instant
+    }
 
     /// Goes on in the session that `undo` at a lent prompt has made.
     mutating func followSession() { console = SessionConsole(labSession.session) }

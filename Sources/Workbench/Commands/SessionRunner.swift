@@ -80,16 +80,13 @@ struct SessionRunner {
         if let warning = kept.state.store?.load().warning {
             StandardError.write("kubarium: \(warning)\n")
         }
-        let labSession = try open(attempt?.recording ?? recording(for: picture.seat ? nil : lab))
-        labSession.wallClock = StateOptions.now
-        labSession.judge = FileJudge.ofProofs(library, language.texts)
-        labSession.trash = picture.seat && !picture.alone ? nil : .standard
-        labSession.streamsProof = proof?.isStream == true
-        if let proof, !proof.isStream {
-            if proof.text != nil {
-                StandardError.write("kubarium: \(language.texts.goesToTrash(proof.path))\n")
-            }
-            labSession.file = SessionFile(path: proof.path, cause: "--proof")
+        let terminal = TerminalHost(appearance)
+        let pipe = PipeHost(write: StandardOutput.show)
+        let labSession = try open(
+            attempt?.recording ?? recording(for: picture.seat ? nil : lab),
+            on: isTerminal ? terminal : pipe)
+        if let proof, !proof.isStream, proof.text != nil {
+            StandardError.write("kubarium: \(language.texts.goesToTrash(proof.path))\n")
         }
         let door = try door?.open()
         defer { door?.close() }
@@ -107,10 +104,7 @@ struct SessionRunner {
         fflush(nil)
         if let learner = options.learner {
             labSession.noteLearnersSeed(options.chosenSeed)
-            if !picture.seat, let word = options.classWord {
-                labSession.seedNote = language.texts.gradedWithWord(word, learner: learner)
-                enrol(learner, with: word)
-            }
+            if !picture.seat, let word = options.classWord { enrol(learner, with: word) }
             try? kept.state.store?.remember(learner: learner)
         }
         if let attempt { labSession.resume(attempt) }
@@ -119,9 +113,9 @@ struct SessionRunner {
         }
         let code =
             isTerminal
-            ? promptLoop(labSession, page).run(
+            ? promptLoop(labSession, terminal, page).run(
                 lab: attempt == nil ? lab : nil, showsTask: attempt != nil)
-            : PipedSession(labSession, show: StandardOutput.show)
+            : PipedSession(labSession, host: pipe)
                 .run(lines: StandardInputLines(), lab: attempt == nil ? lab : nil)
         labSession.save()
         if let proof, proof.isStream {
@@ -148,8 +142,25 @@ struct SessionRunner {
             ?? attempts.unfinished
     }
 
-    private func open(_ recording: SessionRecording) throws(Failure) -> LabSession {
-        let workspace = try options.openWorkspace()
+    /// Where the command line wants the learner's work to be kept.
+    private func environment() throws(Failure) -> SessionEnvironment {
+        var environment = SessionEnvironment(
+            store: kept.state.store, workspace: try options.openWorkspace(),
+            judge: FileJudge.ofProofs(library, language.texts), wallClock: StateOptions.now)
+        environment.trash = picture.seat && !picture.alone ? nil : .standard
+        environment.proofOutput = proof.map {
+            $0.isStream ? .stream : .file(SessionFile(path: $0.path, cause: "--proof"))
+        }
+        if !picture.seat, let learner = options.learner, let word = options.classWord {
+            environment.seedNote = language.texts.gradedWithWord(word, learner: learner)
+        }
+        return environment
+    }
+
+    private func open(_ recording: SessionRecording, on host: any SessionHost) throws(Failure)
+        -> LabSession
+    {
+        let environment = try environment()
         let storage: ClusterStorage = if let real { .real(real) } else { try options.storage() }
         if options.topology.holdsManyPods { LargeHeap.prepare() }
         do {
@@ -162,17 +173,17 @@ struct SessionRunner {
                 workbench.onReplay = { replay.show($0, of: $1) }
             }
             return try LabSession(
-                workbench, recording: recording, storage: storage,
-                workspace: workspace,
-                store: kept.state.store,
-                onShown: isTerminal ? PromptLoop.printer(appearance) : StandardOutput.show)
+                workbench, recording: recording, storage: storage, host: host,
+                environment: environment)
         } catch { throw Failure("\(error)", code: 1) }
     }
 
-    private func promptLoop(_ labSession: LabSession, _ page: PageFeed?) -> PromptLoop {
+    private func promptLoop(_ labSession: LabSession, _ host: TerminalHost, _ page: PageFeed?)
+        -> PromptLoop
+    {
         let labs = (try? language.library())?.labels ?? []
         return PromptLoop(
-            labSession, labs: labs, appearance: appearance,
+            labSession, host: host, labs: labs,
             history: kept.state.folder.map(HistoryFile.init(folder:)), page: page)
     }
 

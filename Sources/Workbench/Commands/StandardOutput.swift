@@ -13,7 +13,7 @@ enum StandardOutput {
         if fflush(nil) != 0 { throw Failure(problem(errno), code: 1) }
     }
 
-    /// Shows what a session shows, as `PipedSession.print` does, and ends the process with a sentence
+    /// Shows what a session shows, echoes included, and ends the process with a sentence
     /// where that cannot be written.
     static let show: @Sendable (LabSession.Shown) -> Void = { shown in
         switch shown {

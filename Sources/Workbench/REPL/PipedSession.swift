@@ -4,7 +4,6 @@ import Foundation
 package import Labs
 import Session
 import Simulation
-import Synchronization
 
 /// A session whose lines come from a pipe or a file: runs them at pace instant and prints what a
 /// terminal would show.
@@ -13,15 +12,9 @@ import Synchronization
 /// Wall-clock time is not limited, so that the same input gives the same output on every machine.
 package final class PipedSession {
     private let labSession: LabSession
-    private let show: @Sendable (LabSession.Shown) -> Void
+    private let host: PipeHost
     private let texts: PromptTexts
     private let limits: Limits
-    /// What the present command has shown. **Unit**: bytes.
-    private let shown = Counter()
-
-    private final class Counter: Sendable {
-        let bytes = Atomic<Int>(0)
-    }
 
     /// What one command may use up.
     package struct Limits: Sendable {
@@ -32,37 +25,21 @@ package final class PipedSession {
         package init() {}
     }
 
-    /// `show` is what `labSession` shows on, too.
-    package init(
-        _ labSession: LabSession, limits: Limits = Limits(),
-        show: @escaping @Sendable (LabSession.Shown) -> Void = PipedSession.print
-    ) {
-        (self.labSession, self.limits, self.show) = (labSession, limits, show)
+    /// `host` must be the host of `labSession`.
+    package init(_ labSession: LabSession, host: PipeHost, limits: Limits = Limits()) {
+        self.labSession = labSession
+        self.host = host
+        self.limits = limits
         texts = PromptTexts(labSession.texts.language)
-    }
-
-    /// Prints what a terminal would show, echoes included, since no keyboard does that.
-    package static let print: @Sendable (LabSession.Shown) -> Void = { shown in
-        switch shown {
-        case .output(let bytes): FileHandle.standardOutput.write(Data(bytes))
-        case .echo(let text, _): FileHandle.standardOutput.write(Data(text.utf8))
-        case .own(let text): FileHandle.standardOutput.write(Data(text.utf8))
-        }
     }
 
     /// Runs all lines; gives the last command's exit code.
     package func run(lines: some Sequence<String>, lab: Lab? = nil) -> Int32 {
-        labSession.show(on: { [show, counter = self.shown] shown in
-            if case .output(let bytes) = shown {
-                counter.bytes.add(bytes.count, ordering: .relaxed)
-            }
-            show(shown)
-        })
         if let lab, case let introduction = labSession.open(lab),
             lab.drill != nil || lab.course != nil
         {
             // Only this text tells what is to be done in a drill, or in a course's lab.
-            show(.own(introduction))
+            host.show(.own(introduction))
         }
         // Keep a reference: looking up a terminal after it has ended would open a new one.
         var terminal = labSession.session.terminal("")
@@ -82,18 +59,18 @@ package final class PipedSession {
         let simulation = labSession.session.simulation
         // What jobs do in the pause before the line is not the line's work.
         labSession.session.advance(until: { false }, limit: Session.Defaults.typingPause)
-        shown.bytes.store(0, ordering: .relaxed)
+        host.outputBytes = 0
         let workBefore = simulation.workTime
         var reason: String?
         labSession.enter(line, at: name, after: .zero) {
-            if shown.bytes.load(ordering: .relaxed) > limits.output {
+            if host.outputBytes > limits.output {
                 reason = texts.showedTooMuch
             } else if simulation.workTime - workBefore > limits.work {
                 reason = texts.workedTooMuch
             }
             return reason != nil
         } onInterrupt: {
-            show(.own(OwnLines.marked([reason ?? texts.tookTooLong])))
+            host.show(.own(OwnLines.marked([reason ?? texts.tookTooLong])))
         }
     }
 

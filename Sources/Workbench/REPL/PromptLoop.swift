@@ -14,9 +14,9 @@ import Userland
 @MainActor
 package final class PromptLoop {
     private let labSession: LabSession
+    private let host: TerminalHost
     private var pacer: Pacer
     private let givesBack: Bool
-    private let appearance: Appearance
     private let history: HistoryFile?
     private let labs: [String]
     private let texts: PromptTexts
@@ -41,33 +41,25 @@ package final class PromptLoop {
     /// The prompt behind which it is being read.
     private var standing: String?
     private var session: LearnerSession { labSession.session }
+    private var appearance: Appearance { host.appearance }
 
-    /// The labSession shows on what `printer` gives.
+    /// `host` must be the host of `labSession`.
     ///
     /// `givesBack` is for a prompt that is only lent: `resume`, or Ctrl-D at the master's prompt,
     /// ends the loop and not the shell.
     package init(
-        _ labSession: LabSession, labs: [String] = [], appearance: Appearance = Appearance(),
+        _ labSession: LabSession, host: TerminalHost, labs: [String] = [],
         history: HistoryFile? = nil, givesBack: Bool = false, page: PageFeed? = nil
     ) {
-        (self.page, panes) = (page, page?.isSeat == true ? TerminalPanes() : nil)
-        (self.labSession, self.givesBack) = (labSession, givesBack)
-        (self.labs, self.appearance, self.history) = (labs, appearance, history)
+        self.labSession = labSession
+        self.host = host
+        self.labs = labs
+        self.history = history
+        self.givesBack = givesBack
+        self.page = page
+        panes = page?.isSeat == true ? TerminalPanes() : nil
         texts = PromptTexts(labSession.texts.language)
         pacer = Pacer(from: labSession.session.simulation.now)
-    }
-
-    /// Prints what is not on the screen yet: readline has shown what the learner types.
-    package nonisolated static func printer(
-        _ appearance: Appearance
-    ) -> @Sendable (LabSession.Shown) -> Void {
-        { shown in
-            switch shown {
-            case .output(let bytes): Screen.showOutput(bytes)
-            case .echo(let text, let isPlayed): if isPlayed { Screen.show(text) }
-            case .own(let text): Screen.show(appearance.paint(text))
-            }
-        }
     }
 
     /// Runs until the first terminal's shell ends; gives its exit code.
@@ -91,32 +83,11 @@ package final class PromptLoop {
         if usual.hasEcho { editor.alwaysShowKeys() }
         usual.silence()
         defer { usual.restore() }
-        let learnersEditor = LearnerEditor(
-            workspace: labSession.workspace, texts: texts, mayStartPrograms: page?.isSeat != true)
         let isSeat = page?.isSeat == true
-        labSession.useEditor { request in
-            usual.restored {
-                PageLink.holding(if: isSeat) { learnersEditor.edit(request) }
-            }
-        }
-        labSession.ask = { [texts = labSession.texts] question in
-            usual.restored { PageLink.asking(question, texts, isSeat: isSeat) }
-        }
-        page?.listen(to: labSession)
-        labSession.panes = panes
-        labSession.isAtTerminal = true
-        labSession.columns = { ScreenSize.current.columns }
-        labSession.takeInterrupt = {
-            KeyboardSignals.hasInterrupt && KeyboardSignals.takeInterrupt()
-        }
-        if let judge = labSession.judge, !appearance.isPlain {
-            // The replay of a long session takes a while.
-            labSession.judge = { [note = labSession.texts.judging] text, lab in
-                Screen.showForNow(Texts.mark + note)
-                defer { Screen.erase() }
-                return judge(text, lab)
-            }
-        }
+        let learnersEditor = LearnerEditor(
+            workspace: labSession.workspace, texts: texts, mayStartPrograms: !isSeat)
+        host.prompt = TerminalHost.Prompt(
+            usual: usual, editor: learnersEditor, page: page, panes: panes, texts: labSession.texts)
         if let seat = page?.seat {
             labSession.takeSeat(seat, opening: lab)
         } else if let lab {
@@ -126,8 +97,8 @@ package final class PromptLoop {
         nameRunningCommands()
         startClock()
         // A class limits the memory and time of one process for each learner, so a seat takes no snapshots.
-        let snapshots =
-            givesBack || page?.isSeat == true ? nil : SessionSnapshots(labSession, editor: editor)
+        let snapshots = givesBack || isSeat ? nil : SessionSnapshots(labSession, editor: editor)
+        host.snapshots = snapshots
         while !isRecalled {
             panes?.follow(session, before: "")
             let (terminal, before) = (

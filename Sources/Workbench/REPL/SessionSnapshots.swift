@@ -13,7 +13,7 @@ final class SessionSnapshots {
     }
 
     private struct Message: Codable {
-        let rewind: LabSession.Rewind
+        let rewind: Rewind
         /// Typed lines stay in the line editor's history, although they are taken back.
         let typed: [String]
         /// The lines that were pasted behind the `undo`.
@@ -25,8 +25,8 @@ final class SessionSnapshots {
     private let snapshots = ProcessSnapshots<Mark, Message>()
 
     init(_ labSession: LabSession, editor: LineEditor) {
-        (self.labSession, self.editor) = (labSession, editor)
-        labSession.returnToSnapshot = { [weak self] in self?.restore($0) }
+        self.labSession = labSession
+        self.editor = editor
     }
 
     /// Ends the snapshots of a cluster that was left, and takes one if one is due. True if the session has
@@ -49,7 +49,8 @@ final class SessionSnapshots {
         return true
     }
 
-    private func restore(_ rewind: LabSession.Rewind) {
+    /// Continues in the latest snapshot from which `rewind` can start. Returns only if there is none.
+    func restore(_ rewind: Rewind) {
         let latest = snapshots.marks.lastIndex {
             $0.generation == labSession.generation && $0.index <= rewind.index
                 && $0.instant <= rewind.instant

@@ -63,8 +63,7 @@ struct ExamTests {
     @Test("an exam with a curriculum reports by domain, and progress then shows its competencies")
     func curriculum() throws {
         let desk = try Desk(root: BuiltProgram.root)
-        let window = try desk.window()
-        window.labSession.wallClock = { 1000 }
+        let window = try desk.window(wallClock: { 1000 })
         #expect(window.type("exam --for ckb").contains("--for is one of: cka, ckad"))
         #expect(window.type("exam --for CKAD --tasks 1").contains("not affiliated"))
         let name = try #require(window.labSession.progress.lab?.drill?.name)
@@ -92,9 +91,7 @@ struct ExamTests {
         let desk = try Desk(root: BuiltProgram.root)
         let now = Locked(1000)
         func open() throws -> Desk.Window {
-            let window = try desk.window()
-            window.labSession.wallClock = { now.withLock { $0 } }
-            return window
+            try desk.window(wallClock: { now.withLock { $0 } })
         }
         let first = try open()
         #expect(first.type("exam --tasks 2 --minutes 10 --level 1").contains("task 1 of 2"))
@@ -151,8 +148,7 @@ struct ExamTests {
     /// A window whose clock is `now`, in the first task of the exam of `order`.
     private func sit(_ order: ExamDesk.Order, at desk: Desk, now: Locked<Int>) throws -> Desk.Window
     {
-        let window = try desk.window(hasWorkspace: false)
-        window.labSession.wallClock = { now.withLock { $0 } }
+        let window = try desk.window(hasWorkspace: false, wallClock: { now.withLock { $0 } })
         window.labSession.exam(.begin(order))
         return window
     }
@@ -218,7 +214,7 @@ struct ExamTests {
         let now = Locked(1000)
         let window = try sit(order(of: "ann"), at: desk, now: now)
         let script = try solution(in: window, at: desk).joined(separator: "\n") + "\n"
-        window.labSession.useEditor { _ in
+        window.host.editor = { _ in
             now.withLock { $0 += 3600 }
             return Array(script.utf8)
         }
@@ -280,8 +276,7 @@ struct ExamTests {
     )
     func copied() throws {
         let desk = try Desk(root: BuiltProgram.root)
-        let window = try desk.window()
-        window.labSession.wallClock = { 1000 }
+        let window = try desk.window(wallClock: { 1000 })
         window.labSession.exam(.begin(order(of: "jose")))
         try repair(in: window, at: desk)
         window.type("check")
@@ -302,8 +297,7 @@ struct ExamTests {
     @Test("an exam can still be handed in after a later one")
     func earlierExam() throws {
         let desk = try Desk(root: BuiltProgram.root)
-        let window = try desk.window()
-        window.labSession.wallClock = { 1000 }
+        let window = try desk.window(wallClock: { 1000 })
         window.labSession.exam(.begin(order(of: "ann")))
         let name = try #require(window.labSession.progress.lab?.drill?.name.task?.examName)
         try repair(in: window, at: desk)
@@ -346,9 +340,8 @@ struct ExamTests {
         arguments: [true, false])
     func handedIn(isOfClass: Bool) throws {
         let desk = try Desk(root: BuiltProgram.root)
-        let window = try desk.window(hasWorkspace: false)
+        let window = try desk.window(hasWorkspace: false, wallClock: { 1000 })
         var deliveries = 0
-        window.labSession.wallClock = { 1000 }
         window.labSession.takeSeat(ClassSeat { _ in deliveries += 1 }, opening: nil)
         window.labSession.exam(.begin(order(of: "ann", end: isOfClass ? 2000 : nil)))
         #expect(window.type("lab 0").contains("exam end") == !isOfClass)

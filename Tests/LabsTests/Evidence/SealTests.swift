@@ -125,12 +125,9 @@ struct SealTests {
     ) {
         let lab = try desk.library.lab("5")
         let fresh = try desk.workbench.session(seed: drawingOtherwise ? 4 : 3, pace: .instant)
-        let window = Desk.Window(
-            try LabSession(desk.workbench, recording: lab.start, store: desk.store, fresh: fresh))
-        let screen = Locked("")
-        window.labSession.onPrinted = { piece in
-            screen.withLock { $0 += String(decoding: piece.bytes, as: UTF8.self) }
-        }
+        let window = try Desk.Window(
+            desk.workbench, recording: lab.start,
+            environment: SessionEnvironment(store: desk.store), fresh: fresh)
         _ = window.labSession.open(lab)
         window.type("kubectl create deployment web --image=nginx", "sleep 20")
         let pod = String(
@@ -140,14 +137,15 @@ struct SealTests {
         window.type(
             "kubectl get \(pod) -o name > notes.txt", "echo 'echo mine' > run.sh; chmod +x run.sh")
         try #require(window.labSession.progress.points == 7)
-        return (window.labSession.proof.rendered, screen.withLock(\.self), pod)
+        return (window.labSession.proof.rendered, window.host.printed, pod)
     }
 
     private func resumed(_ workbench: LabWorkbench, at lab: Lab) throws -> Desk.Window {
         let attempts = desk.store.attempts(at: lab)
         let kept = try attempts.session(try #require(attempts.unfinished))
-        let window = Desk.Window(
-            try LabSession(workbench, recording: kept.recording, store: desk.store))
+        let window = try Desk.Window(
+            workbench, recording: kept.recording, environment: SessionEnvironment(store: desk.store)
+        )
         window.labSession.resume(kept)
         return window
     }

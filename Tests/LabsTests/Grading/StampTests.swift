@@ -14,21 +14,22 @@ import Tutor
 struct StampTests {
     private let lab: Lab
     private let workbench = LabWorkbench(library: nil, texts: Texts(.english))
+    private let host: TestHost
     private let labSession: LabSession
     private let screen = Locked("")
 
     init() throws {
         lab = try RealLab.lab("21-optimistic-locking")
-        labSession = try LabSession(
-            workbench, recording: SessionRecording(seed: lab.seed, pace: .real), known: lab
-        ) { [screen] shown in
+        host = TestHost(columns: 60) { [screen] shown in
             switch shown {
             case .own(let text), .echo(let text, _): screen.withLock { $0 += text }
             case .output(let bytes):
                 screen.withLock { $0 += String(decoding: bytes, as: UTF8.self) }
             }
         }
-        labSession.columns = { 60 }
+        labSession = try LabSession(
+            workbench, recording: SessionRecording(seed: lab.seed, pace: .real), host: host,
+            known: lab)
         _ = labSession.open(lab)
     }
 
@@ -64,7 +65,7 @@ struct StampTests {
 
     @Test("a key typed in a watch, an edit, a timeline and a last logout keep all points")
     func honest() throws {
-        labSession.useEditor { request in
+        host.editor = { request in
             let file = request.contents ?? []
             return Array(
                 String(decoding: file, as: UTF8.self).replacing("\"9\"", with: "\"10\"").utf8)
@@ -84,8 +85,8 @@ struct StampTests {
         "at a terminal, a long saved file shows only its new lines, and the screen keeps all points"
     )
     func shortenedFile() throws {
-        labSession.isAtTerminal = true
-        labSession.useEditor { request in
+        host.isTerminal = true
+        host.editor = { request in
             Array(
                 String(decoding: request.contents ?? [], as: UTF8.self).replacing(
                     "\n50\n", with: "\n  fifty\n"

@@ -172,7 +172,7 @@ struct LineAndContainerTests {
         ])
     func editor(_ lines: String, counts: Bool) throws {
         let open = try OpenLab(Self.phase)
-        open.window.labSession.useEditor { ($0.contents ?? []) + "# Active\n".utf8 }
+        open.window.host.editor = { ($0.contents ?? []) + "# Active\n".utf8 }
         for line in lines.split(separator: "\n") { open.window.type(String(line)) }
         #expect(open.points == (counts ? 1 : 0))
     }

@@ -14,9 +14,8 @@ struct ProfileTests {
         var recording = SessionRecording(seed: 3)
         recording.profile = try Profile(parsing: text)
         let library = LabLibrary(root: RealLab.root, language: .english)
-        return Desk.Window(
-            try LabSession(
-                LabWorkbench(library: library, texts: Texts(.english)), recording: recording))
+        return try Desk.Window(
+            LabWorkbench(library: library, texts: Texts(.english)), recording: recording)
     }
 
     @Test("the commands of the document that need earlier objects find them")

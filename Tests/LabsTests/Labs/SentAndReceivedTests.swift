@@ -97,7 +97,7 @@ struct SentAndReceivedTests {
         ])
     func difference(_ effect: String, _ said: String) throws {
         let open = try OpenLab("goal: did \(effect)\nname: Do it")
-        open.window.labSession.columns = { 300 }
+        open.window.host.columns = 300
         open.window.type(Self.tea, "kubectl get configmap tea")
         let shown = open.window.type("check")
         #expect(shown.contains(said), "\(shown)")
@@ -213,7 +213,7 @@ struct SentAndReceivedTests {
         let open = try OpenLab(
             "goal: did run program=kubectl arguments=*tea*|*TEA* arguments!=*-o* outcome!=failed\nname: Look"
         )
-        open.window.labSession.columns = { 200 }
+        open.window.host.columns = 200
         let wanted = "a run of a program (program: kubectl; arguments: contains tea or similar"
         #expect(open.window.type("check").contains(wanted + ")"))
         let shown = open.window.type("kubectl get cm tea -o name", "check")

@@ -292,7 +292,7 @@ struct ValuesAndGuardsTests {
             goal: did request verb=get resource=configmaps name=tea status=200 user=kube*
             name: Read tea
             """)
-        open.window.labSession.columns = { 100 }
+        open.window.host.columns = 100
         open.window.type("kubectl get configmap tea")
         #expect(
             open.window.type(Self.tea).contains("## [x] Create tea\n## [ ] Bob may list pods\n"))
@@ -329,7 +329,7 @@ struct ValuesAndGuardsTests {
     @Test("at a terminal, the stamp comes first, and empty lines separate verdict, lesson and task")
     func terminal() throws {
         let open = try OpenLab("goal: configmap/tea is there", Self.uid)
-        open.window.labSession.isAtTerminal = true
+        open.window.host.isTerminal = true
         let said = open.window.type(Self.tea)
         #expect(said.hasPrefix("configmap/tea created\n## stamp "))
         #expect(said.hasSuffix("## step s1 done (1 of 2)\n\n## Text.\n\n## Do: Do it.\n"))
@@ -516,7 +516,7 @@ struct ValuesAndGuardsTests {
     func skips(goesBack: Bool) throws {
         let open = try OpenLab(
             "goal: configmap/tea has {.data.price} = 12\nsolution: " + Self.tea, Self.uid)
-        open.window.goesOn = goesBack
+        open.window.host.answer = goesBack
         open.window.type("kubectl create configmap tea --from-literal=price=9", "skip")
         #expect(open.step == "s2")
         #expect(

@@ -191,8 +191,9 @@ struct ReleaseTests {
         #expect(desk.store.load().book.doneSteps(of: lab) == 1 && attempts.unfinished == 0)
         #expect(best()?.points == 3)
         let kept = try attempts.session(0)
-        let window = Desk.Window(
-            try LabSession(workbench, recording: kept.recording, store: desk.store))
+        let window = try Desk.Window(
+            workbench, recording: kept.recording, environment: SessionEnvironment(store: desk.store)
+        )
         window.labSession.resume(kept)
         #expect(window.type("kubectl exec downward -- env").contains("step environment done"))
         #expect(attempts.unfinished == 1 && best()?.steps == 2)

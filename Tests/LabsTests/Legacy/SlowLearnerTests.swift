@@ -30,15 +30,16 @@ struct SlowLearnerTests {
         var recording = SessionRecording(seed: lab.seed, etcdMembers: lab.etcdMembers)
         recording.profile = lab.profile
         recording.nodeCount = lab.profile?.topology.nodeCount ?? recording.nodeCount
-        let labSession = try LabSession(
-            LabWorkbench(library: nil, texts: Self.texts), recording: recording, known: lab
-        ) { shown in
+        let host = TestHost { shown in
             switch shown {
             case .own(let text), .echo(let text, _): screen.text.withLock { $0 += text }
             case .output(let bytes):
                 screen.text.withLock { $0 += String(decoding: bytes, as: UTF8.self) }
             }
         }
+        let labSession = try LabSession(
+            LabWorkbench(library: nil, texts: Self.texts), recording: recording, host: host,
+            known: lab)
         /// Lets time pass as the prompt does, which announces a step as soon as it is done.
         func pause(seconds: Int, while isWaiting: () -> Bool = { true }) {
             for _ in 0..<seconds where isWaiting() {

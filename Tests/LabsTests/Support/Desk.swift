@@ -79,13 +79,22 @@ final class Desk {
     }
 
     /// What `kubarium`, `kubarium run N` or `kubarium run N --attempt K` opens.
-    func window(lab: Lab? = nil, attempt: Int? = nil, hasWorkspace: Bool = true) throws -> Window {
+    /// With `judges`, it tells what the teacher will see. With `wallClock`, it can hold an exam.
+    func window(
+        lab: Lab? = nil, attempt: Int? = nil, hasWorkspace: Bool = true, judges: Bool = false,
+        wallClock: (() -> Int)? = nil
+    ) throws -> Window {
         let kept = try attempt.map { try store.attempts(at: lab).session($0) }
-        let window = Window(
-            try LabSession(
-                workbench, recording: kept?.recording ?? lab?.start ?? SessionRecording(seed: 3),
-                workspace: hasWorkspace
-                    ? Workspace(path: work, trash: trash, ownFolders: [state]) : nil, store: store))
+        var environment = SessionEnvironment(store: store, wallClock: wallClock)
+        if hasWorkspace {
+            environment.workspace = try Workspace(path: work, trash: trash, ownFolders: [state])
+        }
+        if judges {
+            environment.judge = { [workbench] in verdict(ofProof: $0, in: $1, workbench) }
+        }
+        let window = try Window(
+            workbench, recording: kept?.recording ?? lab?.start ?? SessionRecording(seed: 3),
+            environment: environment)
         if let kept {
             window.labSession.resume(kept)
         } else if let lab {
@@ -97,17 +106,18 @@ final class Desk {
     /// One running Kubarium.
     final class Window {
         let labSession: LabSession
-        /// The answer to "Go on where you were?".
-        var goesOn = true
+        /// It answers yes to "Go on where you were?", unless a test changes that.
+        let host: TestHost
         private let screen = Screen()
 
         private final class Screen: Sendable { let text = Mutex("") }
 
-        init(_ labSession: LabSession) {
-            self.labSession = labSession
-            labSession.columns = { 1000 }
-            labSession.ask = { [unowned self] _ in goesOn }
-            labSession.show { [screen] shown in
+        init(
+            _ workbench: LabWorkbench, recording: SessionRecording,
+            environment: SessionEnvironment = SessionEnvironment(),
+            fresh: LabWorkbench.FreshSession? = nil, known: Lab? = nil
+        ) throws {
+            host = TestHost(columns: 1000) { [screen] shown in
                 switch shown {
                 case .output(let bytes):
                     screen.text.withLock { $0 += String(decoding: bytes, as: UTF8.self) }
@@ -115,6 +125,11 @@ final class Desk {
                 case .echo: break
                 }
             }
+            host.answer = true
+            labSession = try LabSession(
+                workbench, recording: recording, host: host, environment: environment, fresh: fresh,
+                known: known)
+            screen.text.withLock { $0 = "" }
         }
 
         var hasEnded: Bool { labSession.session.existingTerminal("")?.hasEnded ?? true }

@@ -96,10 +96,11 @@ private final class Bench {
     ) throws -> LabSession {
         try LabSession(
             LabWorkbench(library: library, texts: Texts(.english)), recording: recording,
-            workspace: Workspace(
-                path: folder.path + "/work", trash: Trash(folders: [folder.path + "/trash"])),
-            store: ProgressStore(folder: folder.path + "/state")
-        ) { [screen] in screen.show($0) }
+            host: UnattendedHost(onShown: screen.show),
+            environment: SessionEnvironment(
+                store: ProgressStore(folder: folder.path + "/state"),
+                workspace: Workspace(
+                    path: folder.path + "/work", trash: Trash(folders: [folder.path + "/trash"]))))
     }
 
     /// Types lines as a pipe does; gives what was shown.

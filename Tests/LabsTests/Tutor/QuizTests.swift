@@ -253,10 +253,7 @@ struct QuizTests {
         init(_ number: String, _ language: Language = .english) throws {
             let library = LabLibrary(root: RealLab.root, language: language)
             lab = try library.lab(number)
-            labSession = try LabSession(
-                LabWorkbench(library: library, texts: Texts(language)),
-                recording: SessionRecording(seed: lab.seed)
-            ) { [shown] piece in
+            let host = TestHost(columns: 1000) { [shown] piece in
                 let text =
                     switch piece {
                     case .output(let bytes): String(decoding: bytes, as: UTF8.self)
@@ -264,7 +261,9 @@ struct QuizTests {
                     }
                 shown.withLock { $0 = ($0.all + text, $0.new + text) }
             }
-            labSession.columns = { 1000 }
+            labSession = try LabSession(
+                LabWorkbench(library: library, texts: Texts(language)),
+                recording: SessionRecording(seed: lab.seed), host: host)
             _ = labSession.open(lab)
         }
 

@@ -19,10 +19,11 @@ struct SavedWorkTests {
     func editedFile() throws {
         let desk = try Desk()
         let lab = try RealLab.lab("21-optimistic-locking")
-        let labSession = try LabSession(
+        let window = try Desk.Window(
             desk.workbench, recording: SessionRecording(seed: lab.seed),
-            workspace: Workspace(path: desk.work, trash: desk.trash), known: lab)
-        let window = Desk.Window(labSession)
+            environment: SessionEnvironment(
+                workspace: Workspace(path: desk.work, trash: desk.trash)), known: lab)
+        let labSession = window.labSession
         _ = labSession.open(lab)
         window.type("kubectl create cm shop --from-literal=price=9 -o yaml > shop.yaml")
         let saved = try #require(desk.files["shop.yaml"])
@@ -123,9 +124,9 @@ struct SavedWorkTests {
         arguments: ["solution", "skip", "hint"])
     func lateHelp(_ word: String) throws {
         let lab = try RealLab.lab("03-downward-env")
-        let labSession = try LabSession(
+        let window = try Desk.Window(
             desk.workbench, recording: SessionRecording(seed: lab.seed), known: lab)
-        let window = Desk.Window(labSession)
+        let labSession = window.labSession
         _ = labSession.open(lab)
         window.type("kubectl create -f dow.yaml")
         labSession.session.advance(until: { false }, limit: .seconds(30))
@@ -172,9 +173,9 @@ struct SavedWorkTests {
     @Test("the next lab keeps the learner's seed, and submit prefers that seed")
     func learnersSeed() throws {
         _ = finish(try desk.window(lab: try desk.library.lab("2")))
-        let window = Desk.Window(
-            try LabSession(desk.workbench, recording: SessionRecording(seed: 77), store: desk.store)
-        )
+        let window = try Desk.Window(
+            desk.workbench, recording: SessionRecording(seed: 77),
+            environment: SessionEnvironment(store: desk.store))
         window.labSession.noteLearnersSeed()
         _ = window.labSession.open(lab)
         window.type("next", "kubectl create configmap one")
@@ -186,10 +187,9 @@ struct SavedWorkTests {
         "a folder of state that cannot be written is reported at first, at each step and at the end"
     )
     func unwritable() throws {
-        let window = Desk.Window(
-            try LabSession(
-                desk.workbench, recording: SessionRecording(seed: 3),
-                store: ProgressStore(folder: "/dev/null/state")))
+        let window = try Desk.Window(
+            desk.workbench, recording: SessionRecording(seed: 3),
+            environment: SessionEnvironment(store: ProgressStore(folder: "/dev/null/state")))
         _ = window.labSession.open(lab)
         let shown = window.type("echo a", "echo b")
         #expect(shown.ranges(of: "cannot be saved").count == 1 && shown.contains("KUBARIUM_STATE"))
@@ -224,7 +224,7 @@ struct SavedWorkTests {
     func seat() throws {
         var points: [Int] = []
         func sitDown() throws -> Desk.Window {
-            let window = try desk.window(hasWorkspace: false)
+            let window = try desk.window(hasWorkspace: false, judges: true)
             let seat = ClassSeat {
                 if case .proof(let handIn, false) = $0 { points.append(handIn.points) }
             }
@@ -235,9 +235,6 @@ struct SavedWorkTests {
             "touch keep", "lab 1", "kubectl create configmap one", "kubectl create configmap two")
         #expect(points == [2, 4])
         let window = try sitDown()
-        window.labSession.judge = { [workbench = desk.workbench] in
-            verdict(ofProof: $0, in: $1, workbench)
-        }
         // Only the class knows whether it has saved the points.
         let end = window.type("kubectl create configmap three")
         #expect(end.contains("the class takes each finished step") && !end.contains("will see"))

@@ -64,11 +64,7 @@ private final class Game {
     }
 
     private func window(lab: Lab? = nil, attempt: Int? = nil) throws -> Desk.Window {
-        let window = try desk.window(lab: lab, attempt: attempt)
-        window.labSession.judge = { [workbench = desk.workbench] in
-            verdict(ofProof: $0, in: $1, workbench)
-        }
-        return window
+        try desk.window(lab: lab, attempt: attempt, judges: true)
     }
 
     private func pick<Element>(_ elements: [Element]) -> Element {
@@ -109,7 +105,7 @@ private final class Game {
         case 13, 14: try undo(in: window)
         case 15: try reset(pick(["reset", "reset lab", "reset cluster"]), in: window)
         case 16, 17, 18:
-            window.goesOn = pick([true, false])
+            window.host.answer = pick([true, false])
             try switchLab(pick(["lab 1", "lab 2", "next", "exit"]), at: index)
         case 19, 20: try reopen(at: index)
         case 21 where windows.count == 1: windows.append(try self.window())
@@ -146,7 +142,7 @@ private final class Game {
             workspace: nil, texts: PromptTexts(.english), mayStartPrograms: true)
         editor.environment = ["EDITOR": "sh -c 'echo \(text) > \"$0\"; exit \(code)'"]
         editor.trash = desk.trash
-        window.labSession.useEditor { [editor] in editor.edit($0) }
+        window.host.editor = { [editor] in editor.edit($0) }
         run("vi /tmp/draft; cp /tmp/draft \(name)", in: window) { $0[name] = text + "\n" }
     }
 

@@ -53,15 +53,16 @@ struct WindowTests {
     @Test("a solution shows commands, not the holes of their outputs")
     func solution() throws {
         let library = LabLibrary(root: RealLab.root, language: .english)
-        let labSession = try LabSession(
-            LabWorkbench(library: library, texts: Texts(.english)),
-            recording: SessionRecording(seed: 3))
-        _ = labSession.open(try library.lab("21"))
-        labSession.skip()
         let said = Mutex("")
-        labSession.show { shown in
+        let host = TestHost { shown in
             if case .own(let text) = shown { said.withLock { $0 += text } }
         }
+        let labSession = try LabSession(
+            LabWorkbench(library: library, texts: Texts(.english)),
+            recording: SessionRecording(seed: 3), host: host)
+        _ = labSession.open(try library.lab("21"))
+        labSession.skip()
+        said.withLock { $0 = "" }
         labSession.show(labSession.core.grant(PromptRequest(.solution)))
         let text = said.withLock { $0 }
         #expect(text.contains("kubectl get") && !text.contains("${"))

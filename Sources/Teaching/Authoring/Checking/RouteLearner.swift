@@ -16,9 +16,7 @@ final class RouteLearner {
     private var rewriter: RouteRewriter?
     /// A line that waits to be joined with the next.
     private var held: String?
-    /// What Kubarium has said since the last command.
-    private let said = Locked("")
-    private let screen = Locked("")
+    private let host = RouteHost()
     /// Whether `open` has opened the lab before the route begins.
     private var isOpen = false
     private var random = SeededGenerator(seed: 0, stream: "")
@@ -28,9 +26,9 @@ final class RouteLearner {
         _ workbench: LabWorkbench, clusterOf lab: Lab, pauses: RoutePlayer.Pauses?,
         rewriteSeed: UInt64?
     ) throws(ClusterError) {
-        (self.pauses, self.rewriteSeed) = (pauses, rewriteSeed)
-        labSession = try LabSession(
-            workbench, recording: lab.start)
+        self.pauses = pauses
+        self.rewriteSeed = rewriteSeed
+        labSession = try LabSession(workbench, recording: lab.start, host: host)
     }
 
     func shutDown() { labSession.shutDown() }
@@ -38,7 +36,7 @@ final class RouteLearner {
     /// Opens `lab` for the routes that forked copies of this learner follow.
     func open(_ lab: Lab) {
         _ = labSession.open(lab)
-        listen()
+        host.isListening = true
         isOpen = true
     }
 
@@ -50,9 +48,9 @@ final class RouteLearner {
         random = SeededGenerator(seed: pauses?.seed ?? 0, stream: lab.name + route.name)
         rewriter = rewriteSeed.map { RouteRewriter(seed: $0, route: lab.name + route.name) }
         let width = rewriter?.width()
-        if let width { labSession.columns = { width } }
+        if let width { host.columns = width }
         if !isOpen, !route.opensLabItself { _ = labSession.open(lab) }
-        listen()
+        host.isListening = true
         var problems = route.lines.flatMap { follow($0, in: lab) }
         typeHeld()
         let isDone = labSession.progress.lab?.name == lab.name && labSession.progress.step == nil
@@ -60,7 +58,7 @@ final class RouteLearner {
         // At another pace the route may meet other states than its author saw.
         if pauses != nil { problems = [] }
         let homework = CheckResult.Homework(
-            screen: screen.withLock { Self.copied($0, from: width) },
+            screen: Self.copied(host.screen, from: width),
             proof: labSession.proof.rendered)
         if rewriter != nil { problems += disagreements(about: homework, in: lab) }
         let isKept =
@@ -75,7 +73,7 @@ final class RouteLearner {
             return ["\(line): write a blank after \(word.prefix(2))"]
         }
         guard ["??", "!!", "solve", "lazy"].contains(word) else {
-            said.withLock { $0 = "" }
+            host.said = ""
             typeRewritten(line)
             return []
         }
@@ -84,7 +82,7 @@ final class RouteLearner {
             // What Kubarium says about a mistake may depend on its spelling.
             let isSaid =
                 rewriter != nil
-                || said.withLock { Self.unwrapped($0).contains(Self.unwrapped(rest)) }
+                || Self.unwrapped(host.said).contains(Self.unwrapped(rest))
             return isSaid ? [] : ["\(rest) was not said; \(place)"]
         }
         if word == "lazy" { return tryLazyAnswers(in: lab, except: rest.parts(between: " ")) }
@@ -180,23 +178,10 @@ final class RouteLearner {
         }.joined(separator: "\n")
     }
 
-    private func listen() {
-        labSession.show { [said, screen] shown in
-            switch shown {
-            case .own(let text):
-                said.withLock { $0 += text }
-                screen.withLock { $0 += text }
-            case .echo(let text, _): screen.withLock { $0 += text }
-            case .output(let bytes):
-                screen.withLock { $0 += String(decoding: bytes, as: UTF8.self) }
-            }
-        }
-    }
-
     private var place: String {
         let progress = labSession.progress
         let (lab, step) = (progress.lab?.name ?? "no lab", progress.step?.name ?? "none")
-        return "\(lab), step \(step); said: " + said.withLock { $0 }
+        return "\(lab), step \(step); said: " + host.said
     }
 
     /// Lets time pass as the prompt does, which announces a step as soon as it is done.
@@ -259,5 +244,26 @@ final class RouteLearner {
         }
         labSession.wait(for: step)
         return labSession.progress.stepIndex > index
+    }
+}
+
+/// The screen of a `RouteLearner`.
+private final class RouteHost: SessionHost {
+    var columns = UnattendedHost.columns
+    /// Whether the route has begun. Earlier output is dropped.
+    var isListening = false
+    /// What Kubarium has said since the last command.
+    var said = ""
+    var screen = ""
+
+    func show(_ shown: LabSession.Shown) {
+        guard isListening else { return }
+        switch shown {
+        case .own(let text):
+            said += text
+            screen += text
+        case .echo(let text, _): screen += text
+        case .output(let bytes): screen += String(decoding: bytes, as: UTF8.self)
+        }
     }
 }

@@ -56,13 +56,13 @@ struct ScreenReplay {
         let notes = Locked(Notes(unread: lines[...], edits: screen.edits[...]))
         var plan = recording
         plan.entries = []
-        let labSession = try LabSession(workbench, recording: plan, fresh: fresh, known: lab) {
-            shown in notes.withLock { $0.add(shown) }
-        }
-        labSession.useEditor { request in
-            notes.withLock { $0.edits.popFirst() }?(request.contents ?? [])
-        }
-        (self.labSession, entries, self.notes) = (labSession, recording.entries, notes)
+        let host = UnattendedHost(
+            editor: { request in notes.withLock { $0.edits.popFirst() }?(request.contents ?? []) },
+            onShown: { shown in notes.withLock { $0.add(shown) } })
+        labSession = try LabSession(
+            workbench, recording: plan, host: host, fresh: fresh, known: lab)
+        entries = recording.entries
+        self.notes = notes
     }
 
     func run(onEntry: (InputLogEntry, [TutorEvent]) -> Void) {

@@ -3,9 +3,9 @@ package import Session
 import Simulation
 
 /// Notes which of a learner's commands was the first to show each clue of a step.
-package struct ClueLog: Codable {
+package struct ClueLog: Codable, Sendable {
     /// A command that has shown a clue.
-    package struct Find: Codable {
+    package struct Find: Codable, Sendable {
         /// Among the commands of the step, counted from 1.
         package let number: Int
         package let command: String

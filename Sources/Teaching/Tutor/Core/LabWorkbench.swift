@@ -63,6 +63,9 @@ package struct LabWorkbench: Sendable {
         Self.console(for: lab, in: try session(for: lab).session)
     }
 
+    /// The library's labs, without those that have a mistake.
+    var readableLabs: [Lab] { library?.allLabs().labs ?? [] }
+
     /// The session in which `lab` starts, without the lab's files.
     package func session(for lab: Lab, storage: ClusterStorage = .memory) throws(ClusterError)
         -> FreshSession

@@ -28,16 +28,6 @@ extension LabSession {
         package let generation: Int
     }
 
-    /// Hears of all that a terminal shows.
-    func listener(for terminal: String) -> @Sendable ([UInt8], _ isEcho: Bool) -> Void {
-        { [onPrinted, generation, simulation = session.simulation] in
-            onPrinted?(
-                Printed(
-                    terminal: terminal, bytes: $0, isEcho: $1,
-                    at: simulation.now.nanosecondsSinceEpoch / 1_000_000, generation: generation))
-        }
-    }
-
     /// Whether a command at `terminal` is over, and `finished(at:)` is due.
     package func isDue(at terminal: SessionTerminal) -> Bool { core.follower.isDue(at: terminal) }
 

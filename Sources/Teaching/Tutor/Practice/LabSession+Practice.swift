@@ -31,14 +31,14 @@ extension LabSession {
             switch request {
             case .new(let wish): switchTo(try desk.lab(for: wish))
             case .last: switchTo(try desk.lastLab(), asks: false)
-            case .list(let wish): show([.table(try desk.list(wish, width: columns()))])
+            case .list(let wish): show([.table(try desk.list(wish, width: host.columns))])
             }
         }
     }
 
     private func drillDesk() throws(LabError) -> DrillDesk {
         guard let library = workbench.library else { throw LabError(texts.noLabsFound) }
-        let record = (try? store?.practice()) ?? PracticeRecord(drills: kept.drills)
+        let record = (try? store?.practice()) ?? PracticeRecord(drills: saver.memory.drills)
         return DrillDesk(library, book: book, record: record)
     }
 
@@ -49,37 +49,17 @@ extension LabSession {
             let options = try WordOptions(words, "for=", usage: usage)
             guard options.operand == nil else { throw LabError(usage) }
             if let name = options.text("for") { return say(lines: try drillDesk().map(of: name)) }
-            let report = ProgressReport(readableLabs, book: book, texts: texts)
+            let report = ProgressReport(workbench.readableLabs, book: book, texts: texts)
             say(
                 lines: report.lines(open: progress.lab, spent: progress.usedHelp)
                     + ((try? drillDesk().belowProgress) ?? []))
         }
     }
 
-    /// Notes how the open drill has gone so far.
-    func savePractice() throws(ProgressStore.Failure) {
-        guard let lab = progress.lab, lab.drill != nil, !lab.isExam else { return }
-        let (isSolved, hints) = (
-            progress.book.points(of: lab) == lab.points, progress.understanding?.hints ?? 0
-        )
-        func note(in drills: inout [Practice.Outcome]) {
-            // Neither `undo` nor another attempt takes a success back.
-            let wasSolved = drills.contains { $0.name == lab.name && $0.isSolved }
-            drills =
-                drills.filter { $0.name != lab.name }
-                + [Practice.Outcome(name: lab.name, isSolved: isSolved || wasSolved, hints: hints)]
-        }
-        note(in: &kept.drills)
-        try store?.changePractice { note(in: &$0.drills) }
-    }
-
     // MARK: - Exams
 
     /// Nil where no exam can be sat.
-    var examDesk: ExamDesk? {
-        guard let library = workbench.library, let store, let now = wallClock?() else { return nil }
-        return ExamDesk(library, store, now: now)
-    }
+    var examDesk: ExamDesk? { environment.examDesk(for: workbench.library) }
 
     func exam(_ words: [String]) {
         refusing(as: .exam) { () throws(LabError) in
@@ -100,14 +80,14 @@ extension LabSession {
         refusing(as: .exam) { () throws(LabError) in
             guard let desk = examDesk else { throw LabError(texts.examNeedsState) }
             save()
-            if isAtTerminal, let note = desk.note(before: request) { say(note) }
+            if host.isTerminal, let note = desk.note(before: request) { say(note) }
             let answer = try desk.answer(request, open: progress.lab?.name)
             say(lines: answer.lines)
             if let task = answer.task, task.name != progress.lab?.name { switchTo(task) }
         }
         if isExamOverdue {
             let hasProofs = (try? examDesk?.provedTasks(of: nil))?.isEmpty != true
-            if seat?.deliver == nil, hasProofs { say(texts.howToSubmitExam) }
+            if !participant.isInClass, hasProofs { say(texts.howToSubmitExam) }
             leaveLab()
         }
     }
@@ -121,7 +101,7 @@ extension LabSession {
     /// The sentence that says that an exam's end is near, once for each exam.
     package func takeExamWarning() -> String? {
         guard progress.lab?.isExam == true, let (key, text) = examDesk?.warning,
-            kept.said.insert(key).inserted
+            output.isNew(key)
         else { return nil }
         return text
     }

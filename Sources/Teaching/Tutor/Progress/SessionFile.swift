@@ -8,7 +8,7 @@ import UserFiles
 ///
 /// Each version takes the place of the one before. One that the new version does not continue goes to
 /// the trash, and a proof with points never gives way to another lab's.
-package struct SessionFile: Codable {
+package struct SessionFile: Codable, Sendable {
     package let path: String
     /// The command for the trash's list.
     private let cause: String
@@ -16,7 +16,7 @@ package struct SessionFile: Codable {
 
     /// What the file holds.
     struct Version: Codable {
-        /// `LabSession.identity` of the session, which `undo` keeps.
+        /// The `identity` of the attempt, which `undo` keeps.
         var identity: Int
         var lab: String?
         var points: Int

@@ -45,16 +45,16 @@ extension LabSession {
             + (unfinished == nil ? texts.goBackToFinished : texts.goOn)
         var start = lab.start
         start.pace = session.control.pace
-        start.seed = seed(for: lab)
+        start.seed = participant.seed(for: lab)
         if lab.prelude == nil { start.options = options(for: lab) }
         if let number = unfinished ?? finished, !startsAgain,
-            lab.isExam || !asks || ask?(question) ?? false, goOn(with: number, at: lab)
+            lab.isExam || !asks || host.ask(question) ?? false, goOn(with: number, at: lab)
         {
             remindOfTask()
         } else if switchSession(to: start) {
-            if start.seed == learnersSeed { noteLearnersSeed() }
-            attachWorkspace(remembering: nil)
-            show(own: open(lab))
+            if start.seed == participant.ownSeed { noteLearnersSeed() }
+            sync.attach(remembering: nil)
+            output.show(own: open(lab))
         }
         notePlace()
     }
@@ -63,9 +63,6 @@ extension LabSession {
     private func options(for lab: Lab) -> ClusterOptions {
         lab.isStaged ? ClusterOptions() : (aside ?? state).core.plan.options
     }
-
-    /// The seed of this learner's cluster for `lab`.
-    func seed(for lab: Lab) -> UInt64 { lab.hasFixedSeed ? lab.seed : learnersSeed ?? lab.seed }
 
     /// Switches to attempt `number` at `lab`, or at a seat's own cluster. Says why if it cannot.
     @discardableResult
@@ -87,7 +84,8 @@ extension LabSession {
     /// Makes a new session in memory the open one. The learner's own cluster is set aside unless the
     /// new one `isOwn`. Returns false, and says why, if the cluster cannot be made.
     private func switchSession(to recording: SessionRecording, isOwn: Bool = false) -> Bool {
-        let (previous, reminder) = (state, openStepReminder(isQuitting: false))
+        let previous = state
+        let reminder = openStepReminder(isQuitting: false)
         do { state = try makeState(for: recording) } catch {
             say(texts.cannotRebuild(error.description))
             return false
@@ -104,7 +102,7 @@ extension LabSession {
 
     /// Names the open step to a learner who leaves the lab, and may believe that the last command has finished it.
     func openStepReminder(isQuitting: Bool) -> [String] {
-        guard isAtTerminal, !texts.isBesideLesson, state.attempt.number != nil,
+        guard host.isTerminal, !texts.isBesideLesson, state.attempt.number != nil,
             let lab = progress.lab, lab.drill == nil, let step = progress.step?.name,
             !progress.hasFailedSetUp
         else { return [] }
@@ -131,7 +129,7 @@ extension LabSession {
     func leaveLab() {
         guard aside == nil else { return comeBack() }
         let start = SessionRecording(seed: Session.Defaults.seed, pace: session.control.pace)
-        if switchSession(to: start, isOwn: true) { attachWorkspace(remembering: nil) }
+        if switchSession(to: start, isOwn: true) { sync.attach(remembering: nil) }
         notePlace()
     }
 
@@ -146,13 +144,32 @@ extension LabSession {
     /// The same, unless a page shows it.
     func remindOfTask() { if !texts.isBesideLesson { showTask() } }
 
+    /// Says so if the work at the open lab cannot be handed in, or lacks the class word.
+    func announceIfWithoutProof() { say(lines: [adviser.warning(for: state)].compactMap(\.self)) }
+
+    /// How to hand `lab` in, and what that earns. If it is the open lab, it is saved first.
+    func handInLines(_ lab: Lab) -> [String] {
+        if let line = adviser.examAdvice(for: lab) { return [line] }
+        guard lab.name == progress.lab?.name else { return adviser.advice(forClosed: lab) }
+        save()
+        return adviser.advice(forOpen: lab, in: state)
+    }
+
+    /// Follows each line that says again that the lab is done.
+    func sayHandInIfDone() {
+        guard let lab = progress.lab, lab.drill == nil, progress.step == nil,
+            progress.active === progress
+        else { return }
+        say(lines: handInLines(lab))
+    }
+
     /// Says what the finished lab earns, how to hand it in, and where to go from here.
     func sayEndOfLab() {
         guard let lab = progress.lab else { return }
         let lines: [String?]
         if lab.isExam {
             save()
-            lines = troubles + [examDesk?.afterTask]
+            lines = saver.troubles(of: state) + [examDesk?.afterTask]
         } else if isOnRealCluster {
             lines = [
                 texts.realHasNoProof, lab.optionalPart.map { texts.offerOptional($0.steps.count) },
@@ -160,7 +177,7 @@ extension LabSession {
         } else if let drill = lab.drill {
             save()
             lines =
-                troubles + [
+                saver.troubles(of: state) + [
                     texts.offerDrill(after: drill), aside.map { _ in texts.exitBringsBack },
                 ]
         } else {

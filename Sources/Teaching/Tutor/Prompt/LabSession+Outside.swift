@@ -5,10 +5,6 @@ import Simulation
 
 /// Clients outside that come into the session, and a real cluster that the session goes out to.
 extension LabSession {
-    /// An outside write that follows a change sooner is a part of it for `undo`: the rest of one `kubectl
-    /// apply`, or a controller's reaction.
-    private static let reactionTime = Duration.seconds(3)
-
     // MARK: - Clients outside
 
     /// Lets clients in through `door`, to whichever cluster is open.
@@ -28,21 +24,6 @@ extension LabSession {
     /// Whether the lab should be told of requests from outside now.
     package var hasUntoldRequests: Bool {
         session.calls.inputCount > core.toldClientInputs && isAtRest
-    }
-
-    /// The change from outside at which `undo` begins; nil if that is the typed command at entry `typed`.
-    func outsideChange(after typed: Int?) -> OutsideCalls.Change? {
-        let first = typed ?? firstUndoable
-        var changes = session.calls.changes.filter { $0.entry >= first }.sorted {
-            $0.entry < $1.entry
-        }
-        while let last = changes.popLast() {
-            let before = changes.last?.instant ?? typed.map { session.inputLog[$0].instant }
-            guard let before, before.duration(to: last.instant) < Self.reactionTime else {
-                return last
-            }
-        }
-        return nil
     }
 
     // MARK: - A real cluster

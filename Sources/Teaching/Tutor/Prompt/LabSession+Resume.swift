@@ -32,7 +32,7 @@ extension LabSession {
         {
             update(attempt, sealed: seal, to: lab)
         } else {
-            resumeWorkspace(remembering: attempt.mirror)
+            sync.resume(remembering: attempt.mirror)
             // A recording has no content of a file that was put back, unless a command has read it.
             putBack(
                 (attempt.files ?? [:]).filter { session.home.contents(of: $0.key) == nil },
@@ -95,9 +95,9 @@ extension LabSession {
             state.attempt.hasBrokenStamps = true
         }
         say(texts.replayedAfterUpdate)
-        resumeWorkspace(remembering: attempt.mirror)
+        sync.resume(remembering: attempt.mirror)
         putBack(attempt.files ?? [:], of: attempt)
-        renewLabFiles(since: attempt.recording)
+        sync.renewLabFiles(since: attempt.recording)
         guard progress.points < seal.points(in: lab) else { return }
         carry(
             carriedSteps(of: seal, in: lab).filter { step in
@@ -154,14 +154,14 @@ extension LabSession {
         if case let missed = added.filter({ $0.points > 0 }).map(\.name), !missed.isEmpty {
             say(texts.addedSteps(missed))
         }
-        attachWorkspace(remembering: nil)
+        sync.attach(remembering: nil)
         // The workspace's files replace the lab's and the solution's. That is no news for the learner.
-        let said = kept.said
-        silently(takeFilesIn)
-        kept.said = said
+        let said = output.said
+        silently { sync.takeFilesIn() }
+        output.said = said
         putBack(files, of: attempt, sparing: solved)
-        if lab.course == nil { offerToWorkspace(lab.files.keys.sorted()) }
-        renewLabFiles(since: attempt.recording)
+        if lab.course == nil { sync.offer(lab.files.keys.sorted()) }
+        sync.renewLabFiles(since: attempt.recording)
         carry(steps)
         return true
     }
@@ -188,7 +188,7 @@ extension LabSession {
     /// Opens `lab`, and types the solutions of its steps before `place`. Returns the names that they have written.
     private func solve(_ lab: Lab, upTo place: Int, carrying steps: [CarriedStep]) -> Set<String> {
         feed(.lab(lab.name), to: "")
-        layOutLabFiles(missingToo: true)
+        sync.layOutLabFiles(missingToo: true)
         let first = session.inputLog.count
         while progress.stepIndex < place, let step = progress.step,
             let carried = steps.first(where: { $0.name == step.name })
@@ -239,7 +239,7 @@ extension LabSession {
             if isTaken { moved.append(name) }
         }
         if !moved.isEmpty { say(texts.movedAside(Mirror.list(moved), to: Self.earlierFolder)) }
-        offerToWorkspace(placed)
+        sync.offer(placed)
         state.attempt.earlierFiles = placed
     }
 

@@ -28,7 +28,7 @@ extension LabSession {
     /// Makes this fresh session a seat's. It gets the learner's own cluster and the lab that was open;
     /// with `wanted`, that lab instead.
     package func takeSeat(_ seat: ClassSeat, opening wanted: Lab?) {
-        self.seat = seat
+        participant.seat = seat
         let place = (try? store?.folder.read(Self.placeFile)).map(SavedText.text) ?? ""
         let earlier = place.isEmpty ? nil : try? workbench.library?.lab(place)
         // An exam's task stays open, whichever lab is due.
@@ -55,23 +55,6 @@ extension LabSession {
         if seat != nil { try? store?.write(progress.lab?.name ?? "", to: Self.placeFile) }
     }
 
-    /// Hands in the proof of the step that has just been done. A drill is practice, and waits for `submit`.
-    func handInStep(_ text: String, of lab: Lab) {
-        guard let deliver = seat?.deliver, lab.drill == nil || lab.isExam, !isOwnExam(lab) else {
-            return
-        }
-        // The replay gives the prompt's points to every proof that it does not refuse unseen.
-        let isRefused = workbench.refusal(of: recording, in: lab.with(seed: seed(for: lab))) != nil
-        let handIn = HandIn(
-            lab: lab, text: text, seed: core.plan.seed,
-            points: isRefused ? 0 : progress.points,
-            steps: isRefused ? 0 : progress.book.doneSteps(of: lab))
-        deliver(.proof(handIn, isAsked: false))
-    }
-
-    /// In a class, such an exam would get a column in the gradebook, and raise everybody's maximum.
-    func isOwnExam(_ lab: Lab) -> Bool { lab.isExam && examDesk?.isOwnPractice(lab) == true }
-
     /// `submit [N]`: in a class, hands in the best attempt; elsewhere, says how to.
     package func submit(_ word: String? = nil) {
         var lab = progress.lab
@@ -82,10 +65,12 @@ extension LabSession {
             let lines = lab.map(handInLines) ?? [texts.noLab]
             return say(lines: lines.isEmpty ? [texts.nothingIsKept] : lines)
         }
-        if let lab, isOwnExam(lab) { return say(texts.ownExamIsPractice) }
+        if let lab, environment.isOwnExam(lab, in: workbench.library) {
+            return say(texts.ownExamIsPractice)
+        }
         let best = lab.flatMap { lab in
             judge.flatMap {
-                store?.attempts(at: lab).best(of: lab, seed: seed(for: lab), judge: $0)
+                store?.attempts(at: lab).best(of: lab, seed: participant.seed(for: lab), judge: $0)
             }
         }
         deliver(best.map { .proof($0.handIn, isAsked: true) } ?? .nothing(lab))

@@ -15,10 +15,10 @@ extension LabSession {
             $0.index >= start && !$0.isOwn && $0.mayHaveChanged
         }
         let gapMark = session.simulation.gaps.mark
-        giveFilesOut()
+        sync.giveFilesOut()
         isSkipping = true
         let isWhole = typeSolution()
-        giveFilesOut()
+        sync.giveFilesOut()
         isSkipping = false
         guard isWhole else { return say(texts.skipInterrupted) }
         guard active.stepIndex == index else { return }
@@ -29,9 +29,9 @@ extension LabSession {
             ).isEmpty
             if !isUnjudged { say(texts.solutionCannotBeTyped(step.name)) }
         } else if hasChanged, canRewind, session.cluster.real == nil,
-            ask?(texts.askToSkipFromStart(step.name)) ?? true
+            host.ask(texts.askToSkipFromStart(step.name)) ?? true
         {
-            reset(toLab: false, thenSkips: true)
+            reset(to: planner.stepStart, thenSkips: true)
         } else {
             feed(
                 .word("\(PromptWord.skip.rawValue) \(PromptRequest.anyway)"),
@@ -53,7 +53,7 @@ extension LabSession {
             // A solution of its own begins on the master; a walk through the text goes on wherever it is.
             if !step.solutionText.isEmpty { leaveNestedShells(at: "") }
             isWhole = rest.allSatisfy { command in
-                defer { onPlayed?(self) }
+                defer { host.didPlayCommand(in: self) }
                 return play(command)
             }
             if isWhole, step.isJudgedOnRequest { askForCheck(of: step, at: index) }
@@ -109,9 +109,8 @@ extension LabSession {
             if progress.knowsSolution(of: step, in: lab) { continue }
             let key = UsedHelp.solution(step.name).key(in: lab)
             // No entry of the recording tells of it, so its head must.
-            (core.plan.spent, progress.usedHelp) = (
-                (core.plan.spent + [key]).sorted(), progress.usedHelp + [key]
-            )
+            core.plan.spent = (core.plan.spent + [key]).sorted()
+            progress.usedHelp += [key]
             say(texts.solutionStaysSeen(step.name))
         }
     }

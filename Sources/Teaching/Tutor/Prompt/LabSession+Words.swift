@@ -13,22 +13,34 @@ extension LabSession {
         }
     }
 
+    /// Carries out a word. Each word has one case here; arguments that it does not take get its usage.
     func grant(_ request: PromptRequest) {
-        if let word = request.wantedLab { return open(word) }
-        switch (request.word, request.arguments.first) {
-        case (.help, nil): show([.table(OwnLines.wrappedHelp(texts.help, to: columns()))])
-        case (.labs, nil): showLabs()
-        case (.next, nil): openNext()
-        case (.progress, _): showProgress(request.arguments)
-        case (.undo, nil): undo()
-        case (.reset, nil): reset(toLab: false)
-        case (.reset, "lab"): reset(toLab: true)
-        case (.reset, "cluster"): resetCluster()
-        case (.save, let file?): save(file)
-        case (.submit, let lab): submit(lab)
-        case (.drill, _): drill(request.arguments)
-        case (.exam, _): exam(request.arguments)
-        default: say(texts.usage(request.word.usage))
+        let argument = request.arguments.first
+        func sayUsage() { say(texts.usage(request.word.usage)) }
+        func withoutArguments(_ action: () -> Void) {
+            if argument == nil { action() } else { sayUsage() }
+        }
+        switch request.word {
+        case .help: withoutArguments(showHelp)
+        case .labs: withoutArguments(showLabs)
+        case .lab, .start, .tutorial:
+            if let word = request.wantedLab { open(word) } else { sayUsage() }
+        case .next: withoutArguments(openNext)
+        case .progress: showProgress(request.arguments)
+        case .undo: withoutArguments(undo)
+        case .reset:
+            switch argument {
+            case nil: reset(to: planner.stepStart)
+            case "lab": reset(to: planner.labStart)
+            case "cluster": reset(to: planner.clusterStart)
+            default: sayUsage()
+            }
+        case .save: if let argument { save(argument) } else { sayUsage() }
+        case .submit: submit(argument)
+        case .drill: drill(request.arguments)
+        case .exam: exam(request.arguments)
+        // `TutorCore.grant` carries out these words, and passes them on only if their arguments are wrong.
+        case .answer, .check, .hint, .images, .optional, .skip, .solution, .task: sayUsage()
         }
     }
 
@@ -39,18 +51,18 @@ extension LabSession {
         return book
     }
 
-    var readableLabs: [Lab] { workbench.library?.allLabs().labs ?? [] }
+    private func showHelp() { show([.table(OwnLines.wrappedHelp(texts.help, to: host.columns))]) }
 
     private func showLabs() {
         guard let all = workbench.library?.allLabs() else { return say(texts.noLabsFound) }
         show([
-            .table(LabList.text(all.labs, book: book, width: columns())),
+            .table(LabList.text(all.labs, book: book, width: host.columns)),
             .notes(all.faults.map { "labs: \($0.error)" }),
         ])
     }
 
     private func save(_ file: String) {
-        if file == "-" { return showAsItIs(proof.rendered) }
+        if file == "-" { return output.showAsItIs(proof.rendered) }
         guard let workspace else { return say(texts.noWorkspace) }
         say(workspace.save(Array(proof.rendered.utf8), as: file) ?? texts.saved(file))
     }

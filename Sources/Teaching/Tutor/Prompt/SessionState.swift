@@ -1,9 +1,10 @@
 import Cluster
+import Labs
 import Session
 import Simulation
 
 /// Everything that belongs to one cluster at the prompt. A change of lab exchanges it as a whole.
-struct SessionState {
+final class SessionState {
     let core: TutorCore
     let storage: ClusterStorage
     /// Tells this cluster from all others of the process.
@@ -17,18 +18,29 @@ struct SessionState {
     /// The home's files as they were last saved, and the number of that attempt.
     var savedFiles: (number: Int, files: [String: HomeRecord.File])?
 
+    var progress: LabProgress { core.progress }
+
+    /// What decides whether an attempt needs another proof.
+    struct Score: Codable {
+        var steps = 0
+        /// How many questions are understood.
+        var answers = 0
+        var points = 0
+
+        /// Answers count only once a step is done.
+        func isFurther(than other: Score) -> Bool {
+            steps > other.steps || steps > 0 && answers > other.answers || points > other.points
+        }
+    }
+
     /// How the session is saved. It is not part of the recording, so it outlives `undo`.
     struct Attempt: Codable {
         /// The `generation` of the attempt's first cluster.
         var identity: Int
         /// Its number among `Attempts`; nil until it is first saved.
         var number: Int?
-        /// How many steps were done when the last proof was saved.
-        var provedSteps = 0
-        /// How many questions were understood then.
-        var provedAnswers = 0
-        /// The points that the last proof has.
-        var provedPoints = 0
+        /// The score of the last proof that was saved.
+        var proved = Score()
         /// How many steps were done at the last proof that the folder of state could not take.
         var unsavedSteps: Int?
         /// The first entry of the command since which the session has an `Excess`.
@@ -44,8 +56,19 @@ struct SessionState {
 
     /// `goesOn` if the recording of `core` has entries that are still to be replayed.
     init(_ core: TutorCore, storage: ClusterStorage = .memory, generation: Int, goesOn: Bool) {
-        (self.core, self.storage, self.generation) = (core, storage, generation)
+        self.core = core
+        self.storage = storage
+        self.generation = generation
         playing = Confined(core.session.simulation, false)
         attempt = Attempt(identity: generation, goesOn: goesOn)
+    }
+}
+
+extension SessionState.Score {
+    /// The score of the open lab.
+    init(_ progress: LabProgress) {
+        steps = progress.lab.map(progress.book.doneSteps) ?? 0
+        answers = progress.understanding?.understood ?? 0
+        points = progress.points
     }
 }

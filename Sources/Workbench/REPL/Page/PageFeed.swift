@@ -46,31 +46,31 @@ package final class PageFeed {
         (self.link, self.isSeat, self.isAlone) = (link, isSeat, isAlone)
     }
 
-    /// From now on the page gets what the terminals show.
-    func listen(to labSession: LabSession) {
-        labSession.onEvents = { [weak self] in self?.take($0) }
-        // The time line needs the scene after each command, also where one `skip` types several.
-        labSession.onPlayed = { [weak self] in
-            self?.follow($0)
-            self?.publishTerminals($0)
-            self?.publishScene($0)
-        }
-        labSession.onPrinted = { [printed] piece in
-            printed.withLock { all in
-                guard let last = all.last, !last.isEcho, !piece.isEcho,
-                    last.terminal == piece.terminal,
-                    last.generation == piece.generation
-                else { return all.append(piece) }
-                all[all.count - 1].bytes += piece.bytes
-                if all[all.count - 1].bytes.count > 2 * Defaults.pagePrintedBytes {
-                    all[all.count - 1].bytes.removeFirst(
-                        all[all.count - 1].bytes.count - Defaults.pagePrintedBytes)
-                }
+    /// Publishes the state after a command of a solution. The time line needs the scene after each command,
+    /// also where one `skip` types several.
+    func publishPlayedCommand(in labSession: LabSession) {
+        follow(labSession)
+        publishTerminals(labSession)
+        publishScene(labSession)
+    }
+
+    /// Keeps a piece of a terminal's output until it is published.
+    func take(_ piece: LabSession.Printed) {
+        printed.withLock { all in
+            guard let last = all.last, !last.isEcho, !piece.isEcho,
+                last.terminal == piece.terminal,
+                last.generation == piece.generation
+            else { return all.append(piece) }
+            all[all.count - 1].bytes += piece.bytes
+            if all[all.count - 1].bytes.count > 2 * Defaults.pagePrintedBytes {
+                all[all.count - 1].bytes.removeFirst(
+                    all[all.count - 1].bytes.count - Defaults.pagePrintedBytes)
             }
         }
     }
 
-    private func take(_ events: [TutorEvent]) {
+    /// Notes whether `events` change the lesson, and tells a class of each stumble.
+    func take(_ events: [TutorEvent]) {
         for event in events {
             switch event {
             case .stepDone, .goalsChanged, .hint, .question: hasNews = true
