@@ -303,7 +303,7 @@ struct ExplanationTests {
         #expect(ErrorReader(attempt).reasons.isEmpty == line.hasSuffix("created"))
         #expect(reads < 20)
         let said = EventPrinter(texts: Texts(.english)).text(
-            of: LabProgress.advice(ErrorReader(attempt).reasons, Texts(.english)))
+            of: CommandAdvice.events(of: ErrorReader(attempt).reasons, Texts(.english)))
         #expect(said.count { $0 == "\n" } <= 1, "an error that repeats is explained once")
     }
 

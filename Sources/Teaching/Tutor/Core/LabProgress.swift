@@ -8,18 +8,19 @@ package import Simulation
 import Transcript
 
 /// The lab that is open in a session, and how far the learner is. Its methods return the events that they cause.
+///
+/// It follows the lab's steps with a `Scorecard`. The rest is the job of `LabQuiz`, `StepHints`, `HelpLog`,
+/// `ReceiptLedger` and `CommandAdvice`.
 package final class LabProgress: Sendable {
     private struct State {
         var scorecard: Scorecard?
-        var quiz = Quiz([])
+        let help: HelpLog
+        let ledger: ReceiptLedger
+        var quiz: LabQuiz
+        var hints = StepHints()
         /// Follows the lab's optional steps, once the learner has opened them.
         var optional: LabProgress?
-        var book = ProgressBook()
-        /// The keys of the `UsedHelp`.
-        var spent: Set<String>
         var requests: [PromptRequest] = []
-        /// The places of the hints that were given in the open step.
-        var givenHints: Set<Int> = []
         /// How many goals of the open step had been reached when that was last said; nil if it has
         /// just been opened.
         var reached: Int? = 0
@@ -27,8 +28,6 @@ package final class LabProgress: Sendable {
         var checklist = Checklist(nil)
         /// Whether the learner has been told that the open step is behind their work.
         var hasSaidStillOpen = false
-        /// By the lab's name, because a session of release 1 could have several labs.
-        var receipts: [String: [Receipt]] = [:]
         var entryInstant = SimulatedInstant(secondsSinceEpoch: 0)
         /// The open step's goals when they were last looked at.
         var goals: OpenGoals?
@@ -37,10 +36,17 @@ package final class LabProgress: Sendable {
     private let simulation: Simulation
     private let state: Confined<State>
 
-    /// `spent`: steps that bring no points any more, as in a recording.
+    private var help: HelpLog { state.value.help }
+    private var ledger: ReceiptLedger { state.value.ledger }
+    private var quiz: LabQuiz { state.value.quiz }
+
+    /// `spent` has the keys of the help that was used before, as in a recording.
     package init(_ simulation: Simulation, spent: [String] = []) {
         self.simulation = simulation
-        state = Confined(simulation, State(spent: Set(spent)))
+        let help = HelpLog(keys: spent)
+        let ledger = ReceiptLedger()
+        let quiz = LabQuiz(of: nil, help: help, ledger: ledger)
+        state = Confined(simulation, State(help: help, ledger: ledger, quiz: quiz))
     }
 
     package var lab: Lab? { state.value.scorecard?.lab }
@@ -50,13 +56,13 @@ package final class LabProgress: Sendable {
     /// Whether the open step cannot be done, because its hidden set-up has failed.
     var hasFailedSetUp: Bool { state.value.scorecard?.failedSetUp != nil }
     /// What has been done in this session.
-    package var book: ProgressBook { state.value.book }
-    /// **Order**: sorted.
+    package var book: ProgressBook { ledger.book }
+    /// The keys of the `UsedHelp`. **Order**: sorted.
     package internal(set) var usedHelp: [String] {
-        get { state.value.spent.sorted() }
+        get { help.keys.sorted() }
         set {
-            state.value.spent = Set(newValue)
-            changeQuiz { _ in }
+            help.keys = Set(newValue)
+            quiz.takeOverResults()
         }
     }
 
@@ -67,7 +73,7 @@ package final class LabProgress: Sendable {
     }
 
     /// **Order**: as the steps were finished.
-    package func receipts(of lab: Lab) -> [Receipt] { state.value.receipts[lab.name] ?? [] }
+    package func receipts(of lab: Lab) -> [Receipt] { ledger.receipts(of: lab) }
 
     /// What the open lab has earned in this attempt.
     package var points: Int { lab.map { receipts(of: $0).earned(in: $0) } ?? 0 }
@@ -81,15 +87,17 @@ package final class LabProgress: Sendable {
         scorecard.setUp(in: view)
         let lines = scorecard.takeOpeningLines(texts)
         // What the prelude has done is somebody else's work.
-        if lab.prelude != nil { (state.value.book, state.value.receipts) = (ProgressBook(), [:]) }
+        if lab.prelude != nil { ledger.clear() }
         state.value.clues = ClueLog(lab.step(at: 0))
-        (state.value.scorecard, state.value.goals) = (scorecard, nil)
-        (state.value.quiz, state.value.optional) = (Quiz(lab.questions), nil)
-        changeQuiz { $0.ask(before: 0, in: view) }
-        state.value.givenHints = []
-        (state.value.reached, state.value.checklist, state.value.hasSaidStillOpen) = (
-            0, Checklist(nil), false
-        )
+        state.value.scorecard = scorecard
+        state.value.goals = nil
+        state.value.optional = nil
+        state.value.quiz = LabQuiz(of: lab, help: help, ledger: ledger)
+        quiz.ask(before: 0, in: view)
+        state.value.hints = StepHints()
+        state.value.reached = 0
+        state.value.checklist = Checklist(nil)
+        state.value.hasSaidStillOpen = false
         return .of(TutorEvent.notes, lines)
     }
 
@@ -105,24 +113,24 @@ package final class LabProgress: Sendable {
     /// Counts `insight` as a hint of the open step; returns its key if it has not counted before.
     func use(_ insight: UsedHelp.Insight) -> String? {
         guard let lab, let step, hasClues else { return nil }
-        let key = UsedHelp.insight(step: step.name, insight).key(in: lab)
-        return state.value.spent.insert(key).inserted ? key : nil
+        let used = UsedHelp.insight(step: step.name, insight)
+        return help.insert(used, in: lab) ? used.key(in: lab) : nil
     }
 
     /// The open step's solution is known from now on: it brings no points any more.
     func useSolution() {
         guard let lab, let step else { return }
-        state.value.spent.insert(UsedHelp.solution(step.name).key(in: lab))
+        help.insert(.solution(step.name), in: lab)
     }
 
     /// Whether `step` of `lab` brings no points in this attempt, because its solution is known.
     package func knowsSolution(of step: Lab.Step, in lab: Lab) -> Bool {
-        state.value.spent.contains(UsedHelp.solution(step.name).key(in: lab))
+        help.contains(.solution(step.name), in: lab)
     }
 
     /// Notes for later attempts that a step's solution has been seen.
     func noteSolutionSeen(_ step: String, of lab: String) {
-        state.value.book.noteSeen(step, of: lab)
+        ledger.book.noteSeen(step, of: lab)
     }
 
     /// What `task`, `check`, `hint` and the commands are about: the optional steps, once they are open.
@@ -150,77 +158,48 @@ package final class LabProgress: Sendable {
     /// The questions understood and the hints taken in this session of the open lab.
     package var understanding: Understanding? {
         lab.map { lab in
-            let hints = lab.availableHelp.count {
-                $0.isHint && state.value.spent.contains($0.key(in: lab))
-            }
-            return Understanding(
-                understood: book.understood(in: lab), questions: lab.questions.count, hints: hints)
+            Understanding(
+                understood: book.understood(in: lab), questions: lab.questions.count,
+                hints: help.hintCount(in: lab))
         }
     }
 
     /// Takes what follows the word `answer`.
     func answer(_ typed: String, _ texts: Texts, in view: any ClusterView) -> [TutorEvent] {
-        guard let lab else { return .note(texts.noLab) }
+        guard lab != nil else { return .note(texts.noLab) }
         var remarks: [String] = []
         if !typed.isEmpty, !typed.hasPrefix("#"), var scorecard = active.state.value.scorecard {
             if scorecard.take(answer: typed, in: view) {
                 active.state.value.scorecard = scorecard
                 return active.settle(texts, in: view)
             }
-            if scorecard.takesAnswer, !state.value.quiz.expectsAnswer {
+            if scorecard.takesAnswer, !quiz.questions.expectsAnswer {
                 return .note(texts.notTheValue)
             }
             if scorecard.isValueOfGoal(typed, in: view),
-                let number = state.value.quiz.question(missedBy: typed, in: view)
+                let number = quiz.questions.question(missedBy: typed, in: view)
             {
                 return .note(texts.valueNotAskedFor(besideQuestion: number))
             }
-            if scorecard.offersAnswer, state.value.quiz.current == nil {
+            if scorecard.offersAnswer, quiz.questions.current == nil {
                 remarks = [texts.notTheValue]
             } else if scorecard.offersAnswer || scorecard.isValueOfGoal(typed, in: view),
-                state.value.quiz.judgement(of: typed, in: view) == .unclear
+                quiz.questions.judgement(of: typed, in: view) == .unclear
             {
                 remarks = [texts.notTheValueEither]
             }
         }
-        let before = book.understood(in: lab)
-        let lines = changeQuiz { $0.take(typed, texts, in: view) } + remarks
-        let now = book.understood(in: lab)
-        return .of(
-            TutorEvent.question,
-            lines + (now > before ? [texts.understood(now, of: lab.questions.count)] : []))
+        return quiz.take(typed, remarks: remarks, texts, in: view)
     }
 
     /// Judges further answers by another wording of the open lab's questions.
-    func reword(_ questions: [LabQuestion]) { state.value.quiz.reword(questions) }
+    func reword(_ questions: [LabQuestion]) { quiz.reword(questions) }
 
     /// Whether a prediction has been given, and waits for its step.
-    var hasPrediction: Bool { state.value.quiz.hasPrediction }
+    var hasPrediction: Bool { quiz.questions.hasPrediction }
 
     /// The wrong answers since the last call.
-    func takeMisses() -> [(place: Int, text: String)] { state.value.quiz.takeMisses() }
-
-    /// Changes the quiz, and enters its results. They are `UsedHelp`, so `undo` changes none.
-    private func changeQuiz<Result>(_ change: (inout Quiz) -> Result) -> Result {
-        var quiz = state.value.quiz
-        guard let lab else { return change(&quiz) }
-        func key(_ name: String, _ isRight: Bool) -> String {
-            (isRight ? UsedHelp.understood(name) : .question(name)).key(in: lab)
-        }
-        for name in lab.questions.map(\.name) {
-            for isRight in [false, true] where state.value.spent.contains(key(name, isRight)) {
-                quiz.note(isRight: isRight, for: name)
-            }
-        }
-        let result = change(&quiz)
-        state.value.quiz = quiz
-        for name in lab.questions.map(\.name) {
-            guard let isRight = quiz.results[name] else { continue }
-            state.value.spent.insert(key(name, isRight))
-            if isRight { state.value.book.noteUnderstood(name, of: lab.name) }
-        }
-        return result
-    }
+    func takeMisses() -> [(place: Int, text: String)] { quiz.takeMisses() }
 
     // MARK: - Steps
 
@@ -237,20 +216,11 @@ package final class LabProgress: Sendable {
         _ ended: EndedCommand, _ texts: Texts, files: @escaping (String) -> String?,
         in view: any ClusterView
     ) -> [TutorEvent] {
-        let (command, result) = (ended.command, ended.result)
-        var attempt = command.map {
-            Attempt(
-                expected: state.value.scorecard?.nextCommand ?? $0, typed: $0,
-                output: result.output,
-                record: result.record, labFiles: lab?.textFiles ?? [:], file: files)
-        }
-        guard var scorecard = state.value.scorecard else {
-            return Self.advice(
-                [attempt.flatMap { ErrorReader($0).aboutPrompt }].compactMap(\.self), texts)
-        }
-        if !result.record.writes.isEmpty {
-            changeQuiz { $0.closePrediction(before: scorecard.stepIndex) }
-        }
+        let command = ended.command
+        let result = ended.result
+        let advice = CommandAdvice(after: ended, in: state.value.scorecard, texts, files: files)
+        guard var scorecard = state.value.scorecard else { return advice.withoutLab }
+        if !result.record.writes.isEmpty { quiz.closePrediction(before: scorecard.stepIndex) }
         if let command, !command.isOwn, let line = command.input.first, !line.trimmed.isEmpty {
             state.value.clues.take(line, result)
         }
@@ -266,29 +236,14 @@ package final class LabProgress: Sendable {
         state.value.scorecard = scorecard
         switch event {
         case .differs(let difference):
-            attempt?.difference = difference
-            return .note(texts.labDiffers) + (attempt.map { explanation(of: $0, texts) } ?? [])
+            return .note(texts.labDiffers) + advice.explaining(difference)
         case .other:
             let notes =
                 (scorecard.wasTyped ? [texts.typedYourself] : []) + counted.map(texts.countsAsHint)
                 + (isFruitless ? [texts.foundNoCause] : [])
-            // After a set-up, it need not be the learner who has stopped the API server.
-            var reasons = (attempt.map { ErrorReader($0).reasons } ?? []).filter {
-                $0 != .unreachable
-                    || scorecard.step?.setUp == nil && scorecard.step?.checker == nil
-                        && scorecard.lab.prelude == nil && !scorecard.lab.isOnRealCluster
-            }
-            let isNoCommand =
-                if case .unknownCommand = reasons.first { true } else {
-                    result.exitCode == 2 && programs.isEmpty
-                }
-            if isNoCommand, let line = command?.input.first?.trimmed,
-                state.value.quiz.mayBeAnswer(line)
-            {
-                reasons.append(.bareAnswer(line))
-            }
+            let errors = advice.explainingErrors(in: scorecard, quiz: quiz.questions)
             let news = settle(texts, in: view)
-            return Self.advice(reasons, texts) + .of(TutorEvent.notes, notes)
+            return errors + .of(TutorEvent.notes, notes)
                 + (news.isEmpty && command?.isOwn == false ? reminder(texts, in: view) : news)
         case .matched, .stepTyped: return settle(texts, in: view)
         }
@@ -312,16 +267,18 @@ package final class LabProgress: Sendable {
         -> [TutorEvent]
     {
         guard var scorecard = state.value.scorecard else { return [] }
-        let (lab, first) = (scorecard.lab, scorecard.stepIndex)
+        let lab = scorecard.lab
+        let first = scorecard.stepIndex
         if givesUp { scorecard.finishStep(in: view) }
         let goals = scorecard.settle(texts, in: view, isAsked: isAsked)
         let setUp = scorecard.takeOpeningLines(texts)
-        (state.value.scorecard, state.value.goals) = (scorecard, goals)
+        state.value.scorecard = scorecard
+        state.value.goals = goals
         var events: [TutorEvent] = []
         for place in first..<scorecard.stepIndex {
             let name = lab.steps[place].name
             let isShown = knowsSolution(of: lab.steps[place], in: lab)
-            enter(
+            ledger.enter(
                 Receipt(
                     step: name, points: lab.pointsOfSteps[place], isShown: isShown,
                     instant: entryInstant), of: lab)
@@ -330,7 +287,7 @@ package final class LabProgress: Sendable {
         if isAsked, let step = scorecard.step, !knowsSolution(of: step, in: lab),
             let share = scorecard.marks?.share(of: lab.points), share > points
         {
-            enter(
+            ledger.enter(
                 Receipt(
                     step: Receipt.part, points: share, isShown: false,
                     instant: entryInstant), of: lab)
@@ -340,36 +297,16 @@ package final class LabProgress: Sendable {
         return events + news(of: goals)
     }
 
-    /// Adds `receipt`. It replaces one for the same step if it is carried, or worth as much.
-    private func enter(_ receipt: Receipt, of lab: Lab) {
-        var receipts = receipts(of: lab)
-        if lab.drill != nil, receipt.step != Receipt.part, !receipt.isShown {
-            receipts.removeAll { $0.step == Receipt.part }
-        }
-        if let place = receipts.firstIndex(where: { $0.step == receipt.step }) {
-            guard receipt.carriedFrom != nil || receipt.earned >= receipts[place].earned else {
-                return
-            }
-            receipts[place] = receipt
-        } else {
-            receipts.append(receipt)
-        }
-        state.value.receipts[lab.name] = receipts
-        state.value.book.note(receipt.isShown ? .shown : .done, receipt.step, of: lab.name)
-        state.value.book.noteEarned(receipts.earned(in: lab), of: lab.points, in: lab.name)
-    }
-
     /// Goes from the step at `place`, which the scorecard has finished, to the next one.
     private func leave(_ place: Int, of lab: Lab, _ texts: Texts, in view: any ClusterView)
         -> [TutorEvent]
     {
-        (state.value.givenHints, state.value.reached, state.value.hasSaidStillOpen) = (
-            [], nil, false
-        )
+        state.value.hints = StepHints()
+        state.value.reached = nil
+        state.value.hasSaidStillOpen = false
         let done: [TutorEvent] =
-            [.stepDone(place, of: lab)]
-            + .of(TutorEvent.question, changeQuiz { $0.reveal(after: place, texts, in: view) })
-        changeQuiz { $0.ask(before: place + 1, in: view) }
+            [.stepDone(place, of: lab)] + quiz.reveal(after: place, texts, in: view)
+        quiz.ask(before: place + 1, in: view)
         let clues = exchange(&state.value.clues, with: ClueLog(lab.step(at: place + 1)))
         let finds: [TutorEvent] = .of(TutorEvent.notes, texts.finds(in: clues))
         let next = [TutorEvent.stepOpened(card(before: place + 1, texts))]
@@ -385,7 +322,8 @@ package final class LabProgress: Sendable {
         var scorecard = before
         scorecard.finishStep(in: view)
         _ = scorecard.takeOpeningLines(texts)
-        (state.value.scorecard, state.value.goals) = (scorecard, nil)
+        state.value.scorecard = scorecard
+        state.value.goals = nil
         _ = leave(before.stepIndex, of: before.lab, texts, in: view)
         return before
     }
@@ -393,21 +331,25 @@ package final class LabProgress: Sendable {
     /// Gives `carried` its receipt, and leaves that step if it is the open one.
     func carry(_ carried: CarriedStep, _ texts: Texts, in view: any ClusterView) {
         guard let lab else { return }
-        enter(Receipt(carried, at: entryInstant), of: lab)
+        ledger.enter(Receipt(carried, at: entryInstant), of: lab)
         if step?.name == carried.name { passStep(texts, in: view) }
     }
 
     /// The open step's goals, if more are reached than when it was last said, or its checklist has changed.
     private func news(of goals: OpenGoals) -> [TutorEvent] {
-        let (list, last) = (goals.checklist, state.value.checklist)
-        defer { (state.value.reached, state.value.checklist) = (goals.reached, list) }
+        let list = goals.checklist
+        let last = state.value.checklist
+        defer {
+            state.value.reached = goals.reached
+            state.value.checklist = list
+        }
         guard let before = state.value.reached else { return [] }
         guard goals.reached > before else {
             let isSame =
                 list.brokenGuards == last.brokenGuards && list.reachedGoals == last.reachedGoals
             return isSame ? [] : [.goalsChanged(goals)]
         }
-        changeQuiz { [stepIndex] in $0.closePrediction(before: stepIndex) }
+        quiz.closePrediction(before: stepIndex)
         return [.goalsChanged(goals)]
     }
 
@@ -429,7 +371,7 @@ package final class LabProgress: Sendable {
     private func ending(of lab: Lab) -> TutorEvent {
         .labDone(
             lab, points: points, understanding,
-            openQuestions: state.value.quiz.counting.map { $0 + 1 })
+            openQuestions: quiz.questions.counting.map { $0 + 1 })
     }
 
     /// Whether only states of the cluster are missing from the open step of a lab with goals.
@@ -448,8 +390,8 @@ package final class LabProgress: Sendable {
     var standing: Lesson.Standing {
         Lesson.Standing(
             goals: state.value.goals, marks: state.value.scorecard?.marks,
-            cards: state.value.quiz.cards,
-            hints: state.value.givenHints.sorted().compactMap { step?.hints[$0].text },
+            cards: quiz.questions.cards,
+            hints: step.map(state.value.hints.texts) ?? [],
             hasSeenSolution: lab.flatMap { lab in
                 step.map { knowsSolution(of: $0, in: lab) }
             } ?? false,
@@ -482,7 +424,7 @@ package final class LabProgress: Sendable {
         let known = step?.isJudgedOnRequest == false ? state.value.goals?.checklist : nil
         return StepCard(
             title: title, prose: lab?.prose(before: place) ?? "", scene: step?.scene,
-            question: state.value.quiz.text(before: place, texts), task: step?.task ?? "",
+            question: quiz.questions.text(before: place, texts), task: step?.task ?? "",
             checklist: place == stepIndex ? known ?? Checklist(step) : Checklist(nil))
     }
 
@@ -492,7 +434,8 @@ package final class LabProgress: Sendable {
     func report(
         _ texts: Texts, hasNews: Bool, files: (String) -> String?, in view: any ClusterView
     ) -> [TutorEvent] {
-        let (before, isTrial) = (stepIndex, step?.isJudgedOnRequest == true)
+        let before = stepIndex
+        let isTrial = step?.isJudgedOnRequest == true
         let settled = settle(texts, in: view, isAsked: true)
         if isTrial, stepIndex > before { return settled }
         guard let scorecard = state.value.scorecard else { return .note(texts.noLab) }
@@ -511,34 +454,25 @@ package final class LabProgress: Sendable {
             (listed.isEmpty ? goals?.sentences ?? [] : listed) + scorecard.obstacles(in: view)
         let credit =
             step.givesPartialCredit ? [texts.earnedSoFar(points, of: scorecard.lab.points)] : []
-        return settled + [.notes(lines + reasons + credit)]
-            + (goals?.hasUnmetState == true ? manifestExplanation(texts, files: files) : [])
+        let advice =
+            goals?.hasUnmetState == true
+            ? CommandAdvice.onManifests(in: scorecard, texts, files: files) : []
+        return settled + [.notes(lines + reasons + credit)] + advice
     }
 
     /// The open step's next hint that fits the current state; repeats the last hint at the end.
-    ///
-    /// Hints follow the order of the goals. If the first half of the goals is reached, the first half of the
-    /// hints is left out, unless a hint's own condition says that it fits. Without named goals, only the
-    /// number of reached goals is known, so those hints come last.
     package func nextHint(_ texts: Texts, in view: any ClusterView) -> [TutorEvent] {
         guard let lab else { return .note(texts.noLab) }
         guard let step else { return .note(texts.noHint) }
-        let hints = step.hints
-        let goalCount = max(1, lab.facts(of: step).count + step.states.count { !$0.isGuard })
         let checklist = state.value.scorecard?.marks?.checklist ?? state.value.checklist
         let reached = step.hasNamedGoals ? checklist.reachedInOrder : state.value.reached ?? 0
-        let share = (hints.count * reached + goalCount - 1) / goalCount
-        let firstOpen = min(share, hints.count - 1)
-        let fitting = hints.indices.filter { hints[$0].condition?.fits(view.holds) ?? true }
-        let fresh = fitting.filter { !state.value.givenHints.contains($0) }
-        let next =
-            fresh.first { $0 >= firstOpen || hints[$0].condition != nil }
-            ?? (step.hasNamedGoals ? nil : fresh.first)
-            ?? fitting.last
-        guard let next else { return .note(texts.noHint) }
-        state.value.givenHints.insert(next)
-        state.value.spent.insert(UsedHelp.hint(step: step.name, next).key(in: lab))
-        return [.hint(hints[next].text, isMarkdown: step.checker != nil)]
+        let hints = state.value.hints
+        guard let next = hints.next(of: step, in: lab, reached: reached, view) else {
+            return .note(texts.noHint)
+        }
+        state.value.hints.given.insert(next)
+        help.insert(.hint(step: step.name, next), in: lab)
+        return [.hint(step.hints[next].text, isMarkdown: step.checker != nil)]
     }
 
     /// Asks something of the prompt, to be done when the command has ended.

@@ -66,10 +66,10 @@ extension LabSession {
             let options = try WordOptions(
                 words, "tasks= minutes= level= seed= for=", usage: texts.examUsage)
             var order = ExamDesk.Order()
-            (order.tasks, order.minutes) = (
-                try options.number("tasks"), try options.number("minutes")
-            )
-            (order.level, order.seed) = (try options.number("level"), try options.number("seed"))
+            order.tasks = try options.number("tasks")
+            order.minutes = try options.number("minutes")
+            order.level = try options.number("level")
+            order.seed = try options.number("seed")
             order.curriculum = options.text("for")
             exam(try ExamDesk.Request(word: options.operand, order, texts))
         }

@@ -22,7 +22,8 @@ extension LabSession {
 
     /// Carries on `attempt`, whose recording this session has just replayed, as a new attempt.
     package func resume(_ attempt: Attempts.Kept) {
-        (known, core.known) = (progress.lab, progress.lab)
+        known = progress.lab
+        core.known = progress.lab
         core.plan.continueInThisRelease()
         state.attempt.hasBrokenStamps = attempt.hasBrokenStamps
         session.endOutsideCalls()
@@ -132,10 +133,13 @@ extension LabSession {
     private func rebuild(_ attempt: Attempts.Kept, sealed seal: Seal, in lab: Lab, seed: UInt64)
         -> Bool
     {
-        let (files, added) = (files(of: attempt), addedSteps(of: seal, in: lab))
-        let (steps, before) = (added + carriedSteps(of: seal, in: lab), session)
+        let files = files(of: attempt)
+        let added = addedSteps(of: seal, in: lab)
+        let steps = added + carriedSteps(of: seal, in: lab)
+        let before = session
         var start = lab.start
-        (start.seed, start.pace) = (seed, core.plan.pace)
+        start.seed = seed
+        start.pace = core.plan.pace
         if !lab.isStaged { start.options = core.plan.options }
         let shown = steps.filter(\.isShown).map { UsedHelp.solution($0.name).key(in: lab) }
         start.spent = Set(seal.spent + shown).sorted()
@@ -146,7 +150,8 @@ extension LabSession {
         }
         dropped.append(before)
         replay(start.entries, until: nil)
-        (state.attempt.goesOn, state.attempt.hasBrokenStamps) = (true, true)
+        state.attempt.goesOn = true
+        state.attempt.hasBrokenStamps = true
         let solved = silently { solve(lab, upTo: seal.openPlace(in: lab), carrying: steps) }
         let points = steps.map { Receipt($0, at: session.simulation.now) }.earned(in: lab)
         say(texts.rebuilt(keeping: points, history: Self.historyFile))
@@ -213,7 +218,8 @@ extension LabSession {
         _ files: [String: HomeRecord.File], of attempt: Attempts.Kept,
         sparing solved: Set<String> = []
     ) {
-        var (moved, placed): ([String], [String]) = ([], [])
+        var moved: [String] = []
+        var placed: [String] = []
         let hasSameFolder = state.mirror?.isOfSameFolder(as: attempt.mirror) == true
         for (name, file) in files.sorted(by: { $0.key < $1.key }) {
             // That folder has the newest version, or the learner has removed the file there.

@@ -8,7 +8,8 @@ package import Transcript
 extension LabSession {
     /// If the learner's commands are in the way, it is typed again at the step's start. If it still fails, the step ends anyway.
     func skip() {
-        let (active, index) = (progress.active, progress.active.stepIndex)
+        let active = progress.active
+        let index = active.stepIndex
         guard let lab = active.lab, let step = active.step else { return }
         let start = core.stepStart?.index ?? 0
         let hasChanged = core.follower.marks.contains {
@@ -41,7 +42,8 @@ extension LabSession {
 
     /// Types the rest of the open step's solution, and waits for what the step waits for. False after a Ctrl-C.
     func typeSolution() -> Bool {
-        let (active, index) = (progress.active, progress.active.stepIndex)
+        let active = progress.active
+        let index = active.stepIndex
         guard let lab = active.lab, let step = active.step else { return true }
         let rest = Solution(lab).rest(of: step, from: active.commandIndex) { terminal in
             session.existingTerminal(terminal)?.prompt ?? ""
@@ -83,7 +85,8 @@ extension LabSession {
 
     /// Types `check`. A checker does not wait for pods, so it gets three more tries, unless it was refused something.
     private func askForCheck(of step: Lab.Step, at index: Int) {
-        let (gaps, mark) = (session.simulation.gaps, session.simulation.gaps.mark)
+        let gaps = session.simulation.gaps
+        let mark = gaps.mark
         for pause in step.checker == nil ? [0] : [5, 10, 20, 60]
         where progress.active.stepIndex == index
             && step.refusalsOfChecker(among: gaps.entries(since: mark)).isEmpty

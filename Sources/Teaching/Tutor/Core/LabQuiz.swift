@@ -1,0 +1,77 @@
+import Labs
+import Session
+
+/// The open lab's `Quiz`, with the results of first answers kept in the `HelpLog`, so that `undo` changes none.
+final class LabQuiz {
+    /// Which questions are open, and what was answered.
+    private(set) var questions: Quiz
+    private let lab: Lab?
+    private let help: HelpLog
+    private let ledger: ReceiptLedger
+
+    /// Without a `lab`, it has no questions.
+    init(of lab: Lab?, help: HelpLog, ledger: ReceiptLedger) {
+        questions = Quiz(lab?.questions ?? [])
+        self.lab = lab
+        self.help = help
+        self.ledger = ledger
+    }
+
+    /// Asks the questions that stand before the step at `place`.
+    func ask(before place: Int, in view: any ClusterView) {
+        change { $0.ask(before: place, in: view) }
+    }
+
+    /// Judges an answer. Returns the reply, then `remarks`, and then the new score if it has grown.
+    func take(_ typed: String, remarks: [String], _ texts: Texts, in view: any ClusterView)
+        -> [TutorEvent]
+    {
+        guard let lab else { return [] }
+        let before = ledger.book.understood(in: lab)
+        let lines = change { $0.take(typed, texts, in: view) } + remarks
+        let now = ledger.book.understood(in: lab)
+        let score = now > before ? [texts.understood(now, of: lab.questions.count)] : []
+        return .of(TutorEvent.question, lines + score)
+    }
+
+    /// Ends the time for a prediction about the step at `place`, because the learner has begun that step.
+    func closePrediction(before place: Int) { change { $0.closePrediction(before: place) } }
+
+    /// Shows how the predictions about the finished step at `place` have turned out.
+    func reveal(after place: Int, _ texts: Texts, in view: any ClusterView) -> [TutorEvent] {
+        .of(TutorEvent.question, change { $0.reveal(after: place, texts, in: view) })
+    }
+
+    /// Takes the results that have been put into the `HelpLog` from outside, as after `undo`.
+    func takeOverResults() { change { _ in } }
+
+    /// Judges further answers by another wording of the same questions.
+    func reword(_ others: [LabQuestion]) { questions.reword(others) }
+
+    /// The wrong answers since the last call.
+    func takeMisses() -> [(place: Int, text: String)] { questions.takeMisses() }
+
+    /// Gives the quiz the logged results, changes it, and logs its results.
+    ///
+    /// `body` gets a copy, because it may run the cluster, whose tasks may read the quiz.
+    private func change<Result>(_ body: (inout Quiz) -> Result) -> Result {
+        var quiz = questions
+        guard let lab else { return body(&quiz) }
+        func answer(_ name: String, _ isRight: Bool) -> UsedHelp {
+            isRight ? .understood(name) : .question(name)
+        }
+        for name in lab.questions.map(\.name) {
+            for isRight in [false, true] where help.contains(answer(name, isRight), in: lab) {
+                quiz.note(isRight: isRight, for: name)
+            }
+        }
+        let result = body(&quiz)
+        questions = quiz
+        for name in lab.questions.map(\.name) {
+            guard let isRight = quiz.results[name] else { continue }
+            help.insert(answer(name, isRight), in: lab)
+            if isRight { ledger.book.noteUnderstood(name, of: lab.name) }
+        }
+        return result
+    }
+}

@@ -1,0 +1,35 @@
+import Evidence
+import Labs
+
+/// What a session has earned: a receipt for each finished step, and the book that goes into `progress.json`.
+final class ReceiptLedger {
+    var book = ProgressBook()
+    /// By the lab's name, because a session of release 1 could have several labs.
+    private var receipts: [String: [Receipt]] = [:]
+
+    /// **Order**: as the steps were finished.
+    func receipts(of lab: Lab) -> [Receipt] { receipts[lab.name] ?? [] }
+
+    /// Adds `receipt`. It replaces one for the same step if it is carried, or worth as much.
+    func enter(_ receipt: Receipt, of lab: Lab) {
+        var list = receipts(of: lab)
+        if lab.drill != nil, receipt.step != Receipt.part, !receipt.isShown {
+            list.removeAll { $0.step == Receipt.part }
+        }
+        if let place = list.firstIndex(where: { $0.step == receipt.step }) {
+            guard receipt.carriedFrom != nil || receipt.earned >= list[place].earned else { return }
+            list[place] = receipt
+        } else {
+            list.append(receipt)
+        }
+        receipts[lab.name] = list
+        book.note(receipt.isShown ? .shown : .done, receipt.step, of: lab.name)
+        book.noteEarned(list.earned(in: lab), of: lab.points, in: lab.name)
+    }
+
+    /// Forgets all receipts, and empties the book.
+    func clear() {
+        book = ProgressBook()
+        receipts = [:]
+    }
+}

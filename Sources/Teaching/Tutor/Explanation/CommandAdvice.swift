@@ -1,0 +1,104 @@
+import Encoding
+import Labs
+import Session
+import Simulation
+import Transcript
+
+/// The advice after a command: why it has failed, or why its output differs from the lab's.
+struct CommandAdvice {
+    private let ended: EndedCommand
+    /// Nil if no command was typed.
+    private let attempt: Attempt?
+    private let texts: Texts
+
+    /// `scorecard` is the open lab's, before it has taken the command. `files` gives the learner's files
+    /// by their names as typed.
+    init(
+        after ended: EndedCommand, in scorecard: Scorecard?, _ texts: Texts,
+        files: @escaping (String) -> String?
+    ) {
+        self.ended = ended
+        self.texts = texts
+        attempt = ended.command.map {
+            Attempt(
+                expected: scorecard?.nextCommand ?? $0, typed: $0, output: ended.result.output,
+                record: ended.result.record, labFiles: scorecard?.lab.textFiles ?? [:], file: files)
+        }
+    }
+
+    /// Outside a lab, only a mistake about the prompt itself is explained.
+    var withoutLab: [TutorEvent] {
+        Self.events(of: [attempt.flatMap { ErrorReader($0).aboutPrompt }].compactMap(\.self), texts)
+    }
+
+    /// Why the output has `difference`; where no reason can be told, the two lines that differ.
+    func explaining(_ difference: OutputPattern.Difference) -> [TutorEvent] {
+        guard var attempt else { return [] }
+        attempt.difference = difference
+        let reasons = Explainer.explain(attempt)
+        if !reasons.isEmpty { return Self.events(of: reasons, texts) }
+        return .of(TutorEvent.advice, texts.lines(of: difference))
+    }
+
+    /// Why the command has failed, if it has. A line that is no command may be meant as an answer to `quiz`.
+    func explainingErrors(in scorecard: Scorecard, quiz: Quiz) -> [TutorEvent] {
+        // After a set-up, it need not be the learner who has stopped the API server.
+        var reasons = (attempt.map { ErrorReader($0).reasons } ?? []).filter {
+            $0 != .unreachable
+                || scorecard.step?.setUp == nil && scorecard.step?.checker == nil
+                    && scorecard.lab.prelude == nil && !scorecard.lab.isOnRealCluster
+        }
+        let programs = ended.result.record.runs.compactMap(\.arguments.first)
+        let isNoCommand =
+            if case .unknownCommand = reasons.first { true } else {
+                ended.result.exitCode == 2 && programs.isEmpty
+            }
+        if isNoCommand, let line = ended.command?.input.first?.trimmed, quiz.mayBeAnswer(line) {
+            reasons.append(.bareAnswer(line))
+        }
+        return Self.events(of: reasons, texts)
+    }
+
+    /// Where the learner's manifests differ from the lab's, of those that the open step sends as they
+    /// are. A file that the lab lets the learner edit is meant to differ.
+    static func onManifests(in scorecard: Scorecard, _ texts: Texts, files: (String) -> String?)
+        -> [TutorEvent]
+    {
+        guard let step = scorecard.step else { return [] }
+        let lab = scorecard.lab
+        func uses(_ step: Lab.Step) -> [Attempt] {
+            Solution(lab).commands(of: step).map { Attempt(expected: $0, typed: $0, output: []) }
+        }
+        let sent = uses(step).flatMap(\.manifests)
+        let soFar = lab.steps[...scorecard.stepIndex].flatMap(uses)
+        let unedited = lab.textFiles.filter { name, _ in
+            sent.contains(name)
+                && soFar.allSatisfy { use in
+                    use.runWords.count { $0.hasSuffix(name) }
+                        == use.manifests.count { $0 == name }
+                }
+        }
+        return events(of: Explainer.explain(files: unedited, file: files), texts)
+    }
+
+    /// One line of advice for each of the first distinct `reasons`.
+    static func events(of reasons: [Reason], _ texts: Texts) -> [TutorEvent] {
+        .of(TutorEvent.advice, Explainer.firstDistinct(reasons).map(texts.sentence))
+    }
+}
+
+extension Texts {
+    func lines(of difference: OutputPattern.Difference) -> [String] {
+        [
+            "\(expected) \(difference.expected ?? nothing)",
+            "\(found) \(difference.found ?? nothing)",
+        ]
+    }
+}
+
+extension Lab {
+    /// The lab's files that can be read as text, by name.
+    var textFiles: [String: String] {
+        files.compactMapValues { String(validating: $0, as: UTF8.self) }
+    }
+}
