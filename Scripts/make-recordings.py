@@ -79,9 +79,9 @@ def columns(path):
 
 
 def main(source):
-    for folder in ("console", "discovery"):
-        shutil.rmtree(TARGET / folder, ignore_errors=True)
-        (TARGET / folder).mkdir(parents=True)
+    # The console recordings from 80 on have scripts of their own.
+    for path in [*TARGET.glob("console/[0-7]*.txt"), *TARGET.glob("discovery/*.json")]:
+        path.unlink()
     for path in sorted(source.glob("[0-9]*.txt")):
         if text := excerpt(path):
             (TARGET / "console" / path.name).write_text(text)
