@@ -9,13 +9,16 @@ enum Excess: Hashable, Sendable {
     case entries
     /// Its proof has more than `Defaults.proofBytes`.
     case bytes
+    /// Its replay has more than `Defaults.replayJobs`, so a judge may run out of time.
+    case work
 
     /// What `submit --name` may add to a proof. **Unit**: bytes.
     private static let nameBytes = 1000
     private static let start = Simulation(seed: 0).now
 
-    /// Nil if `recording` is within the limits. `plainBytes` is the size of its text without digests.
-    init?(of recording: SessionRecording, plainBytes: Int = 0) {
+    /// Nil if `recording` is within the limits. `plainBytes` is the size of its text without digests,
+    /// and `jobs` is the simulation's count.
+    init?(of recording: SessionRecording, plainBytes: Int = 0, jobs: Int = 0) {
         let bytes = RecordingText.proofBytes(of: recording, plainBytes: plainBytes) + Self.nameBytes
         if recording.entries.last?.instant ?? Self.start
             > Self.start.advanced(by: Session.Defaults.recordingSpan)
@@ -25,11 +28,16 @@ enum Excess: Hashable, Sendable {
             self = .entries
         } else if bytes > Session.Defaults.proofBytes {
             self = .bytes
+        } else if jobs > Session.Defaults.replayJobs {
+            self = .work
         } else {
             return nil
         }
     }
 
     /// Whether such a session can still be saved, and go on later.
-    var canBeRead: Bool { self == .bytes }
+    var canBeRead: Bool { self == .bytes || self == .work }
+
+    /// Whether such a session gives no proof. A slow one does, because a teacher can allow its judge more time.
+    var stopsProofs: Bool { self != .work }
 }

@@ -63,10 +63,18 @@ extension Texts {
             pick(
                 "a proof may have \(mebibytes) MiB, and holds each file of the workspace that a command has read",
                 "一份证明最多 \(mebibytes) MiB，且包含命令读取过的每个工作目录文件")
+        case .work:
+            pick("its cluster has worked for a long time", "其中的集群已经工作了很长时间")
         }
     }
     func outgrown(_ excess: Excess) -> String {
-        pick(
+        guard excess.stopsProofs else {
+            return pick(
+                "judging this attempt may now take too long, because \(limit(excess)). Type undo to take that back; "
+                    + "otherwise, ask your teacher to grade with --seconds 600",
+                "评判这次尝试可能会超时，因为\(limit(excess))。请输入 undo 撤销；否则请让老师评分时加上 --seconds 600")
+        }
+        return pick(
             "the proof has grown too large, so further steps cannot be handed in: \(limit(excess)). "
                 + "Type undo until the command that caused this is taken back",
             "证明过大，之后的步骤无法提交：\(limit(excess))。请输入 undo，直到撤销导致此问题的命令")

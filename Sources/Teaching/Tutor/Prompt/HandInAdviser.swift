@@ -88,7 +88,7 @@ final class HandInAdviser {
                     file.text.map { (HandIn(judging: $0, of: lab, seed: seed, with: judge), nil) }
                 }
         }
-        let canSubmit = !saver.hasLostProof(of: state) && state.excess == nil
+        let canSubmit = !saver.hasLostProof(of: state) && state.excess?.stopsProofs != true
         return lines + adviceOnAttempts(at: lab, seed: seed, canSubmit: canSubmit)
     }
 

@@ -33,6 +33,8 @@ final class WorkSaver {
     private struct Draft {
         let text: String
         let excess: Excess?
+
+        var givesProof: Bool { excess?.stopsProofs != true }
     }
 
     var memory = Memory()
@@ -68,7 +70,7 @@ final class WorkSaver {
             if let warning = try store?.merge(state.progress.book) { output.say(warning) }
         } catch { memory.storeProblem = error.description }
         memory.fileProblem = nil
-        do { if draft?.excess == nil { try saveFile(state) } } catch {
+        do { if draft?.givesProof != false { try saveFile(state) } } catch {
             memory.fileProblem = "\(memory.file?.path ?? "") cannot be written: \(error)"
         }
         problems += [memory.storeProblem, memory.fileProblem].compactMap(\.self)
@@ -91,11 +93,15 @@ final class WorkSaver {
         else { return nil }
         let saved = state.core.saved
         let text = saved.rendered
-        return Draft(text: text, excess: Excess(of: saved.recording, plainBytes: text.utf8.count))
+        let jobs = state.core.session.simulation.jobs
+        return Draft(
+            text: text, excess: Excess(of: saved.recording, plainBytes: text.utf8.count, jobs: jobs))
     }
 
-    /// Says so at the command that has made the session too large, and lets `undo` take that one back.
+    /// Says so at the command that has made the session too large or too slow, and lets `undo` take that one back.
     private func noteExcess(_ excess: Excess?, in state: SessionState) {
+        // A slow session can still become too large.
+        if state.excess == .work, excess != .work { state.attempt.excessEntry = nil }
         state.excess = state.progress.lab == nil ? nil : excess
         let marks = state.core.follower.marks
         guard let excess = state.excess else { return state.attempt.excessEntry = nil }
@@ -112,7 +118,7 @@ final class WorkSaver {
         else { return }
         let score = SessionState.Score(state.progress)
         let isFurther = score.isFurther(than: state.attempt.proved)
-        let proof = isFurther && draft.excess == nil ? state.core.proof.rendered : nil
+        let proof = isFurther && draft.givesProof ? state.core.proof.rendered : nil
         if let proof, let lab, state.attempt.unsavedSteps != score.steps {
             deliver(proof, of: lab, from: state.core)
         }
@@ -194,7 +200,7 @@ final class WorkSaver {
         summary.commands = marks.count
         summary.steps = progress.lab.map(progress.book.doneSteps) ?? 0
         // Work that cannot be handed in can go on, to be taken back.
-        summary.isFinished = progress.lab != nil && progress.step == nil && draft.excess == nil
+        summary.isFinished = progress.lab != nil && progress.step == nil && draft.givesProof
         summary.isLook =
             summary.steps == 0 && progress.points == 0 && !state.attempt.goesOn
             && marks.allSatisfy {
@@ -202,7 +208,7 @@ final class WorkSaver {
             }
         summary.hasLearnersSeed = state.attempt.hasLearnersSeed
         summary.hasBrokenStamps = state.attempt.hasBrokenStamps ? true : nil
-        summary.hasExcess = draft.excess == nil ? nil : true
+        summary.hasExcess = draft.givesProof ? nil : true
         return summary
     }
 
