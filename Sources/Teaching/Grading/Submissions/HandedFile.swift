@@ -46,6 +46,13 @@ package struct HandedFile: Sendable, Hashable {
         }
     }
 
+    /// One file for each proof if it has several; else the file itself.
+    var parts: [HandedFile] {
+        let proofs = PastedText.proofs(in: (try? text()) ?? "")
+        guard proofs.count > 1 else { return [self] }
+        return proofs.map { HandedFile(path: path, day: day, content: .unpacked(Array($0.utf8))) }
+    }
+
     /// The files in the folder or zip archive at `path`, and in the archives among them. Of hidden files there are
     /// only `classFiles`. **Order**: by path.
     package static func all(at path: String) throws(SubmissionReader.Refusal) -> [HandedFile] {

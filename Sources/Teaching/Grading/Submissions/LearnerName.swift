@@ -5,7 +5,8 @@ package enum LearnerName {
     /// The words that people, browsers and file managers put around a name. A number may follow, as in `lab3`.
     private static let fillers: Set = [
         "lab", "hw", "homework", "assignment", "exercise", "drill", "exam", "proof", "txt", "log",
-        "screen", "terminal", "final", "copy", "kopie", "copie", "copia", "实验", "作业", "副本",
+        "screen", "terminal", "final", "copy", "kopie", "copie", "copia", "of", "att", "attachment",
+        "untitled", "download", "实验", "作业", "副本",
     ]
 
     /// `name` without the name of its `lab`, and without the words and separators at its ends that name nobody.
@@ -60,11 +61,13 @@ package enum LearnerName {
 
     /// Whether one person may have written both: they are the same, or one is a part of the other, like `ann` of `Ann Lee`.
     package static func mayBeSame(_ one: String, _ other: String) -> Bool {
-        func parts(_ name: String) -> Set<String> {
-            Set(words(of: name).map { Roster.key(String($0)) })
-        }
-        return isSame(one, other) || parts(one).isSubset(of: parts(other))
-            || parts(other).isSubset(of: parts(one))
+        isSame(one, other) || isPart(one, of: other) || isPart(other, of: one)
+    }
+
+    /// Whether `part` has words, and all of them are words of `name`.
+    static func isPart(_ part: String, of name: String) -> Bool {
+        let keys = [part, name].map { Set(words(of: $0).map { Roster.key(String($0)) }) }
+        return !keys[0].isEmpty && keys[0].isSubset(of: keys[1])
     }
 
     /// `name` as a part of a file's name.

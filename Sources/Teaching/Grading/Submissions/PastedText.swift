@@ -1,7 +1,9 @@
 import Encoding
+import Labs
 import Session
+import Tutor
 
-/// Takes the text out of the HTML in which Moodle and Canvas hand over what a learner has pasted.
+/// Takes what a learner has pasted out of a mail, or out of the HTML in which Moodle and Canvas hand it over.
 ///
 /// Blanks stay as they were pasted, although a browser would show a run of them as one: a proof is
 /// compared byte by byte.
@@ -19,8 +21,33 @@ package struct PastedText {
         "lt": "<", "gt": ">", "amp": "&", "quot": "\"", "apos": "'", "nbsp": " ",
     ]
 
-    /// The text in `source` if that begins as HTML; else `source` itself.
+    /// The text in `source` if that begins as HTML; else `source` itself. Greetings around a proof are left out.
     package static func unwrapped(_ source: String) -> String {
+        let text = withoutHTML(source)
+        let proofs = proofs(in: text)
+        return proofs.isEmpty ? text : proofs.joined()
+    }
+
+    /// The different proofs that stand whole in `text`. A screen with stamps has none, even if it shows `save -`.
+    static func proofs(in text: String) -> [String] {
+        var rest = SavedText.lines(text).map { String($0) }[...]
+        var proofs: [String] = []
+        var isScreen = false
+        while let first = rest.firstIndex(where: RecordingText.isRecording),
+            let end = rest[first...].firstIndex(where: {
+                $0.hasPrefix("end ") || $0.trimmed == "end"
+            })
+        {
+            isScreen = isScreen || rest[..<first].contains { $0.hasPart(Stamp.mark) }
+            let name = rest[(end + 1)...].prefix(1).filter { $0.hasPrefix("learner ") }
+            let proof = (Array(rest[first...end]) + name).map { $0 + "\n" }.joined()
+            if !proofs.contains(proof) { proofs.append(proof) }
+            rest = rest[(end + 1)...]
+        }
+        return isScreen ? [] : proofs
+    }
+
+    private static func withoutHTML(_ source: String) -> String {
         let head = source.prefix(200).lowercased()
         guard
             head.prefixMatch(of: /\s*<(!doctype html|(html|head|body|meta|p|pre|div|span)[\s>])/)
@@ -37,18 +64,7 @@ package struct PastedText {
             reader.take(tag: String(decoding: tag.dropFirst(), as: UTF8.self))
             rest = rest.dropFirst(text.count + tag.count + 1)
         }
-        return withoutGreetings(reader.lines + [reader.line]).map { $0 + "\n" }.joined()
-    }
-
-    /// Only the lines of a proof, if there is one among them.
-    private static func withoutGreetings(_ lines: [String]) -> ArraySlice<String> {
-        guard let first = lines.firstIndex(where: RecordingText.isRecording),
-            let end = lines[first...].firstIndex(where: {
-                $0.hasPrefix("end ") || $0.trimmed == "end"
-            })
-        else { return lines.drop { $0.trimmed.isEmpty } }
-        return lines[first...end]
-            + lines[(end + 1)...].prefix(1).filter { $0.hasPrefix("learner ") }
+        return (reader.lines + [reader.line]).drop { $0.trimmed.isEmpty }.map { $0 + "\n" }.joined()
     }
 
     private mutating func take(tag: String) {

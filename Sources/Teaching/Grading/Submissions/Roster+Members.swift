@@ -92,6 +92,12 @@ extension Roster {
         return only([withDigits, spelled].first { !$0.isEmpty } ?? named)
     }
 
+    /// The one learner whose name has all words of `name`, as Bob Stone has `bob`.
+    func owner(partlyCalled name: String) -> Owner {
+        let fitting = members.filter { LearnerName.isPart(name, of: $0.spellings[0]) }
+        return fitting.count == 1 ? .learner(fitting[0]) : .unknown(fitting: fitting)
+    }
+
     /// Older releases of Moodle give each member of a group a copy, as `GROUP-MEMBER_NUMBER`.
     private static func isCopy(called name: String, for member: Member) -> Bool {
         guard let group = member.group.map({ inFileName($0) + "-" }), name.hasPrefix(group)

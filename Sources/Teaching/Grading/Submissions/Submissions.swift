@@ -14,7 +14,8 @@ package struct Submissions {
     /// A screen that shows work in several labs counts for those that the other files are of, or else for each.
     package init(_ files: [HandedFile], lab: Lab?, of labs: [Lab], faulty: Set<Int> = []) {
         let (guess, names) = (LabGuess(labs), labs.map(\.name))
-        let read = files.filter { !HandedFile.classFiles.contains($0.path) }.map { file in
+        let handed = files.filter { !HandedFile.classFiles.contains($0.path) }.flatMap(\.parts)
+        let read = handed.map { file in
             let (name, text) = (SubmissionName(path: file.path), (try? file.text()) ?? "")
             let label = HandInLabel(text, among: names)
             let named =
@@ -82,11 +83,12 @@ package struct Submissions {
     /// The learner for whom `grade` takes the proof `text` in a file of this name; nil if that learner has the seed of
     /// `enrolment`.
     package static func otherLearner(
-        of text: String, called name: String, at lab: Lab, than enrolment: Enrolment
+        of text: String, called name: String, at lab: Lab, than enrolment: Enrolment, _ texts: Texts
     ) -> String? {
-        Submissions([HandedFile(text, called: name)], lab: lab, of: [lab]).all.first {
-            !LearnerSeed(secret: enrolment.word).seeds(of: $0).contains(enrolment.seed)
-        }?.learner
+        let word = LearnerSeed(secret: enrolment.word)
+        var submissions = Submissions([HandedFile(text, called: name)], lab: lab, of: [lab])
+        submissions.assign(by: nil, word: word, texts)
+        return submissions.all.first { !word.seeds(of: $0).contains(enrolment.seed) }?.learner
     }
 
     /// Gives each file to its learner of `roster`. Without a roster, the seeds of the class `word` tell whose a
@@ -153,6 +155,9 @@ package struct Submissions {
         for other in submission.otherNames {
             guard case .unknown(let fitting) = owner, fitting.isEmpty else { break }
             owner = roster.owner(called: other, upload: nil)
+        }
+        if case .unknown(let fitting) = owner, fitting.isEmpty, upload == nil {
+            owner = roster.owner(partlyCalled: name)
         }
         switch owner {
         case .learner(let member), .learnerByNumber(let member):
