@@ -240,6 +240,12 @@ package struct ProofJudge {
         {
             goals[step.name] = progress.firstGap(texts, in: SessionConsole(core.session))
         }
+        for step in lab.steps
+        where isOpen && progress.usedHelp.contains(UsedHelp.solution(step.name).key(in: lab)) {
+            if !receipts.contains(where: { $0.step == step.name }) {
+                goals[step.name] = texts.solutionWasUsed
+            }
+        }
         var judgement = judgement(
             of: receipts.earning(receipts.earned(in: lab)), open: lab.steps(besides: receipts),
             missing: goals, of: lab, at: line)

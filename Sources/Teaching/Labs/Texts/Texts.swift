@@ -87,6 +87,9 @@ package struct Texts: Sendable {
             "no line begins with [root@server4-master ~]$; copy the whole session from the terminal",
             "没有以 [root@server4-master ~]$ 开头的行；请从终端复制整个会话")
     }
+    package var solutionWasUsed: String {
+        pick("the learner used solution or skip", "学员使用了 solution 或 skip")
+    }
     package func missing(_ step: String) -> String {
         pick("the step \(step) is missing", "缺少步骤 \(step)")
     }
