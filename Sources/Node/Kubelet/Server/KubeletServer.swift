@@ -40,7 +40,7 @@ struct KubeletServer: Sendable {
             return .metrics(KubeletMetrics(kubelet: kubelet).page(Self.rest(words)))
         case "metrics", "stats", "exec", "attach", "portForward", "run", "checkpoint":
             return .text(
-                "\(request.path) is not offered by Kubarium's kubelet; see docs/internals/kubelet.md\n",
+                "\(request.path) is not offered by Kubarium's kubelet\n",
                 status: 501)
         default: return .text("404 page not found\n", status: 404)
         }
