@@ -19,6 +19,8 @@ RENAMED = [
     "spring.01-prices-1.proof",
     "lab1_ann.proof",
     "homework 1.proof",
+    "Copy of homework.proof",
+    "ATT00001.proof",
     "作业/spring.01-prices.proof",
 ]
 
@@ -68,6 +70,34 @@ class HandInTests(InFolder):
         self.assertEqual([lab for _, lab, _ in self.results()], ["00-first-steps", "spring.01-prices"])
         self.write({"in/bob.txt": screen})
         self.assertEqual(self.results(), [(name, "spring.01-prices", "10") for name in ["ann", "bob"]])
+
+    def test_text_around_a_proof_does_no_harm_and_each_proof_of_a_file_counts(self):
+        proof = self.proof()
+        self.kubarium("run", 0, typed=["kubectl run hello --image=nginx", "sleep 5"])
+        self.kubarium("submit", 0, "first.proof")
+        first = (self.folder / "first.proof").read_text()
+        texts = ["Hello,\n\n" + proof, proof + "-- \nAnn\n", proof + proof, f"Lab 0:\n{first}\nLab 1:\n{proof}"]
+        self.write({f"in/ann/{number}/mail.txt": text for number, text in zip("abcd", texts, strict=True)})
+        [(_, lab, points), *others] = self.results()
+        self.assertEqual((lab, int(points) > 0), ("00-first-steps", True))
+        self.assertEqual(others, [("ann", "spring.01-prices", "10")] * len(texts))
+
+    def test_a_first_name_fits_the_only_learner_on_the_list_who_has_it(self):
+        self.kubarium("run", "spring/1", typed=[FIRST, SECOND])
+        self.kubarium("submit", "spring/1", "made.proof")
+        proof = (self.folder / "made.proof").read_text()
+        self.write({"list.csv": "name\nAnn Lee\nAnn Roy\nBob Stone\n", "in/01-ann.proof": proof, "in/01-bob.proof": proof})
+        self.assertEqual(
+            sorted(row["learner"] for row in self.rows("--roster", "list.csv") if row["points"] == "10"), ["Bob Stone", "ann"]
+        )
+
+    def test_without_a_class_word_submit_leaves_out_what_another_learner_has_handed_in(self):
+        self.proof(name="Eve Park")
+        again = self.kubarium("submit", "spring/1", "--name", "Eva Parks")
+        self.assertRegex(again, r"(?s)handed in before under the name Eve Park.*10/10")
+        self.kubarium("run", "spring/1", typed=[FIRST])
+        self.assertRegex(self.kubarium("submit", "spring/1", "--name", "Finn"), r"(?s)Eve Park handed in are left out.* 4/10")
+        self.assertIn("10/10", self.kubarium("submit", "spring/1", "--name", "eve"))
 
     def test_a_renamed_proof_goes_to_its_learner_with_or_without_a_class_word_or_a_list(self):
         self.write({"list.csv": "name\nann\nbob\n"})

@@ -136,8 +136,10 @@ final class SavedWorkCommandTests {
     @Test(
         "submit warns exactly if grade would take the file for another learner",
         arguments: [
-            ("ann", "Ann Lee", "03-downward-env.proof", false),
-            ("Ann Lee", "Ann Lee", "03-ann.proof", false),
+            ("ann", "Bob", "03-downward-env.proof", false),
+            ("ann", "Ann Lee", "03-downward-env.proof", true),
+            ("ann", "ann", "w0.proof", true),
+            ("Ann Lee", "Ann Lee", "03-ann.proof", true),
             ("ann", "Ann Lee", "03-ann.proof", true),
             ("Ann Lee", "Ann Lee", "03-lee ann.proof", true),
             ("Jose", "José", "03-downward-env.proof", true),

@@ -78,6 +78,18 @@ struct SubmitCommand: ParsableCommand {
 
     private func isOwn(_ seed: UInt64?) -> Bool { !classmates.contains { $0.seed == seed } }
 
+    /// The attempts that nobody else has handed in, and what to say about the others. If there are none, the learner
+    /// may only have corrected the name, and gets all. With a class word, the seeds tell learners apart.
+    private func ownAttempts(of all: Attempts, at lab: Lab) -> (Attempts, notes: [String]) {
+        guard let learner else { return (all, []) }
+        let (own, others) = all.leavingOut { !LearnerName.mayBeSame($0, learner) }
+        if others.isEmpty { return (all, []) }
+        let hasWork = !own.seeds(of: lab).isEmpty || !own.openSessions.isEmpty
+        return hasWork
+            ? (own, [language.texts.leftOut(attemptsOf: others)])
+            : (all, [language.texts.handedInBefore(by: others)])
+    }
+
     /// Writes a proof for each task that has earned points into one folder. Without `paper`, the exam is the last one.
     private func submitExam(_ paper: String?) throws {
         let (library, folder) = (try language.library(), file ?? "exam")
@@ -90,19 +102,29 @@ struct SubmitCommand: ParsableCommand {
                 tasks = try desk.provedTasks(of: last.task?.examName)
             }
         } catch { throw Failure(error.description, code: 1) }
+        let exam = tasks.first?.drill?.name.task?.examName ?? ""
+        let others = classmates.filter { other in
+            tasks.contains { $0.drill?.name.seed == other.seed }
+        }
         tasks.removeAll { !isOwn($0.drill?.name.seed) }
-        let earlier = desk.earlierPapers.filter { $0 != paper }
-        let others = earlier.isEmpty ? [] : [language.texts.earlierExams(earlier)]
+        if tasks.isEmpty, !others.isEmpty {
+            throw Failure(
+                language.texts.onlyOthersWorked(
+                    on: exam, others.map(\.learner), than: learner ?? ""),
+                code: 1)
+        }
+        let earlier = desk.earlierPapers.filter { $0 != paper ?? exam }
+        let more = earlier.isEmpty ? [] : [language.texts.earlierExams(earlier)]
         guard !tasks.isEmpty else {
             let none = paper.map(language.texts.noTaskSolved(in:)) ?? language.texts.noTaskSolved
-            throw Failure(([none] + others).joined(separator: "\n"), code: 1)
+            throw Failure(([none] + more).joined(separator: "\n"), code: 1)
         }
         try? FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         for task in tasks {
             try submit(task, of: library, as: task.name, to: "\(folder)/\(task.name).proof")
         }
         let removed = try removeTasks(besides: tasks, from: folder)
-        for line in removed + folderAdvice(folder, for: tasks[0]) + others { print(line) }
+        for line in removed + folderAdvice(folder, for: tasks[0]) + more { print(line) }
     }
 
     /// Moves the proofs of other exams from `folder` to the trash, so that it holds one paper. Returns what to say.
@@ -176,7 +198,7 @@ struct SubmitCommand: ParsableCommand {
             separator: "-")
         let output = OutputFile(path: file ?? usualName + ".proof", kind: .proof, texts: texts)
         let store = try state.requiredStore()
-        let attempts = store.attempts(at: found)
+        let (attempts, whose) = ownAttempts(of: store.attempts(at: found), at: found)
         let seeds = attempts.seeds(of: found)
         let judge = FileJudge.ofProofs(library, texts)
         /// How to continue an attempt that has finished at least so many steps.
@@ -201,7 +223,8 @@ struct SubmitCommand: ParsableCommand {
         guard var (best, loss) = attempts.best(of: found, seed: chosen, judge: judge) else {
             throw Failure("no attempt at lab \(lab) has seed \(chosen); leave out --seed", code: 1)
         }
-        var notes: [String] = []
+        if let learner, store.enrolments.isEmpty { attempts.claim(for: learner) }
+        var notes = whose
         let present = output.text
         if let other = present.flatMap({ better($0, than: best, among: attempts, judge) }) {
             (best, loss) = (other, nil)
@@ -215,7 +238,8 @@ struct SubmitCommand: ParsableCommand {
             {
                 notes.append(
                     texts.replacedOtherProof(
-                        output.path, of: other.withoutControlCharacters, seed: seed))
+                        output.path, of: other.withoutControlCharacters, seed: seed,
+                        mayHaveWord: !attempts.isLearners(best.seed) || other != found.name))
             }
         }
         if best.steps == 0, best.points == 0, !seeds.contains(chosen) {
@@ -231,11 +255,11 @@ struct SubmitCommand: ParsableCommand {
         if !output.isStream, !found.hasFixedSeed, let own = store.enrolment(with: best.seed),
             let other = Submissions.otherLearner(
                 of: output.text ?? "", called: URL(fileURLWithPath: output.path).lastPathComponent,
-                at: found, than: own)
+                at: found, than: own, texts)
         {
             notes.append(texts.takenForOther(other, own, lab: library.argument(for: found)))
         }
-        if case let others = seeds.filter({ $0 != best.seed }), !others.isEmpty {
+        if case let others = own.filter({ $0 != best.seed }), !others.isEmpty {
             let claims = others.map { ($0, attempts.claimedPoints(in: found, with: $0)) }
             notes.append(texts.otherSeeds(claims))
         }

@@ -10,6 +10,7 @@ import UserFiles
 /// ```
 /// 1.session                       attempt 1, after its last command
 /// 1.files                         the files that it has written in the home
+/// 1.learner                       the name under which `submit` has first seen it
 /// 1-1-steps-1-points-3.proof      its proof at the moment when step 1 was done
 /// 1-2-steps-2-points-6.proof
 /// 2.session                       `--continue`, `reset` or another window: a new attempt
@@ -77,6 +78,8 @@ package struct Attempts: Sendable {
     private let store: ProgressStore
     private let folder: PrivateFolder
     private let earlier: PrivateFolder
+    /// The attempts that this value treats as absent.
+    private var hidden: Set<Int> = []
     private var spare: PrivateFolder? { store.spare?.folder(name) }
 
     init(name: String, in store: ProgressStore) {
@@ -92,7 +95,7 @@ package struct Attempts: Sendable {
     package var numbers: [Int] {
         let own = folder.names.compactMap { $0.wholeMatch(of: /(\d{1,9})\.session/) }
         return (earlier.names.contains(name + ".session") ? [0] : [])
-            + own.compactMap { Int($0.1) }.sorted()
+            + own.compactMap { Int($0.1) }.filter { !hidden.contains($0) }.sorted()
     }
 
     /// Nil if the attempt's file cannot be read.
@@ -209,6 +212,28 @@ package struct Attempts: Sendable {
         }
     }
 
+    // MARK: - Several learners at one computer
+
+    /// Notes that the attempts without a learner are those of `learner`. Each keeps its first name.
+    package func claim(for learner: String) {
+        for number in numbers where number > 0 && self.learner(of: number) == nil {
+            // Without the note, the attempt only stays open to all.
+            try? folder.write(Array(learner.utf8), to: "\(number).learner")
+        }
+    }
+
+    /// These attempts without those of other learners, to read from; and the names of those learners.
+    package func leavingOut(learners isOther: (String) -> Bool) -> (own: Attempts, others: [String])
+    {
+        var own = self
+        own.hidden = Set(numbers.filter { learner(of: $0).map(isOther) == true })
+        return (own, Set(own.hidden.compactMap(learner)).sorted())
+    }
+
+    private func learner(of number: Int) -> String? {
+        (try? folder.read("\(number).learner")).map { String(decoding: $0, as: UTF8.self) }
+    }
+
     // MARK: - Proofs
 
     /// **Order**: oldest first.
@@ -216,7 +241,7 @@ package struct Attempts: Sendable {
         let names = folder.names.map { ($0, false) } + (spare?.names ?? []).map { ($0, true) }
         let own = names.compactMap { name, isSpare -> Proof? in
             guard let match = name.wholeMatch(of: /(\d+)-(\d+)-steps-(\d+)-points-(\d+)\.proof/),
-                let attempt = Int(match.1), let serial = Int(match.2)
+                let attempt = Int(match.1), let serial = Int(match.2), !hidden.contains(attempt)
             else { return nil }
             return Proof(
                 attempt: attempt, serial: serial, steps: Int(match.3), points: Int(match.4),

@@ -138,11 +138,28 @@ extension Texts {
             "\(folder) held proofs of another exam, which are now in the trash; to get them back: kubarium restore \(entries)",
             "\(folder) 中原有另一场考试的证明，现已放入回收站；如需恢复：kubarium restore \(entries)")
     }
-    package func replacedOtherProof(_ path: String, of lab: String, seed: UInt64) -> String {
+    package func leftOut(attemptsOf others: [String]) -> String {
         pick(
-            "\(path) held a proof of lab \(lab) with seed \(seed), which is now in the trash (kubarium restore). If you made that one with a class word, bring it back: your teacher may take no other",
-            "\(path) 中原有实验 \(lab)（种子 \(seed)）的证明，现已放入回收站（kubarium restore）。如果那份是使用班级口令完成的，请恢复它：老师可能只接受那一份"
-        )
+            "the attempts that \(others.joined(separator: ", ")) handed in are left out; --name says who you are",
+            "已排除 \(others.joined(separator: "、")) 提交过的尝试；请用 --name 说明你是谁"
+        ).withoutControlCharacters
+    }
+    package func handedInBefore(by others: [String]) -> String {
+        pick(
+            "this work was handed in before under the name \(others.joined(separator: ", ")); if that is somebody else, do the lab yourself",
+            "这份作业曾以 \(others.joined(separator: "、")) 的名字提交；如果那不是你，请自己完成实验"
+        ).withoutControlCharacters
+    }
+    package func replacedOtherProof(_ path: String, of lab: String, seed: UInt64, mayHaveWord: Bool)
+        -> String
+    {
+        let advice = pick(
+            ". If you made that one with a class word, bring it back: your teacher may take no other",
+            "。如果那份是使用班级口令完成的，请恢复它：老师可能只接受那一份")
+        return pick(
+            "\(path) held a proof of lab \(lab) with seed \(seed), which is now in the trash (kubarium restore)",
+            "\(path) 中原有实验 \(lab)（种子 \(seed)）的证明，现已放入回收站（kubarium restore）"
+        ) + (mayHaveWord ? advice : "")
     }
     var nothingIsKept: String {
         pick(

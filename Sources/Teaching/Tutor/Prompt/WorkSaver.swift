@@ -3,6 +3,7 @@ import Drills
 import Encoding
 import Labs
 import Session
+import Simulation
 import UserFiles
 
 /// Writes the learner's work when a command has ended, and knows what could not be written.
@@ -95,7 +96,8 @@ final class WorkSaver {
         let text = saved.rendered
         let jobs = state.core.session.simulation.jobs
         return Draft(
-            text: text, excess: Excess(of: saved.recording, plainBytes: text.utf8.count, jobs: jobs))
+            text: text, excess: Excess(of: saved.recording, plainBytes: text.utf8.count, jobs: jobs)
+        )
     }
 
     /// Says so at the command that has made the session too large or too slow, and lets `undo` take that one back.
