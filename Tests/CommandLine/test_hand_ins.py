@@ -3,6 +3,8 @@
 import csv
 import io
 import re
+import textwrap
+from email.message import EmailMessage
 
 from teacher import FIRST, SECOND, InFolder
 
@@ -21,6 +23,7 @@ RENAMED = [
     "homework 1.proof",
     "Copy of homework.proof",
     "ATT00001.proof",
+    "Homework Kubernetes.txt",
     "作业/spring.01-prices.proof",
 ]
 
@@ -82,13 +85,31 @@ class HandInTests(InFolder):
         self.assertEqual((lab, int(points) > 0), ("00-first-steps", True))
         self.assertEqual(others, [("ann", "spring.01-prices", "10")] * len(texts))
 
+    def test_a_proof_that_a_mail_has_changed_is_broken_and_the_note_names_the_cause(self):
+        lines = self.proof().splitlines()
+        mail = EmailMessage()
+        mail.add_attachment("\n".join(lines).encode(), maintype="application", subtype="octet-stream")
+        wrapped = "".join(textwrap.fill(line, 72) + "\n" for line in lines)
+        quoted = "".join(f"> {line}\n" for line in lines)
+        self.write({"in/ann.txt": wrapped, "in/bob.txt": quoted, "in/cy.eml": mail.as_string()})
+        self.assertEqual([(row["outcome"], "mail" in row["reason"]) for row in self.rows()], [("broken", True)] * 3)
+
+    def test_a_name_on_the_list_fits_among_further_words(self):
+        screen = self.kubarium("run", "spring/1", typed=OWN_WAY)
+        self.write({"list.csv": "name\nLi\nMary-Jane O'Neil\n", "in/Alice ONeil Mary Jane second try.txt": screen})
+        [row] = [row for row in self.rows("--roster", "list.csv") if row["points"] == "10"]
+        self.assertEqual(row["learner"], "Mary-Jane O'Neil")
+
     def test_a_first_name_fits_the_only_learner_on_the_list_who_has_it(self):
         self.kubarium("run", "spring/1", typed=[FIRST, SECOND])
         self.kubarium("submit", "spring/1", "made.proof")
         proof = (self.folder / "made.proof").read_text()
-        self.write({"list.csv": "name\nAnn Lee\nAnn Roy\nBob Stone\n", "in/01-ann.proof": proof, "in/01-bob.proof": proof})
+        self.write(
+            {"list.csv": "name\nAnn Lee\nAnn Roy\nBob Stone\n", "in/01-ann.proof": proof, "in/01-bob.proof": proof}
+        )
         self.assertEqual(
-            sorted(row["learner"] for row in self.rows("--roster", "list.csv") if row["points"] == "10"), ["Bob Stone", "ann"]
+            sorted(row["learner"] for row in self.rows("--roster", "list.csv") if row["points"] == "10"),
+            ["Bob Stone", "ann"],
         )
 
     def test_without_a_class_word_submit_leaves_out_what_another_learner_has_handed_in(self):
@@ -96,7 +117,9 @@ class HandInTests(InFolder):
         again = self.kubarium("submit", "spring/1", "--name", "Eva Parks")
         self.assertRegex(again, r"(?s)handed in before under the name Eve Park.*10/10")
         self.kubarium("run", "spring/1", typed=[FIRST])
-        self.assertRegex(self.kubarium("submit", "spring/1", "--name", "Finn"), r"(?s)Eve Park handed in are left out.* 4/10")
+        self.assertRegex(
+            self.kubarium("submit", "spring/1", "--name", "Finn"), r"(?s)Eve Park handed in are left out.* 4/10"
+        )
         self.assertIn("10/10", self.kubarium("submit", "spring/1", "--name", "eve"))
 
     def test_a_renamed_proof_goes_to_its_learner_with_or_without_a_class_word_or_a_list(self):
@@ -109,17 +132,18 @@ class HandInTests(InFolder):
             self.assertEqual(shown.count("-> line 2, ann: 10/10"), len(RENAMED))
 
     def test_the_seed_decides_whose_a_proof_with_a_strange_name_is_and_a_note_says_so(self):
-        self.write({"in/kubernetes.proof": self.proof(*ANN)})
+        self.write({"in/thursday.proof": self.proof(*ANN)})
         [row] = self.rows(*WORD)
         self.assertEqual((row["learner"], row["points"]), ("ann", "10"))
-        self.assertIn("the file's name says kubernetes", row["reason"])
+        self.assertIn("the file's name says thursday", row["reason"])
 
     def test_a_screen_with_a_class_word_counts_under_the_names_that_people_give_it(self):
         screen = self.kubarium("run", "spring/1", *ANN, typed=["kubectl get ns default -o yaml", *OWN_WAY])
         self.write({f"in/{name}": screen for name in ["ann-1.txt", "Ann Lee_11_assignsubmission_file/x.txt"]})
         self.write({"in/bob.txt": screen})
         self.assertEqual(
-            [(name, points) for name, _, points in self.results(*WORD)], [("Ann Lee", "10"), ("ann", "10"), ("bob", "6")]
+            [(name, points) for name, _, points in self.results(*WORD)],
+            [("Ann Lee", "10"), ("ann", "10"), ("bob", "6")],
         )
 
     def test_numbers_in_the_learners_names_stay(self):
@@ -169,7 +193,9 @@ class PaperTests(InFolder):
         return task[1], self.kubarium("submit", "exam", f"in/{who}", who=who)
 
     def test_one_learners_extra_exam_changes_nobodys_grade(self):
-        self.write({"sheet.csv": "Identifier,Full name,Grade,Maximum grade\nParticipant 1,ann,,100\nParticipant 2,bob,,100\n"})
+        self.write(
+            {"sheet.csv": "Identifier,Full name,Grade,Maximum grade\nParticipant 1,ann,,100\nParticipant 2,bob,,100\n"}
+        )
         paper, _ = self.sit("ann")
         self.sit("bob")
         first = self.files("in/bob")

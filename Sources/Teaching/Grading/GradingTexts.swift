@@ -23,6 +23,10 @@ extension Texts {
         case .binary: pick("this is not a text file", "不是文本文件")
         case .tooDeep: pick("this folder lies too deep; move its files up", "该文件夹层级太深；请把其中的文件移到上层")
         case .link: pick("the learner has handed in a link; ask for the file", "学员提交的是链接；请让其提交文件")
+        case .mail:
+            pick(
+                "this is a mail; save its attachment, or ask for the proof as an attached file",
+                "这是一封邮件；请保存其中的附件，或让学员以附件形式发送证明")
         case .archive(let failure): failure.description
         case .large(let bytes):
             pick(
@@ -147,6 +151,24 @@ extension Texts {
         pick(
             "not made with the lab's seed, \(seed); if the class has a word, give it with --seed-per-learner",
             "不是用实验的种子 \(seed) 完成的；如果班级有口令，请用 --seed-per-learner 提供")
+    }
+    var ofOtherName: String {
+        pick(
+            "made with another name or class word; name the file after what the learner typed behind --learner, or give the class list with --fill",
+            "完成时使用了其他名字或班级口令；请按学员在 --learner 后输入的名字命名文件，或用 --fill 提供班级名单")
+    }
+    var askForFile: String {
+        pick(
+            "; a mail or an editor may have changed its lines, so ask for the file that submit wrote",
+            "；邮件或编辑器可能改动了其中的行，请让学员提交 submit 生成的文件")
+    }
+    var screenEndsEarly: String {
+        pick(
+            "; a screen ends at its last finished step, so ask for a proof",
+            "；屏幕记录止于最后完成的步骤，请让学员提交证明")
+    }
+    func fitsInPart(_ name: String) -> String {
+        pick("the name of the file is \(name)", "文件名中的名字是 \(name)")
     }
     var fillForRoster: String {
         pick(", and the list with --fill in place of --roster", "，并用 --fill 代替 --roster 提供名单")

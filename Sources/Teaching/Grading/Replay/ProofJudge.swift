@@ -41,7 +41,7 @@ package struct ProofJudge {
         if let release = screen.results.compactMap({ $0?.release }).max(),
             release > workbench.release
         {
-            return later(release)
+            return unreadable(Finding(line: 1, message: texts.madeWithLater(release), next: nil))
         }
         var judgement = try judge(ReplayedWork(screen, of: lab, workbench), in: fresh) { earlier in
             StampedScreen(text, of: earlier).map { ReplayedWork($0, of: earlier, workbench) }
@@ -58,12 +58,13 @@ package struct ProofJudge {
         throws(ClusterError) -> Judgement
     {
         if let release = RecordingText.release(of: text), release > workbench.release {
-            return later(release)
+            return unreadable(Finding(line: 1, message: texts.madeWithLater(release), next: nil))
         }
         let text = RecordingText.withOwnLineEnds(text)
         let work: ReplayedWork
         do { work = try ReplayedWork(proof: text, of: lab, release: workbench.release) } catch {
-            return refused(Finding(line: error.line, message: error.message, next: nil))
+            return unreadable(
+                Finding(line: error.line, message: error.message + texts.askForFile, next: nil))
         }
         if let name = work.seal?.lab ?? (lab.course == nil ? nil : RecordingText.lab(of: text)),
             name != lab.name
@@ -186,7 +187,12 @@ package struct ProofJudge {
             version: isOtherLab ? seal.version.map { ($0, total) } : nil)
         guard seal.receipts.contains(where: { !seal.origin(of: $0).isKnown(to: lab) }),
             workbench.trust == .all || seal.points(in: lab) > verdict.points
-        else { return origin + texts.outputsNotCompared }
+        else {
+            guard case .screen = work.source, isOtherLab, verdict.points < lab.points else {
+                return origin + texts.outputsNotCompared
+            }
+            return origin + texts.outputsNotCompared + texts.screenEndsEarly
+        }
         return origin + texts.pick("; ", "；")
             + texts.hasUnknownVersion(counts: workbench.trust == .all)
     }
@@ -219,11 +225,13 @@ package struct ProofJudge {
             verdict: judge.lostAll(.failed, finding.oneLine(texts), line: finding.line))
     }
 
-    private func later(_ release: Int) -> Judgement {
-        let reason = texts.madeWithLater(release)
+    /// A text that cannot be judged puts no 0 into a gradebook.
+    private func unreadable(_ finding: Finding) -> Judgement {
+        let judge = SubmissionJudge(lab, texts: texts)
         return Judgement(
-            finding: Finding(line: 1, message: reason, next: nil),
-            verdict: SubmissionJudge(lab, texts: texts).broken(reason))
+            finding: finding,
+            verdict: judge.lostAll(
+                .broken, finding.oneLine(texts), line: finding.line > 1 ? finding.line : nil))
     }
 
     /// The steps that `core` has done in `lab`. `refused` has, by a step's name, why it earns nothing all the same.

@@ -79,10 +79,9 @@ struct ReplayedWork {
             replay.run(onEntry: follower(replay.core))
             let mismatch = ScreenComparison(screen.rows, above: screen.end)
                 .firstMismatch(in: replay.exchanges)
-            let hasOtherSeed = isCurrent && !lab.hasLearnersSeed && !screen.isMade(with: lab.seed)
-            let reason =
-                hasOtherSeed
-                ? texts.needsClassWord(lab.seed) : texts.replayDiffers + texts.proofIsExact(lab)
+            let hasOtherSeed = isCurrent && !screen.isMade(with: lab.seed)
+            let ofSeed = lab.hasLearnersSeed ? texts.ofOtherName : texts.needsClassWord(lab.seed)
+            let reason = hasOtherSeed ? ofSeed : texts.replayDiffers + texts.proofIsExact(lab)
             let departure = mismatch.map {
                 Departure(
                     finding: Finding(

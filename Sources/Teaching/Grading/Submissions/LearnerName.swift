@@ -6,7 +6,7 @@ package enum LearnerName {
     private static let fillers: Set = [
         "lab", "hw", "homework", "assignment", "exercise", "drill", "exam", "proof", "txt", "log",
         "screen", "terminal", "final", "copy", "kopie", "copie", "copia", "of", "att", "attachment",
-        "untitled", "download", "实验", "作业", "副本",
+        "mail", "kubarium", "kubernetes", "k8s", "untitled", "download", "实验", "作业", "副本",
     ]
 
     /// `name` without the name of its `lab`, and without the words and separators at its ends that name nobody.
@@ -78,7 +78,9 @@ package enum LearnerName {
     }
 
     private static func isFiller(_ word: Substring) -> Bool {
-        fillers.contains(word.lowercased().filter { !$0.isASCII || !$0.isNumber })
+        let word = word.lowercased()
+        return fillers.contains(word)
+            || fillers.contains(word.filter { !$0.isASCII || !$0.isNumber })
     }
 
     private static func isCounter(_ word: Substring) -> Bool { word.count <= 2 && Int(word) != nil }

@@ -92,9 +92,18 @@ extension Roster {
         return only([withDigits, spelled].first { !$0.isEmpty } ?? named)
     }
 
-    /// The one learner whose name has all words of `name`, as Bob Stone has `bob`.
+    /// The one learner whose name has all words of `name`, as Bob Stone has `bob`, or stands in it, as in
+    /// `Bob Stone second try`.
     func owner(partlyCalled name: String) -> Owner {
-        let fitting = members.filter { LearnerName.isPart(name, of: $0.spellings[0]) }
+        let words = LearnerName.words(of: name)
+        let runs = Set(
+            words.indices.flatMap { first in
+                (first..<words.count).map { Self.key(words[first...$0].joined()) }
+            })
+        let fitting = members.filter {
+            LearnerName.isPart(name, of: $0.spellings[0])
+                || Self.orders(of: $0.spellings[0]).map(Self.key).contains(where: runs.contains)
+        }
         return fitting.count == 1 ? .learner(fitting[0]) : .unknown(fitting: fitting)
     }
 

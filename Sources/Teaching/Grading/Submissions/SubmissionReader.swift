@@ -12,6 +12,8 @@ package struct SubmissionReader {
     /// Why a file cannot be judged.
     package enum Refusal: Error, Hashable, Sendable {
         case unreadable, notPlain, empty, binary, tooDeep, link
+        /// A mail with encoded parts, or a proof that a mail has quoted or cut.
+        case mail
         case archive(ZipArchive.Failure)
         case large(bytes: Int)
     }
@@ -39,7 +41,20 @@ package struct SubmissionReader {
         if bytes.isEmpty { throw .empty }
         let text = SavedText.text(bytes)
         if isBinary(text) { throw .binary }
-        return PastedText.unwrapped(text)
+        let pasted = PastedText.unwrapped(text)
+        if isEncodedMail(text) || hidesProof(pasted) { throw .mail }
+        return pasted
+    }
+
+    private static func isEncodedMail(_ text: String) -> Bool {
+        text.hasPart("MIME-Version: 1.0") && !RecordingText.isRecording(text)
+            && ["base64", "quoted-printable"].contains { text.hasPart("Transfer-Encoding: " + $0) }
+    }
+
+    /// Whether a text that is neither a proof nor a screen has the first line of a proof.
+    private static func hidesProof(_ text: String) -> Bool {
+        text.hasPart(RecordingText.magic) && !RecordingText.isRecording(text)
+            && !text.hasPart("]$ ")
     }
 
     /// Whether a text has characters that no console shows: bytes that mean something else may look

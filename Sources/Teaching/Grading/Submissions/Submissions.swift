@@ -158,6 +158,7 @@ package struct Submissions {
         }
         if case .unknown(let fitting) = owner, fitting.isEmpty, upload == nil {
             owner = roster.owner(partlyCalled: name)
+            submission.doubt = texts.fitsInPart(name)
         }
         switch owner {
         case .learner(let member), .learnerByNumber(let member):
