@@ -394,7 +394,7 @@ def zero_rule(owner, type_, field):
 
 def bodies():
     """Every JSON body in struct order: two spaces of indentation, or compact watch events."""
-    for path in sorted(glob.glob(f"{RECORDINGS}/console/*.txt") + glob.glob(f"{RECORDINGS}/discovery/*.json")):
+    for path in sorted(glob.glob(f"{RECORDINGS}/console/[0-7]*.txt") + glob.glob(f"{RECORDINGS}/discovery/*.json")):
         with open(path, errors="replace") as file:
             lines = file.read().split("\n")
         index = 0
