@@ -142,7 +142,9 @@ class PointsTests(InFolder):
 
     def test_a_command_that_makes_the_replay_too_slow_says_so_and_undo_takes_it_back(self):
         shown = self.kubarium("run", 39, typed=["clock advance 9h", "undo", "true"])
-        self.assertRegex(shown, r"(?s)## judging this attempt may now take too long.*taken back \(1\): clock advance 9h")
+        self.assertRegex(
+            shown, r"(?s)## judging this attempt may now take too long.*taken back \(1\): clock advance 9h"
+        )
         self.assertEqual(shown.count("too long"), 1)
 
     def test_a_proof_that_the_state_folder_cannot_take_is_kept_elsewhere_and_submit_finds_it(self):
