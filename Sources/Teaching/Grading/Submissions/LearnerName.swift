@@ -18,6 +18,7 @@ package enum LearnerName {
     /// student-2               student-2
     /// ```
     static func inFile(called name: String, ofLab lab: String?) -> String {
+        let (whole, count) = (name, words(of: name).count)
         var name = name
         if let lab {
             // `spring.01-prices` may be written as `01-prices`, or as `prices`.
@@ -43,6 +44,7 @@ package enum LearnerName {
             kept.removeLast()
         }
         guard let first = kept.first, let last = kept.last else { return "" }
+        if kept.count == count { return whole }
         return String(name[first.startIndex..<last.endIndex])
     }
 

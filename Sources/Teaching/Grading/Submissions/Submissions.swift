@@ -7,12 +7,16 @@ package import Tutor
 /// Tells of each file whose it is, and of which lab.
 package struct Submissions {
     package private(set) var all: [Submission]
+    /// Whether a class has collected the files. It has then named each folder after its learner.
+    private let isOfClass: Bool
 
     /// `lab` is what all are of, if the teacher says so. `faulty` are the numbers of labs that cannot be used:
     /// a file with one of them is of no other lab.
     ///
     /// A screen that shows work in several labs counts for those that the other files are of, or else for each.
     package init(_ files: [HandedFile], lab: Lab?, of labs: [Lab], faulty: Set<Int> = []) {
+        let isOfClass = files.contains { $0.path == HandedFile.seedWord }
+        self.isOfClass = isOfClass
         let (guess, names) = (LabGuess(labs), labs.map(\.name))
         let handed = files.filter { !HandedFile.classFiles.contains($0.path) }.flatMap(\.parts)
         let read = handed.map { file in
@@ -36,7 +40,7 @@ package struct Submissions {
                 } else {
                     label.labs
                 }
-            return own.map { Self.submission(of: file, name, label, lab: $0) }
+            return own.map { Self.submission(of: file, name, label, lab: $0, isOfClass: isOfClass) }
         }
         let assigned = Set(read.filter { $0.count == 1 }.compactMap { $0[0].lab })
         all = read.flatMap { ofOneFile in
@@ -46,10 +50,12 @@ package struct Submissions {
     }
 
     private static func submission(
-        of file: HandedFile, _ name: SubmissionName, _ label: HandInLabel, lab: String?
+        of file: HandedFile, _ name: SubmissionName, _ label: HandInLabel, lab: String?,
+        isOfClass: Bool
     ) -> Submission {
+        let isLearnersChoice = name.upload == nil && !isOfClass
         let written =
-            name.upload == nil ? LearnerName.inFile(called: name.learner, ofLab: lab) : name.learner
+            isLearnersChoice ? LearnerName.inFile(called: name.learner, ofLab: lab) : name.learner
         var submission = Submission(
             learner: written.isEmpty ? name.learner : written, path: file.path, lab: lab)
         submission.file = file
@@ -60,7 +66,7 @@ package struct Submissions {
             submission.spellings = [signature]
         } else if written.isEmpty || name.learner == name.upload?.number?.digits
             || [written, LearnerName.withoutCounter(written)].contains(where: {
-                name.upload == nil && LearnerName.isSame(signature, $0)
+                isLearnersChoice && LearnerName.isSame(signature, $0)
             })
         {
             // The file's name says nothing else. Canvas, for example, leaves a Chinese name out.
@@ -99,7 +105,9 @@ package struct Submissions {
             withdrawNamesakes(of: roster, texts)
         } else {
             let learners = Set(all.map(\.learner))
-            for index in all.indices { rename(&all[index], among: learners, word, texts) }
+            for index in all.indices where !isOfClass {
+                rename(&all[index], among: learners, word, texts)
+            }
             let shared = Dictionary(grouping: all, by: \.learner).filter {
                 Self.numbers(of: $1).count > 1
             }
@@ -152,7 +160,7 @@ package struct Submissions {
     private func assign(_ submission: inout Submission, by roster: Roster, _ texts: Texts) {
         let (name, upload) = (submission.learner, submission.upload)
         var owner = roster.owner(called: name, upload: upload)
-        for other in submission.otherNames {
+        for other in submission.otherNames where !isOfClass {
             guard case .unknown(let fitting) = owner, fitting.isEmpty else { break }
             owner = roster.owner(called: other, upload: nil)
         }
