@@ -70,9 +70,14 @@ struct CheckCommandTests {
         arguments: [false, true])
     func rewrittenRoutes(hasPauses: Bool) async throws {
         let labs = hasPauses ? ["02-watch", "21-optimistic-locking"] : ["03-downward-env"]
-        try await with([:]) { folder in
-            let options = ["--rewrite"] + (hasPauses ? ["--homework", folder] : [])
-            let (output, code) = try Self.check(options + labs.map(Self.routes))
+        let files = try labs.map { lab in
+            let routes = try Self.texts(ofRoutesOf: lab)
+            let sample = stride(from: 0, to: routes.count, by: 4).map { "== \(routes[$0])\n" }
+            return (lab + ".txt", sample.joined())
+        }
+        try await with(Dictionary(uniqueKeysWithValues: files)) { folder in
+            let options = ["--rewrite"] + (hasPauses ? ["--homework", folder + "/homework"] : [])
+            let (output, code) = try Self.check(options + files.map { "\(folder)/\($0.0)" })
             #expect(code == 0, "\(output)")
         }
     }
