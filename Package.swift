@@ -20,7 +20,8 @@ func optimization(of name: String, in tier: String) -> [SwiftSetting] {
     let hot = ["Simulation", "Encoding", "API", "Machine"]
     // These take much of the remaining time for their size, so optimizing them costs less than it saves in the tests.
     let warm = [
-        "APIServer", "Client", "Drills", "Etcd", "JQ", "Patterns", "Phrases", "PodNetwork", "Raft",
+        "APIServer", "Client", "Drills", "Etcd", "JQ", "Kubelet", "Labs", "Patterns", "Phrases",
+        "PKI", "PodNetwork", "Raft", "Userland",
     ]
     if isQuick {
         // The flag overrides that build's `-Onone`. It compiles faster than `-O`, and runs as fast.
