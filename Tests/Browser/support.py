@@ -17,6 +17,26 @@ PROMPT = "[root@server4-master ~]$"
 PATIENCE = int(os.environ.get("PATIENCE", 120))
 
 
+def parents() -> dict[int, int]:
+    """The parent of each process that has not ended."""
+    found = {}
+    for path in Path("/proc").glob("[0-9]*"):
+        try:
+            state, parent = (path / "stat").read_text(errors="replace").rpartition(")")[2].split()[:2]
+        except (OSError, ValueError):
+            continue
+        if state != "Z":
+            found[int(path.name)] = int(parent)
+    return found
+
+
+def descendants(pid: int) -> set[int]:
+    table, found = parents(), {pid}
+    while more := {child for child, parent in table.items() if parent in found} - found:
+        found |= more
+    return found - {pid}
+
+
 class Class:
     def __init__(self, *options: str, home: Path = ROOT, language: str = "en"):
         self.folder = tempfile.TemporaryDirectory()
@@ -45,8 +65,13 @@ class Class:
         return self
 
     def __exit__(self, *_):
+        # A seat saves its work when the class has ended, and must not meet a folder that is being removed.
+        seats = descendants(self.process.pid)
         self.process.terminate()
         self.process.communicate()
+        deadline = time.monotonic() + PATIENCE
+        while seats & parents().keys() and time.monotonic() < deadline:
+            time.sleep(0.02)
         self.folder.cleanup()
 
     def join(self, name: str) -> "Client":
