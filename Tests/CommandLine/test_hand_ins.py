@@ -100,6 +100,10 @@ class HandInTests(InFolder):
         [row] = [row for row in self.rows("--roster", "list.csv") if row["points"] == "10"]
         self.assertEqual(row["learner"], "Mary-Jane O'Neil")
 
+    def test_a_screen_that_shows_a_proof_before_its_first_stamp_keeps_its_points(self):
+        self.write({"in/ann.txt": self.kubarium("run", "spring/1", typed=["save -", FIRST, SECOND])})
+        self.assertEqual(self.results(), [("ann", "spring.01-prices", "10")])
+
     def test_a_first_name_fits_the_only_learner_on_the_list_who_has_it(self):
         self.kubarium("run", "spring/1", typed=[FIRST, SECOND])
         self.kubarium("submit", "spring/1", "made.proof")

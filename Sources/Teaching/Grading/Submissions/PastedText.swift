@@ -30,21 +30,20 @@ package struct PastedText {
 
     /// The different proofs that stand whole in `text`. A screen with stamps has none, even if it shows `save -`.
     static func proofs(in text: String) -> [String] {
+        if text.hasPart(Stamp.mark) { return [] }
         var rest = SavedText.lines(text).map { String($0) }[...]
         var proofs: [String] = []
-        var isScreen = false
         while let first = rest.firstIndex(where: RecordingText.isRecording),
             let end = rest[first...].firstIndex(where: {
                 $0.hasPrefix("end ") || $0.trimmed == "end"
             })
         {
-            isScreen = isScreen || rest[..<first].contains { $0.hasPart(Stamp.mark) }
             let name = rest[(end + 1)...].prefix(1).filter { $0.hasPrefix("learner ") }
             let proof = (Array(rest[first...end]) + name).map { $0 + "\n" }.joined()
             if !proofs.contains(proof) { proofs.append(proof) }
             rest = rest[(end + 1)...]
         }
-        return isScreen ? [] : proofs
+        return proofs
     }
 
     private static func withoutHTML(_ source: String) -> String {
