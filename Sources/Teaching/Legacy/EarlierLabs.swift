@@ -71,7 +71,7 @@ package struct EarlierLabs {
             guard case .step(var step) = block,
                 let old = earlier.first(where: { $0.name == step.name })
             else { return block }
-            (step.waits, step.checks, step.facts) = (old.waits, old.checks, old.facts)
+            step.goals = old.goals
             return .step(step)
         }
         return (result, changed)

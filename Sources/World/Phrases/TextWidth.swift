@@ -55,15 +55,18 @@ package enum TextWidth {
         for line in text.split(separator: "\n", omittingEmptySubsequences: false) {
             let stays = isNoProse(line)
             if isOpen, !stays {
-                // Chinese has no blanks between words.
-                let isWide = lines.last?.last.map { columns($0) == 2 } ?? false
-                lines[lines.count - 1] += (isWide ? "" : " ") + line
+                lines[lines.count - 1] = joined(lines[lines.count - 1], String(line))
             } else {
                 lines.append(String(line))
             }
             isOpen = !stays
         }
         return lines
+    }
+
+    /// Two lines of a paragraph as one. Chinese has no blanks between words.
+    package static func joined(_ first: String, _ second: String) -> String {
+        first + (first.last.map { columns($0) == 2 } ?? true ? "" : " ") + second
     }
 
     /// `line` in parts of at most `width` columns, broken at blanks and between Chinese characters.

@@ -43,7 +43,8 @@ struct BuildingTaskTests {
             #expect(labs[0].steps[0].checks == other.steps[0].checks, "\(task.entry.name)")
             let step = other.steps[0]
             let texts =
-                step.hints.map(\.text) + step.names.values + step.missing.values + [other.title]
+                step.hints.map(\.text) + step.goals.compactMap(\.name)
+                + step.goals.compactMap(\.advice) + [other.title]
             #expect(texts.allSatisfy { !$0.allSatisfy(\.isASCII) }, "\(task.entry.name)")
             #expect(
                 Set(labs.map { $0.steps[0].setUp }).count > 1,

@@ -37,7 +37,7 @@ struct DrillTests {
             )
             #expect(own.steps[0].checks == other.steps[0].checks && own.steps[0].hints.count >= 3)
             let texts =
-                other.steps[0].hints.map(\.text) + other.steps[0].missing.values
+                other.steps[0].hints.map(\.text) + other.steps[0].goals.compactMap(\.advice)
                 + other.prose(before: 1).split(separator: "\n").filter { !$0.hasPrefix("- `") }.map(
                     String.init)
             #expect(texts.allSatisfy { !$0.allSatisfy(\.isASCII) }, "\(fault.name)")

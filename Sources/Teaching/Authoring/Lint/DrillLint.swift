@@ -125,7 +125,7 @@ package struct DrillLint {
                 let planted = drill.plantedProtections.compactMap(StateCondition.init(parsing:))
                     .map(\.description)
                 var sound = step
-                sound.checks.removeAll { planted.contains($0.description) }
+                sound.goals.removeAll { planted.contains($0.rule.text) }
                 let play = RepairPlay(
                     drill: drill, trial: trial, soundness: Trial(sound, texts), stage: stage)
                 let isAlone = drill.faults.contains {

@@ -15,17 +15,17 @@ struct GoalLint {
             var messages: [String] = step.task.isEmpty ? [texts.noTask(step.name)] : []
             let told =
                 lab.prose(before: index) + "\n"
-                + ([step.task] + step.goalOrder.compactMap { step.names[$0] }).joined(
+                + ([step.task] + step.goals.compactMap(\.name)).joined(
                     separator: "\n")
             messages += lab.facts(of: step).filter { gives($0, away: told) }
                 .map { texts.givenAway($0.text) }
             messages +=
                 step.hasNamedGoals
-                ? step.goalOrder.filter { step.names[$0] == nil }.map(texts.unnamed)
-                : step.facts.filter { $0.isEffect && step.missing[$0.text] == nil }
-                    .map { texts.unexplained($0.text) }
+                ? step.goals.filter { $0.name == nil }.map(\.rule.text).map(texts.unnamed)
+                : step.goals.filter { $0.fact?.isEffect == true && $0.advice == nil }
+                    .map { texts.unexplained($0.rule.text) }
             return messages.map { LintFinding(.goals, lab.file, step.line, $0) }
-                + step.guesses.map {
+                + step.goals.filter(\.isGuessed).map(\.rule.text).map {
                     LintFinding(.remark, lab.file, step.line, texts.guessed($0, in: step.name))
                 }
         } + literals

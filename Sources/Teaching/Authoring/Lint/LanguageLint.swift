@@ -12,7 +12,7 @@ struct LanguageLint {
     }
 
     var findings: [LintFinding] {
-        var messages: [(line: Int, text: String)] = []
+        var messages: [(line: Int, text: String)] = chinese.translationGaps.map { (1, $0) }
         func compare(_ key: String, _ own: String, _ other: String) {
             if own != other { messages.append((1, texts.otherHead(key, own, other))) }
         }
@@ -52,10 +52,10 @@ struct LanguageLint {
         (own.name, own.kind, own.place, own.options.count) == (
             other.name, other.kind, other.place, other.options.count
         )
-            && own.hidesMap == other.hidesMap
-            && (own.answers, own.mistakes.map(\.values), own.proofs) == (
-                other.answers, other.mistakes.map(\.values), other.proofs
-            )
+            && own.hidesMap == other.hidesMap && own.proofs == other.proofs
+            // A translation may list further words for an answer.
+            && own.answers.starts(with: other.answers)
+            && own.mistakes.elementsEqual(other.mistakes) { $0.values.starts(with: $1.values) }
     }
 
     /// Named as the lines of a step are.
@@ -66,7 +66,11 @@ struct LanguageLint {
             parts.append(english.format == 1 ? "check" : "goal")
         }
         if own.task.isEmpty != other.task.isEmpty { parts.append("do") }
-        if Set(own.missing.keys) != Set(other.missing.keys) { parts.append("missing") }
+        if own.goals.count(where: { $0.advice != nil })
+            != other.goals.count(where: { $0.advice != nil })
+        {
+            parts.append("missing")
+        }
         if own.obstacles.map(\.condition) != other.obstacles.map(\.condition) {
             parts.append("blocked")
         }

@@ -30,7 +30,7 @@ struct TaskPlay {
     private func idleFindings() -> [String] {
         let unmet = trial.unmetStates(in: stage.console)
         let early = step.states.filter { $0.isGuard == (unmet[$0] != nil) }.map { state in
-            let name = step.names[state.description] ?? state.description
+            let name = step.goal(with: .state(state)).label
             return unmet[state].map {
                 "at first, a guard is broken: \(name): \($0.text(in: .english))"
             }

@@ -37,7 +37,8 @@ package struct VerdictSearch {
             let index = labSession.progress.stepIndex
             findings += messages(ofStep: index, in: lab, labSession).map {
                 LintFinding(
-                    step.hasNamedGoals && step.guesses.isEmpty ? .verdicts : .remark, file,
+                    step.hasNamedGoals && !step.goals.contains(where: \.isGuessed)
+                        ? .verdicts : .remark, file,
                     step.line, $0)
             }
             guard passes(Solution(lab).commands(of: step), step, labSession) else { break }

@@ -64,7 +64,7 @@ package struct Moment: Codable, Sendable {
             (lab.format, lab.pictures, lab.transcript) = (
                 source.format, source.pictures, source.transcript
             )
-            lab.blocks = [.prose(source.prose(before: index)), .step(step)]
+            lab.blocks = [.prose(source.lead(of: index)), .step(step)]
             lab.setVersion(texts: [text, stepName, source.version.description])
         }
         return lab

@@ -14,6 +14,13 @@ package struct Checklist {
         package var remedy: String?
     }
 
+    /// How far a goal or guard is.
+    enum Standing {
+        case met
+        /// A goal that cannot be looked at yet has no gap.
+        case open(Gap?)
+    }
+
     /// One goal or guard.
     package struct Item {
         package let name: String
@@ -36,23 +43,20 @@ package struct Checklist {
 
     /// The list when the step opens: no goal is reached, and no guard is broken.
     package init(_ step: Lab.Step?) {
-        guard let step else { return }
-        let guards = Set(step.guards.map(\.text) + step.checks.filter(\.isGuard).map(\.description))
-        items = step.goalOrder.map { goal in
-            Item(
-                name: step.names[goal] ?? goal, isGuard: guards.contains(goal),
-                isMet: guards.contains(goal))
+        items = (step?.goals ?? []).filter(\.isListed).map {
+            Item(name: $0.label, isGuard: $0.isGuard, isMet: $0.isGuard)
         }
     }
 
-    /// Both name goals by their texts. An `unmet` goal that cannot be looked at yet has no gap.
-    init(_ step: Lab.Step, unmet: Set<String>, gaps: [String: Gap]) {
-        items = zip(step.goalOrder, Checklist(step).items).map { goal, item in
-            Item(
-                name: item.name, isGuard: item.isGuard, isMet: !unmet.contains(goal),
-                gap: gaps[goal],
-                advice: [step.advice(on: goal, found: gaps[goal]?.found ?? ""), gaps[goal]?.remedy]
-                    .compactMap(\.self))
+    /// `standing` tells how far each goal is.
+    init(_ step: Lab.Step, standing: (Goal) -> Standing) {
+        items = step.goals.filter(\.isListed).map { goal in
+            guard case .open(let gap) = standing(goal) else {
+                return Item(name: goal.label, isGuard: goal.isGuard, isMet: true)
+            }
+            return Item(
+                name: goal.label, isGuard: goal.isGuard, isMet: false, gap: gap,
+                advice: [goal.advice(found: gap?.found ?? ""), gap?.remedy].compactMap(\.self))
         }
     }
 
@@ -72,13 +76,6 @@ package struct Checklist {
             let details = withDetails || item.isGuard ? item.details(texts) : []
             return ["\(box) \(item.name)"] + details.map { "  " + $0 }
         }
-    }
-}
-
-extension Lab.Step {
-    /// The `missing:` line of a goal, with `found` in the place of `{found}`.
-    func advice(on goal: String, found: String) -> String? {
-        missing[goal]?.replacing("{found}", with: found)
     }
 }
 

@@ -148,42 +148,24 @@ struct FactSheet {
     }
 
     /// Why `fact`, which is open, has not been reached. `held` are the step's states that hold.
-    func gap(of fact: Fact, held: [StateCondition], in view: any ClusterView, _ texts: Texts)
-        -> Checklist.Gap
+    func shortfall(of fact: Fact, held: [StateCondition], in view: any ClusterView) -> Shortfall {
+        var shortfall = Shortfall(fact: fact, cause: cause(of: fact, held: held, in: view))
+        shortfall.nearEffect = fact.effect.flatMap { nearMisses[$0] }
+        shortfall.nearSource = fact.sources.first.flatMap { nearMisses[$0] }
+        return shortfall
+    }
+
+    private func cause(of fact: Fact, held: [StateCondition], in view: any ClusterView)
+        -> Shortfall.Cause
     {
-        func words(_ pattern: EffectPattern, among count: Int) -> String {
-            texts.effect(pattern, missing: nearMisses[pattern]?.wanted, isExample: count > 1)
-        }
-        func difference(_ pattern: EffectPattern?) -> String? {
-            pattern.flatMap { nearMisses[$0] }.map(texts.nearMiss)
-        }
-        let source = fact.sources.first.map { words($0, among: fact.sources.count) }
-        let effect = fact.effect.map { words($0, among: fact.signs.count) }
         if let field = fact.references.first(where: { view.value(of: $0) == nil }) {
-            return .init(expected: effect ?? texts.shownOutput, found: texts.noValue(field))
+            return .noValue(field)
         }
-        if !isDue(fact, holds: held.contains) {
-            return .init(expected: texts.goalsAboveFirst, found: texts.goalAboveIsOpen)
-        }
-        let expected = effect ?? source.map(texts.shownOutput(of:)) ?? texts.shownOutput
-        if let lapse = lapses[fact] {
-            return .init(expected: expected, found: texts.lapsed(by: lapse))
-        }
-        // The source of an effect is of interest only once the effect has come from another one.
-        if doers[fact] != nil, let source {
-            return .init(
-                expected: texts.effect(expected, causedBy: source),
-                found: difference(fact.sources.first) ?? texts.otherCause)
-        }
-        if effect != nil || source != nil && asked[fact] == nil {
-            return .init(
-                expected: expected,
-                found: difference(fact.effect ?? fact.sources.first)
-                    ?? texts.noSuchEffect(isOrdered: fact.isOrdered))
-        }
-        return .init(
-            expected: expected, found: texts.notInOutput,
-            remedy: isAnswerable(fact) ? texts.mayAnswer : nil)
+        if !isDue(fact, holds: held.contains) { return .notDue }
+        if let lapse = lapses[fact] { return .lapsed(lapse) }
+        if doers[fact] != nil, !fact.sources.isEmpty { return .otherSource }
+        if fact.isEffect || !fact.sources.isEmpty && asked[fact] == nil { return .notDone }
+        return .notShown(isAnswerable: isAnswerable(fact))
     }
 
     /// Whether `answer` with the right value would reach `fact` now.
@@ -201,11 +183,13 @@ struct FactSheet {
 
     private func isDue(_ fact: Fact, holds: (StateCondition) -> Bool) -> Bool {
         guard fact.isOrdered, let step else { return true }
-        let above = step.goalOrder.prefix { $0 != fact.text }
-        return !open.contains { above.contains($0.text) }
-            && step.states.allSatisfy {
-                $0.isGuard || !above.contains($0.description) || holds($0)
+        return step.goals.prefix { $0.fact != fact }.allSatisfy { goal in
+            switch goal.rule {
+            case .fact(let above): !open.contains(above)
+            case .state(let state): state.isGuard || holds(state)
+            case .watch: true
             }
+        }
     }
 
     /// The place of the effect that reaches `fact`, or the first place `within` if the output does; nil if nothing does.

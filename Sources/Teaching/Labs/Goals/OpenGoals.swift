@@ -23,13 +23,14 @@ package struct OpenGoals {
         (count, reached, sentences, hasUnmetState) = (1, 0, reasons, false)
     }
 
-    /// `facts` are those that have not been seen yet. `gaps` gives the open facts and broken guards of a step with names.
+    /// `facts` are those that have not been seen yet. In a step with names, `gap` says why such a fact is
+    /// open, or why a guard that is no state is broken.
     package init(
         _ step: Lab.Step, facts: [Fact], allFacts: Int = 0,
-        gaps: (_ held: [StateCondition]) -> [String: Checklist.Gap] = { _ in [:] },
+        gap: (Goal, _ held: [StateCondition]) -> Checklist.Gap? = { _, _ in nil },
         in view: any ClusterView, _ texts: Texts
     ) {
-        var sentences = facts.map { step.missing[$0.text] ?? texts.notSeen($0) }
+        var sentences = facts.map { step.goal(with: .fact($0)).advice ?? texts.notSeen($0) }
         let states = step.states
         var unmet: [(state: StateCondition, reason: Phrase)] = []
         var held: [StateCondition] = []
@@ -52,20 +53,26 @@ package struct OpenGoals {
             }
         }
         for (state, reason) in unmet where !untold.contains(state) {
-            sentences.append(step.missing[state.description] ?? texts.notSo(reason))
+            sentences.append(step.goal(with: .state(state)).advice ?? texts.notSo(reason))
         }
         (self.sentences, hasUnmetState) = (sentences, !unmet.isEmpty)
         let seen = max(0, allFacts - facts.count)
         count = seen + facts.count + states.count { !$0.isGuard }
         reached = seen + held.count { !$0.isGuard }
         guard step.hasNamedGoals else { return }
-        var gaps = gaps(held)
-        for (state, reason) in unmet where !untold.contains(state) {
-            gaps[state.description] = Checklist.Gap(state, of: step, reason: reason, texts)
+        checklist = Checklist(step) { goal in
+            switch goal.rule {
+            case .state(let state):
+                if held.contains(state) { return .met }
+                guard !untold.contains(state),
+                    let reason = unmet.first(where: { $0.state == state })?.reason
+                else { return .open(nil) }
+                return .open(Checklist.Gap(state, of: step, reason: reason, texts).filled(in: view))
+            case .fact(let fact):
+                return facts.contains(fact) ? .open(gap(goal, held)?.filled(in: view)) : .met
+            case .watch: return gap(goal, held).map { .open($0.filled(in: view)) } ?? .met
+            }
         }
-        let open = facts.map(\.text) + states.filter { !held.contains($0) }.map(\.description)
-        checklist = Checklist(
-            step, unmet: Set(open).union(gaps.keys), gaps: gaps.mapValues { $0.filled(in: view) })
         self.sentences = checklist.items.compactMap { item in
             item.gap.map { texts.unmet(item.name, $0) }
         }

@@ -253,17 +253,14 @@ package struct Scorecard {
                         ?? (lab.course?.kind == .scenario ? [] : [texts.typeCheck]))
             }
             let all = commands == nil ? lab.facts(of: step).count : 0
-            func gaps(held: [StateCondition]) -> [String: Checklist.Gap] {
-                var gaps: [String: Checklist.Gap] = [:]
-                for fact in openFacts {
-                    gaps[fact.text] = sheet.gap(of: fact, held: held, in: view, texts)
+            func gap(of goal: Goal, held: [StateCondition]) -> Checklist.Gap? {
+                switch goal.rule {
+                case .fact(let fact): sheet.shortfall(of: fact, held: held, in: view).gap(texts)
+                case .watch(let watched): watch.breach(of: watched, in: view, texts)
+                case .state: nil
                 }
-                for kept in step.guards {
-                    gaps[kept.text] = watch.breach(of: kept, in: view, texts)
-                }
-                return gaps
             }
-            return OpenGoals(step, facts: openFacts, allFacts: all, gaps: gaps, in: view, texts)
+            return OpenGoals(step, facts: openFacts, allFacts: all, gap: gap, in: view, texts)
         }
     }
 

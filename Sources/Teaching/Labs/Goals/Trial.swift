@@ -93,9 +93,9 @@ package struct Trial {
     }
 
     private func sentence(for state: StateCondition, _ reason: Phrase) -> String {
-        let missing = step.advice(
-            on: state.description, found: state.comparison(reason, in: texts.language).found)
-        guard let name = step.names[state.description] else {
+        let goal = step.goal(with: .state(state))
+        let missing = goal.advice(found: state.comparison(reason, in: texts.language).found)
+        guard let name = goal.name else {
             return missing ?? texts.notSo(reason)
         }
         return [texts.unmet(name, .init(state, of: step, reason: reason, texts)), missing]
@@ -148,15 +148,11 @@ package struct Trial {
             if !later.isEmpty { notes = [texts.lostInTrial] }
             unmet.merge(later) { $1 }
         }
-        let gaps = unmet.map { state, reason in
-            (
-                state.description,
-                Checklist.Gap(state, of: step, reason: reason, texts).filled(in: view)
-            )
+        let checklist = Checklist(step) { goal in
+            guard let state = goal.state, let reason = unmet[state] else { return .met }
+            return .open(Checklist.Gap(state, of: step, reason: reason, texts).filled(in: view))
         }
-        let checklist = Checklist(
-            step, unmet: Set(gaps.map(\.0)), gaps: Dictionary(uniqueKeysWithValues: gaps))
-        let unnamed = step.states.filter { step.names[$0.description] == nil }
+        let unnamed = step.goals.filter { $0.name == nil }.compactMap(\.state)
             .compactMap { state in unmet[state].map { sentence(for: state, $0) } }
         return Marks(
             reached: isSpoilt ? 0 : goals.count - unmet.count, count: goals.count,

@@ -1,4 +1,4 @@
-package import Session
+import Session
 import Transcript
 
 /// A lab as it is done on real Kubernetes.
@@ -8,13 +8,6 @@ extension Lab {
         case nodes, etcd
         case clusterWrites = "cluster-writes"
         case masterNetwork = "master-network"
-    }
-
-    /// What is asked on a real cluster in place of a goal.
-    package enum Fallback: Sendable, Hashable {
-        case nothing
-        case fact(Fact)
-        case state(StateCondition)
     }
 
     /// The sections `STEP/real` of the transcript hold what only a real cluster shows.
@@ -28,7 +21,9 @@ extension Lab {
         var points = pointsOfSteps[...]
         func fitted(_ block: Block, points: () -> Int?) -> Block {
             guard case .step(var step) = block else { return block }
-            (step.points, step.scene, step.facts) = (points(), nil, facts(of: step))
+            step.points = points()
+            step.scene = nil
+            if step.facts.isEmpty { step.goals += facts(of: step).map { Goal(.fact($0)) } }
             return step.need.map { .prose(texts.leftOut(step.task, for: $0)) }
                 ?? .step(step.withFallbacks)
         }
@@ -49,7 +44,7 @@ extension Lab {
         guard isForRealClusters else {
             guard
                 let step = withOptionalSteps.steps.first(where: {
-                    $0.need != nil || !$0.fallbacks.isEmpty
+                    $0.need != nil || $0.goals.contains { $0.fallback != nil }
                 })
             else { return }
             throw LabError(
@@ -60,11 +55,7 @@ extension Lab {
             throw LabError("\(file):1: a lab with `real: yes` cannot shape its cluster")
         }
         for step in withOptionalSteps.steps.map(\.withFallbacks) where step.need == nil {
-            let goal =
-                step.facts.first(where: \.needsSimulation)?.text
-                ?? step.states.first(where: \.isRestriction)?.description
-                ?? step.guards.first(where: \.needsSimulation)?.text
-            guard let goal else { continue }
+            guard let goal = step.goals.first(where: \.needsSimulation)?.rule.text else { continue }
             throw LabError(
                 "\(file):\(step.line): a real cluster cannot tell `\(goal)`; add `real: GOAL` or "
                     + "`real: none` below it, or `needs:` to the step")
@@ -75,45 +66,36 @@ extension Lab {
 extension Lab.Step {
     fileprivate var withFallbacks: Lab.Step {
         var step = self
-        step.facts.removeAll { fallbacks[$0.text] != nil }
-        step.checks.removeAll { fallbacks[$0.description] != nil }
-        step.waits.removeAll { fallbacks[$0.condition.description] != nil }
-        step.guards.removeAll { fallbacks[$0.text] != nil }
-        for index in step.facts.indices {
-            step.facts[index].sources.removeAll(where: \.needsSimulation)
-            if step.facts[index].sources.isEmpty { step.facts[index].lineMarks = [] }
-        }
-        for goal in facts.map(\.text) + checks.map(\.description) + guards.map(\.text) {
-            switch fallbacks[goal] {
-            case .fact(let fact)?:
-                step.facts.append(fact)
-                step.rename(goal, to: fact.text)
-            case .state(let state)?:
-                step.checks.append(state)
-                step.rename(goal, to: state.description)
-            case .nothing?: step.goalOrder.removeAll { $0 == goal }
-            case nil: break
-            }
-        }
+        step.goals = goals.compactMap(\.onRealCluster)
         return step
     }
-
-    private mutating func rename(_ goal: String, to other: String) {
-        (missing[other], names[other]) = (missing[goal], names[goal])
-        goalOrder = goalOrder.map { $0 == goal ? other : $0 }
-    }
 }
 
-extension Fact {
-    fileprivate var needsSimulation: Bool {
-        signs.allSatisfy {
-            if case .did(let pattern) = $0 { pattern.needsSimulation } else { false }
+extension Goal {
+    /// The goal with its fallback, or without the sources that a real cluster cannot tell; nil if it is dropped there.
+    fileprivate var onRealCluster: Goal? {
+        var goal = self
+        switch (fallback, rule) {
+        case (.nothing?, _): return nil
+        case (.rule(let other)?, _): goal.rule = other
+        case (nil, .fact(var fact)):
+            fact.sources.removeAll(where: \.needsSimulation)
+            if fact.sources.isEmpty { fact.lineMarks = [] }
+            goal.rule = .fact(fact)
+        case (nil, _): break
         }
+        return goal
     }
-}
 
-extension Guard {
     fileprivate var needsSimulation: Bool {
-        if case .never(let pattern) = self { pattern.needsSimulation } else { false }
+        switch rule {
+        case .state(let state): state.isRestriction
+        case .fact(let fact):
+            fact.signs.allSatisfy {
+                if case .did(let pattern) = $0 { pattern.needsSimulation } else { false }
+            }
+        case .watch(.never(let pattern)): pattern.needsSimulation
+        case .watch(.unchanged): false
+        }
     }
 }

@@ -36,6 +36,16 @@ package struct Lab: Sendable {
     package var prelude: SessionRecording?
     /// The name of the lab from which a moment has its step.
     package var source: String?
+    /// How long a learner needs for it, if the lab says so.
+    package var minutes: Int?
+    /// The numbers of the labs that teach what it takes for granted.
+    package var prerequisites: [Int] = []
+    /// What a lesson says above its first step, as Markdown.
+    package var introduction = ""
+    /// What a lesson says at its end, as Markdown.
+    package var summary = ""
+    /// Where a lesson's translation lacks a text, so that the English one stands there.
+    package var translationGaps: [String] = []
     /// The prose and the steps in the order of the file.
     package var blocks: [Block]
     /// **Order**: as they are asked.
@@ -87,8 +97,14 @@ package struct Lab: Sendable {
     package struct Step: Sendable, Hashable {
         /// Also the name of its section in the transcript.
         package var name: String
-        /// The line that says what to do; empty in a lab of format 1.
+        /// Its heading; empty if the lab has its steps in fences.
+        package var title = ""
+        /// What the lesson says between the step's question and its task, as Markdown.
+        package var instructions = ""
+        /// What to do, as Markdown; empty in a lab of format 1.
         package var task = ""
+        /// What the lesson says once the step is done, as Markdown.
+        package var explanation = ""
         /// What plain `draw` shows from this step on.
         package var scene: SceneName?
         /// A hidden script that runs when the step opens.
@@ -103,8 +119,6 @@ package struct Lab: Sendable {
         package var isLive = false
         /// What it needs that a real cluster does not give; it is left out there.
         package var need: Need?
-        /// What stands on a real cluster in the place of a goal, by the goal as it is written.
-        package var fallbacks: [String: Fallback] = [:]
         /// What a scenario runs when the step opens.
         package var pages: [PageScripts] = []
         package var checker: Checker?
@@ -114,24 +128,12 @@ package struct Lab: Sendable {
         package var solutionText = ""
         /// What a learner can see of a cause; each clue is any one of its texts.
         package var clues: [[String]] = []
-        package var waits: [Wait] = []
-        /// What must be so once the step is done.
-        package var checks: [StateCondition] = []
-        /// What the learner must have seen, where the step names it (`Lab.facts(of:)`).
-        package var facts: [Fact] = []
-        /// What `check` says while a goal is not reached, by the goal as it is written.
-        package var missing: [String: String] = [:]
-        package var guards: [Guard] = []
-        /// From format 4 on, the texts of all goals and guards. **Order**: as the lab has them.
-        package var goalOrder: [String] = []
-        /// What the checklist calls a goal, by the goal as it is written.
-        package var names: [String: String] = [:]
+        /// Its goals and guards. **Order**: as the lab has them.
+        package var goals: [Goal] = []
         /// What `check` says while the cluster is in a state in which the step cannot be done.
         package var obstacles: [Hint] = []
         /// The beginnings of the names of the variants of its solution that lint need not report.
         package var harmless: [String] = []
-        /// The goals that `record` had to guess, and that the author has not confirmed yet.
-        package var guesses: [String] = []
         /// What the step is worth; nil for an even share of what the others leave (`pointsOfSteps`).
         package var points: Int?
         /// From a nudge to nearly everything.
@@ -141,15 +143,6 @@ package struct Lab: Sendable {
         /// The line of its head in the lab file, counted from 1.
         package var line: Int
 
-        /// What must be so once the step is done, each state once: some are waited for and checked.
-        package var states: [StateCondition] {
-            var seen: Set<StateCondition> = []
-            return (waits.map(\.condition) + checks).filter { seen.insert($0).inserted }
-        }
-
-        /// Whether it is judged by the rules of format 4.
-        package var hasNamedGoals: Bool { !goalOrder.isEmpty }
-
         /// The names and values that its task has in backticks, each once.
         package var namesInTask: [String] {
             var seen: Set<String> = []
@@ -158,8 +151,6 @@ package struct Lab: Sendable {
                 .filter { PromptWord(rawValue: $0) == nil }
                 .filter { $0.wholeMatch(of: /[a-z][a-z0-9=-]*/) != nil && seen.insert($0).inserted }
         }
-
-        package var hasStatesToReach: Bool { states.contains { !$0.isGuard } }
 
         /// Whether only `check` judges it.
         package var isJudgedOnRequest: Bool { !trial.isEmpty || checker != nil }
@@ -261,6 +252,8 @@ package struct Lab: Sendable {
         var part = self
         (part.blocks, part.optionalBlocks, part.questions) = (optionalBlocks, [], [])
         (part.points, part.isOptional) = (0, true)
+        part.introduction = ""
+        part.summary = ""
         return part.steps.isEmpty ? nil : part
     }
 
@@ -286,8 +279,15 @@ package struct Lab: Sendable {
         }
     }
 
-    /// The prose that stands before a step; after the last one, what follows it.
+    /// All that the lab says between the task of the step at `index` and the one before; after the last step, all the rest.
     package func prose(before index: Int) -> String {
+        let above = index == 0 ? introduction : step(at: index - 1)?.explanation ?? ""
+        let below = step(at: index)?.instructions ?? summary
+        return [above, lead(of: index), below].filter { !$0.isEmpty }.joined(separator: "\n\n")
+    }
+
+    /// The prose that opens the step at `index`; after the last one, the prose that follows it.
+    package func lead(of index: Int) -> String {
         var seen = 0
         var text: [String] = []
         for block in blocks {

@@ -73,7 +73,9 @@ extension LabLibrary {
         lab.blocks = lab.blocks.map { block in
             guard case .step(var step) = block else { return block }
             // A goal without a name is in no checklist. `check` speaks of it only while it is not met.
-            step.goalOrder.removeAll { step.names[$0] == nil }
+            for index in step.goals.indices {
+                step.goals[index].isListed = step.goals[index].name != nil
+            }
             if case .build(let task) = drill.work {
                 (step.givesPartialCredit, step.phrasebook) = (true, task.phrasebook)
             }

@@ -203,9 +203,9 @@ package struct LabLibrary: Sendable {
             name + Self.recordedEnding, String(name.reversed().drop { $0 != "/" }.reversed())
         )
         var lab = try LabParser.parse(
-            try folder.text(text), file: folder.path(of: text),
+            LabSource(try folder.text(text), path: folder.path(of: text), language: language),
             name: String(name.dropFirst(head.count)),
-            transcript: try transcript(file, in: folder), isLoose: true,
+            transcript: try transcript(file, in: folder), files: [:], isLoose: true,
             profiles: { profile($0, beside: head, in: folder) })
         lab.transcriptFile = folder.path(of: file)
         return lab
@@ -225,33 +225,63 @@ package struct LabLibrary: Sendable {
     /// The lab in `labs/NAME` of `folder`. One that has only exercises needs no transcript.
     func lab(named name: String, in folder: LabFolder) throws(LabError) -> Lab {
         let (head, transcriptFile) = ("labs/\(name)/", "transcripts/\(name).txt")
-        let (english, chinese) = (head + "lab.md", head + "lab.zh.md")
-        let file = language == .chinese && folder.has(chinese) ? chinese : english
-        let (markdown, other) = (
-            try folder.text(file), try? folder.text(file == english ? chinese : english)
-        )
+        func file(_ name: String) throws(LabError) -> LabSource.File? {
+            guard folder.has(head + name) else { return nil }
+            return .init(text: try folder.text(head + name), path: folder.path(of: head + name))
+        }
+        let translation = language == .chinese ? try file("lab.zh.md") : try? file("lab.zh.md")
+        let shown = language == .chinese ? translation : nil
+        var source = LabSource(
+            // A translation with steps in fences is a whole lab, which needs no lab.md.
+            shown.map { LessonFile.isLesson($0.text) } == false
+                ? (try? folder.text(head + "lab.md")) ?? "" : try folder.text(head + "lab.md"),
+            path: folder.path(of: head + "lab.md"), language: language)
+        if LessonFile.isLesson(source.text) { source.goals = try file("goals.md") }
         var pictures = Pictures()
-        pictures.read(namedIn: markdown, beside: head, in: folder)
+        pictures.read(namedIn: shown?.text ?? source.text, beside: head, in: folder)
         var all = pictures
-        all.read(namedIn: other ?? "", beside: head, in: folder)
+        all.read(
+            namedIn: shown == nil ? translation?.text ?? "" : source.text, beside: head, in: folder)
         var files: [String: [UInt8]] = [:]
         for name in folder.files(below: head)
-        where Self.isForLearner(name) && !all.files.contains(head + name) {
+        where Self.isForLearner(name) && !all.files.contains(head + name)
+            && (name != "goals.md" || source.goals == nil)
+        {
             files[name] = try folder.bytes(head + name)
         }
         let hasTranscript = folder.has(transcriptFile) || folder.path == root
         let transcript = hasTranscript ? try transcript(transcriptFile, in: folder) : Transcript()
-        func parse(_ text: String) throws(LabError) -> Lab {
+        var lab = try Self.lab(of: source, translatedBy: shown) { source throws(LabError) in
             try LabParser.parse(
-                text, file: folder.path(of: file), name: name, transcript: transcript, files: files,
+                source, name: name, transcript: transcript, files: files, isLoose: false,
                 profiles: { profile($0, beside: head, in: folder) })
         }
-        var lab = try parse(markdown)
         lab.transcriptFile = folder.path(of: transcriptFile)
         lab.pictures = pictures
-        if file == chinese, let other, let original = try? parse(other) {
-            lab.version = original.version
+        return lab
+    }
+
+    /// The lab with the texts of `translation`. It has the version of the original.
+    private static func lab(
+        of source: LabSource, translatedBy translation: LabSource.File?,
+        parse: (LabSource) throws(LabError) -> Lab
+    ) throws(LabError) -> Lab {
+        guard let translation else { return try parse(source) }
+        guard LessonFile.isLesson(translation.text) else {
+            var lab = try parse(
+                LabSource(translation.text, path: translation.path, language: .chinese))
+            if let original = try? parse(source) { lab.version = original.version }
+            return lab
         }
+        guard LessonFile.isLesson(source.text) else {
+            throw LabError(
+                "\(translation.path):1: lab.md has its steps in fences, so its translation needs them, too"
+            )
+        }
+        var source = source
+        source.translation = translation
+        var lab = try parse(source)
+        lab.file = translation.path
         return lab
     }
 

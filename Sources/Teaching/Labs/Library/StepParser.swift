@@ -1,4 +1,4 @@
-import Phrases
+package import Phrases
 import Scenes
 import Encoding
 import Session
@@ -25,28 +25,40 @@ import Transcript
 /// ```
 /// `check:` is `goal:` with a state. A line that begins with two blanks goes on with the command above it.
 package struct StepParser {
-    package private(set) var step: Lab.Step
+    package internal(set) var step: Lab.Step
     /// The lines so far, as far as a replay depends on them: without what is only shown to the learner.
     private(set) var judgedLines: [String] = []
-    private let file: String
+    /// The file from which the next line comes.
+    var file: String
     /// The command above, which an indented line goes on with.
     private var open: Command?
 
     private enum Command { case solution, trial }
-    /// What `missing:` speaks of.
-    private var lastGoal: String?
+    /// The place of the goal that `name:`, `missing:` and the like speak of.
+    private var current: Int?
+    /// The text of the line above, if `zh:` can translate it.
+    private var translatable: Wording?
+
+    private enum Wording { case name, advice, obstacle }
 
     private let format: Int
     private let functions: String
+    private let language: Language
 
     /// The commands of its states can call the shell functions that `functions` defines.
-    package init(name: String, line: Int, file: String, format: Int, functions: String = "") {
+    package init(
+        name: String, line: Int, file: String, format: Int, functions: String = "",
+        language: Language = .english
+    ) {
         step = Lab.Step(name: name, line: line)
-        (self.file, self.format, self.functions) = (file, format, functions)
+        self.file = file
+        self.format = format
+        self.functions = functions
+        self.language = language
     }
 
     private static let lines =
-        "do:, points:, scene:, wait until, goal:, then:, or:, from:, line:, until:, keep:, never:, name:, missing:, blocked when, blocked unless, harmless:, check:, hint:, hint when, hint unless, solution:, trial:, live:, clue:, needs:, real:"
+        "do:, points:, scene:, wait until, goal:, then:, or:, from:, line:, until:, keep:, never:, name:, missing:, zh:, blocked when, blocked unless, harmless:, check:, hint:, hint when, hint unless, solution:, trial:, live:, clue:, needs:, real:"
 
     package mutating func take(_ line: String, _ number: Int) throws(LabError) {
         if let open, line.hasPrefix("  ") {
@@ -62,8 +74,26 @@ package struct StepParser {
         open = nil
         let text = line.trimmed
         if text.isEmpty { return }
+        let above = translatable.take()
+        if let chinese = text.after("zh:") {
+            return try translate(above, as: chinese.trimmed, number)
+        }
         try takeLine(text, number)
         if let judged = judgedPart(of: text) { judgedLines.append(judged) }
+    }
+
+    private mutating func translate(_ wording: Wording?, as text: String, _ number: Int)
+        throws(LabError)
+    {
+        guard let wording, !text.isEmpty else {
+            throw error(number, "zh: translates the name:, missing: or blocked line above it")
+        }
+        guard language == .chinese else { return }
+        switch (wording, current) {
+        case (.name, let current?): step.goals[current].name = text
+        case (.advice, let current?): step.goals[current].advice = text
+        default: step.obstacles[step.obstacles.count - 1].text = text
+        }
     }
 
     /// What a replay depends on in the line that has just been taken; nil if on nothing.
@@ -88,23 +118,22 @@ package struct StepParser {
     private mutating func takeLine(_ text: String, _ number: Int) throws(LabError) {
         if let rest = text.after("wait until ") {
             let wait = try wait(rest, number)
-            step.waits.append(wait)
-            if format > 3 { try note(wait.condition.description, number, mayRepeat: true) }
+            try add(.state(wait.condition), number, waitLimit: wait.limit)
         } else if try takeNamedGoalLine(text, number) {
             return
         } else if let rest = text.after("check:") {
-            try add(condition(rest, "checked", number), number)
+            try add(.state(condition(rest, "checked", number)), number)
         } else if let rest = text.after("goal:") {
-            try takeGoal(rest.trimmed, number)
+            try add(rule(rest.trimmed, number), number)
         } else if let rest = text.after("or:") {
-            guard lastGoal == step.facts.last?.text, lastGoal != nil,
-                let sign = try sign(rest.trimmed, number)
+            guard currentFact != nil, let sign = try sign(rest.trimmed, number)
             else { throw error(number, "or: joins two goals that begin with find, seen or did") }
             try require(format: 3, for: "or:", number)
-            step.facts[step.facts.count - 1].signs.append(sign)
+            currentFact?.signs.append(sign)
         } else if let rest = text.after("missing:") {
-            guard let lastGoal else { throw error(number, "missing: must follow a goal") }
-            step.missing[lastGoal] = rest.trimmed
+            guard let current else { throw error(number, "missing: must follow a goal") }
+            step.goals[current].advice = rest.trimmed
+            translatable = .advice
         } else if let rest = text.after("do:") {
             guard step.task.isEmpty else { throw error(number, "do is there twice") }
             step.task = rest.trimmed
@@ -162,105 +191,107 @@ package struct StepParser {
         guard !rest.isEmpty else { throw error(number, "\(word) has no text") }
         switch word {
         case "then:":
-            guard lastGoal != nil, let sign = try sign(rest, number) else {
+            guard current != nil, let sign = try sign(rest, number) else {
                 throw error(number, "then: follows a goal, and begins with find, seen or did")
             }
-            try add(sign, number, isOrdered: true)
-        case "from:":
-            if let lastGoal, case .fact(var fact)? = step.fallbacks[lastGoal], !fact.isEffect,
-                case .did(let pattern)? = try sign(rest, number)
-            {
-                fact.sources.append(pattern)
-                step.fallbacks[lastGoal] = .fact(fact)
-                return true
-            }
-            guard lastGoal != nil, lastGoal == step.facts.last?.text,
-                case .did(let pattern)? = try sign(rest, number)
-            else {
-                throw error(
-                    number, "from: follows a goal with find, seen or did, and begins with did")
-            }
-            step.facts[step.facts.count - 1].sources.append(pattern)
-        case "line:":
-            guard let fact = step.facts.last, lastGoal == fact.text, !fact.isEffect,
-                !fact.sources.isEmpty, step.fallbacks[fact.text] == nil
-            else {
-                throw error(number, "line: follows the from: lines of a goal with find or seen")
-            }
-            do { _ = try LinePattern(rest) } catch { throw self.error(number, error.description) }
-            if let excluded = rest.wholeMatch(of: /without (.+)/) {
-                step.facts[step.facts.count - 1].excludedLineMarks.append(String(excluded.1))
-            } else {
-                step.facts[step.facts.count - 1].lineMarks.append(rest)
-            }
+            var fact = Fact(sign)
+            fact.isOrdered = true
+            try add(.fact(fact), number)
+        case "from:": try takeSource(rest, number)
+        case "line:": try takeLineMark(rest, number)
         case "until:":
-            guard lastGoal != nil, lastGoal == step.facts.last?.text,
-                case .did(let pattern)? = try sign(rest, number)
-            else {
+            guard currentFact != nil, case .did(let pattern)? = try sign(rest, number) else {
                 throw error(
                     number, "until: follows a goal with find, seen or did, and begins with did")
             }
-            step.facts[step.facts.count - 1].ends.append(pattern)
-        case "keep:":
-            let field = rest.wholeMatch(of: /\$\{(.+)\}/).flatMap { FieldReference(parsing: $0.1) }
-            if let field {
-                try add(.unchanged(field), number)
-            } else {
-                var state = try condition(rest, "kept", number)
-                state.isGuard = true
-                try add(state, number)
-            }
+            currentFact?.ends.append(pattern)
+        case "keep:": try add(keptRule(rest, number), number)
         case "never:":
             guard case .did(let pattern)? = try sign(rest, number) else {
                 throw error(number, "never: begins with did")
             }
-            try add(.never(pattern), number)
+            try add(.watch(.never(pattern)), number)
         case "name:":
-            guard let lastGoal, step.names.updateValue(rest, forKey: lastGoal) == nil else {
+            guard let current, step.goals[current].name == nil else {
                 throw error(number, "one name: may follow a goal")
             }
+            step.goals[current].name = rest
+            translatable = .name
         case "guessed:":
-            guard let lastGoal, rest == "yes" else {
+            guard let current, rest == "yes" else {
                 throw error(number, "`guessed: yes` follows a goal")
             }
-            step.guesses.append(lastGoal)
+            step.goals[current].isGuessed = true
         case "harmless:": step.harmless.append(rest)
-        default: step.obstacles.append(try hint(" " + rest, number))
+        default:
+            step.obstacles.append(try hint(" " + rest, number))
+            translatable = .obstacle
         }
         return true
     }
 
-    private mutating func add(_ sign: Fact.Sign, _ number: Int, isOrdered: Bool = false)
-        throws(LabError)
-    {
-        var fact = Fact(sign)
-        fact.isOrdered = isOrdered
-        step.facts.append(fact)
-        try note(fact.text, number)
+    /// The fact of the goal that the next lines speak of.
+    private var currentFact: Fact? {
+        get { current.flatMap { step.goals[$0].fact } }
+        set { if let current, let newValue { step.goals[current].rule = .fact(newValue) } }
     }
 
-    private mutating func add(_ state: StateCondition, _ number: Int) throws(LabError) {
-        let isAwaited = step.waits.contains { $0.condition == state }
-        step.checks.append(state)
-        try note(state.description, number, mayRepeat: isAwaited)
-    }
-
-    private mutating func add(_ new: Guard, _ number: Int) throws(LabError) {
-        step.guards.append(new)
-        try note(new.text, number)
-    }
-
-    /// Makes `goal` the one that the next lines speak of.
-    private mutating func note(_ goal: String, _ number: Int, mayRepeat: Bool = false)
-        throws(LabError)
-    {
-        lastGoal = goal
-        guard format > 3 else { return }
-        if !step.goalOrder.contains(goal) {
-            step.goalOrder.append(goal)
-        } else if !mayRepeat {
-            throw error(number, "the step has this goal twice: \(goal)")
+    /// Takes a `from:` line. Below `real:` with a value, it belongs to that value.
+    private mutating func takeSource(_ text: String, _ number: Int) throws(LabError) {
+        let refusal = error(
+            number, "from: follows a goal with find, seen or did, and begins with did")
+        guard let current, case .did(let pattern)? = try sign(text, number) else { throw refusal }
+        if case .rule(.fact(var fact))? = step.goals[current].fallback, !fact.isEffect {
+            fact.sources.append(pattern)
+            step.goals[current].fallback = .rule(.fact(fact))
+        } else {
+            guard currentFact != nil else { throw refusal }
+            currentFact?.sources.append(pattern)
         }
+    }
+
+    private mutating func takeLineMark(_ text: String, _ number: Int) throws(LabError) {
+        guard let current, let fact = currentFact, !fact.isEffect, !fact.sources.isEmpty,
+            step.goals[current].fallback == nil
+        else {
+            throw error(number, "line: follows the from: lines of a goal with find or seen")
+        }
+        do { _ = try LinePattern(text) } catch { throw self.error(number, error.description) }
+        if let excluded = text.after("without ") {
+            currentFact?.excludedLineMarks.append(excluded)
+        } else {
+            currentFact?.lineMarks.append(text)
+        }
+    }
+
+    /// What follows `keep:`: a reference or a state.
+    private func keptRule(_ text: String, _ number: Int) throws(LabError) -> Goal.Rule {
+        let field = text.wholeMatch(of: /\$\{(.+)\}/).flatMap { FieldReference(parsing: $0.1) }
+        if let field { return .watch(.unchanged(field)) }
+        var state = try condition(text, "kept", number)
+        state.isGuard = true
+        return .state(state)
+    }
+
+    /// Adds a goal, and makes it the one that the next lines speak of. A state that is waited for and checked is one goal.
+    private mutating func add(_ rule: Goal.Rule, _ number: Int, waitLimit: Duration? = nil)
+        throws(LabError)
+    {
+        if case .state = rule, let same = step.goals.firstIndex(where: { $0.rule == rule }),
+            format < 4 || waitLimit != nil || step.goals[same].waitLimit != nil
+        {
+            step.goals[same].waitLimit = step.goals[same].waitLimit ?? waitLimit
+            current = same
+            return
+        }
+        if format > 3, step.goals.contains(where: { $0.rule.text == rule.text }) {
+            throw error(number, "the step has this goal twice: \(rule.text)")
+        }
+        var goal = Goal(rule)
+        goal.waitLimit = waitLimit
+        goal.isListed = format > 3
+        current = step.goals.count
+        step.goals.append(goal)
     }
 
     private func error(_ line: Int, _ text: String) -> LabError {
@@ -358,26 +389,17 @@ package struct StepParser {
     }
 
     /// A fact or a state.
-    private mutating func takeGoal(_ text: String, _ number: Int) throws(LabError) {
-        if let sign = try sign(text, number) {
-            try add(sign, number)
-        } else {
-            try add(condition(text, "a goal", number), number)
-        }
+    private func rule(_ text: String, _ number: Int) throws(LabError) -> Goal.Rule {
+        if let sign = try sign(text, number) { return .fact(Fact(sign)) }
+        return .state(try condition(text, "a goal", number))
     }
 
     private mutating func takeFallback(_ text: String, _ number: Int) throws(LabError) {
         try require(format: 3, for: "real:", number)
-        guard let lastGoal, step.fallbacks[lastGoal] == nil else {
+        guard let current, step.goals[current].fallback == nil else {
             throw error(number, "one real: may follow a goal")
         }
-        if text == "none" {
-            step.fallbacks[lastGoal] = .nothing
-        } else if let sign = try sign(text, number) {
-            step.fallbacks[lastGoal] = .fact(Fact(sign))
-        } else {
-            step.fallbacks[lastGoal] = .state(try condition(text, "a goal", number))
-        }
+        step.goals[current].fallback = text == "none" ? .nothing : .rule(try rule(text, number))
     }
 
     static func refusal(ofPoints text: String) -> String {

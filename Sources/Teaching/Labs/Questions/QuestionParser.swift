@@ -12,8 +12,9 @@ import Transcript
 /// proof: pvc/photos has {.spec.volumeName} = medium
 /// ```
 struct QuestionParser {
-    private var question: LabQuestion
-    private let file: String
+    var question: LabQuestion
+    /// The file from which the next line comes.
+    var file: String
     /// The head ends at the first colon and blank outside a reference. It is compiled once for all lines.
     private let form = /([a-z]+)((?:\$\{[^}]*\}|[^$])*?):\s(.+)/
 
@@ -35,14 +36,15 @@ struct QuestionParser {
         case ("ask", "") where question.text.isEmpty: question.text = text
         case ("because", "") where question.reason.isEmpty: question.reason = text
         case ("answer", "") where question.answers.isEmpty:
-            question.answers = try values(text, number)
+            question.answers = try values(text.parts(between: " | "), number)
         case ("ask", ""), ("because", ""), ("answer", ""):
             throw error(number, "\(parts.1) is there twice")
         case ("map", "") where text == "hidden" && question.kind == .prediction:
             question.hidesMap = true
         case ("option", ""): question.options.append(text)
         case ("wrong", _) where !argument.isEmpty:
-            question.mistakes.append(.init(values: try values(argument, number), reply: text))
+            let wrong = try values(argument.parts(between: " | "), number)
+            question.mistakes.append(.init(values: wrong, reply: text))
         case ("proof", _) where argument.isEmpty || argument.hasPrefix("after "):
             guard var state = StateCondition(parsing: text) else {
                 throw error(number, "not a state that can be a proof: \(text)")
@@ -60,9 +62,10 @@ struct QuestionParser {
         )
     }
 
-    private func values(_ text: String, _ number: Int) throws(LabError) -> [LabQuestion.Value] {
+    /// Reads the spellings of one answer.
+    func values(_ spellings: [String], _ number: Int) throws(LabError) -> [LabQuestion.Value] {
         var values: [LabQuestion.Value] = []
-        for part in text.parts(between: " | ").map(\.trimmed) {
+        for part in spellings.map(\.trimmed) {
             guard part.contains("${") else {
                 values.append(.text(part))
                 continue

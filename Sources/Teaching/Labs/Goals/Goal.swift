@@ -1,0 +1,104 @@
+package import Session
+import Transcript
+
+/// One thing that a step demands: its rule, and the words in which a learner hears of it.
+///
+/// ```
+/// goal: configmap/shop has {.data.price} = 12      the rule
+/// name: The price is 12                            the name
+/// missing: The price is a text: write "12".        the advice
+/// ```
+package struct Goal: Hashable, Sendable {
+    /// What decides whether a goal is met.
+    package enum Rule: Hashable, Sendable {
+        /// A state of the cluster, to be reached or to be kept.
+        case state(StateCondition)
+        /// A value that the learner must see, or an effect that a command must have.
+        case fact(Fact)
+        /// A field or an effect that the learner must leave alone.
+        case watch(Guard)
+
+        /// As the lab writes it.
+        package var text: String {
+            switch self {
+            case .state(let state): state.description
+            case .fact(let fact): fact.text
+            case .watch(let watched): watched.text
+            }
+        }
+    }
+
+    /// What stands in the place of a rule on a real cluster.
+    package enum Fallback: Hashable, Sendable {
+        case nothing
+        case rule(Rule)
+    }
+
+    package var rule: Rule
+    package var name: String?
+    /// What `check` adds while the goal is not met. `{found}` stands for what it has found.
+    package var advice: String?
+    /// How long a replay lets the cluster run for the state; nil if it does not wait.
+    package var waitLimit: Duration?
+    package var fallback: Fallback?
+    /// Whether the step's checklist has it. That is so from format 4 on.
+    package var isListed = false
+    /// Whether `record` of release 4 had to guess it, and the author has not confirmed it yet.
+    package var isGuessed = false
+
+    package init(_ rule: Rule) { self.rule = rule }
+
+    package var state: StateCondition? { if case .state(let state) = rule { state } else { nil } }
+
+    package var fact: Fact? { if case .fact(let fact) = rule { fact } else { nil } }
+
+    /// Whether it is met when its step opens, and the learner must leave it so.
+    package var isGuard: Bool {
+        switch rule {
+        case .state(let state): state.isGuard
+        case .fact: false
+        case .watch: true
+        }
+    }
+
+    /// Its name, or else its rule.
+    package var label: String { name ?? rule.text }
+
+    func advice(found: String) -> String? { advice?.replacing("{found}", with: found) }
+}
+
+/// A step's goals by the kind of their rule.
+extension Lab.Step {
+    /// What the learner must see or cause, where the step names it (`Lab.facts(of:)`).
+    package var facts: [Fact] { goals.compactMap(\.fact) }
+
+    /// The states for which a replay lets the cluster run.
+    package var waits: [Lab.Wait] {
+        goals.compactMap { goal in
+            guard let state = goal.state, let limit = goal.waitLimit else { return nil }
+            return Lab.Wait(condition: state, limit: limit)
+        }
+    }
+
+    /// The other states.
+    package var checks: [StateCondition] {
+        goals.filter { $0.waitLimit == nil }.compactMap(\.state)
+    }
+
+    /// What must be so once the step is done. **Order**: `waits`, then `checks`.
+    package var states: [StateCondition] { waits.map(\.condition) + checks }
+
+    package var guards: [Guard] {
+        goals.compactMap { if case .watch(let watched) = $0.rule { watched } else { nil } }
+    }
+
+    /// Whether it is judged by the rules of format 4.
+    package var hasNamedGoals: Bool { goals.contains(where: \.isListed) }
+
+    package var hasStatesToReach: Bool { goals.contains { $0.state?.isGuard == false } }
+
+    /// The goal that has `rule`. One without words stands in for a fact that only the transcript has.
+    package func goal(with rule: Goal.Rule) -> Goal {
+        goals.first { $0.rule == rule } ?? Goal(rule)
+    }
+}

@@ -1,0 +1,56 @@
+import Transcript
+
+/// Why a fact of the open step has not been reached, and how near a command has come.
+struct Shortfall {
+    enum Cause {
+        /// The cluster does not have the value that the fact names.
+        case noValue(FieldReference)
+        /// It counts only after a goal above it, and that is still open.
+        case notDue
+        /// It was reached, and is open again.
+        case lapsed(FactSheet.Lapse)
+        /// A command has had the effect, but not from one of the fact's sources.
+        case otherSource
+        /// No command has had the effect, or has asked a source for the value.
+        case notDone
+        /// The learner has asked, but no output has shown the value.
+        case notShown(isAnswerable: Bool)
+    }
+
+    let fact: Fact
+    let cause: Cause
+    /// How the latest similar effect differed from the fact's own.
+    var nearEffect: EffectPattern.NearMiss?
+    /// The same for the fact's first source.
+    var nearSource: EffectPattern.NearMiss?
+
+    /// What the fact expects and what was found, in the words of its rule.
+    func gap(_ texts: Texts) -> Checklist.Gap {
+        let source = fact.sources.first.map {
+            texts.effect($0, missing: nearSource?.wanted, isExample: fact.sources.count > 1)
+        }
+        let effect = fact.effect.map {
+            texts.effect($0, missing: nearEffect?.wanted, isExample: fact.signs.count > 1)
+        }
+        let expected = effect ?? source.map(texts.shownOutput(of:)) ?? texts.shownOutput
+        switch cause {
+        case .noValue(let field):
+            return .init(expected: effect ?? texts.shownOutput, found: texts.noValue(field))
+        case .notDue: return .init(expected: texts.goalsAboveFirst, found: texts.goalAboveIsOpen)
+        case .lapsed(let lapse): return .init(expected: expected, found: texts.lapsed(by: lapse))
+        case .otherSource:
+            return .init(
+                expected: texts.effect(expected, causedBy: source ?? ""),
+                found: nearSource.map(texts.nearMiss) ?? texts.otherCause)
+        case .notDone:
+            return .init(
+                expected: expected,
+                found: (fact.isEffect ? nearEffect : nearSource).map(texts.nearMiss)
+                    ?? texts.noSuchEffect(isOrdered: fact.isOrdered))
+        case .notShown(let isAnswerable):
+            return .init(
+                expected: expected, found: texts.notInOutput,
+                remedy: isAnswerable ? texts.mayAnswer : nil)
+        }
+    }
+}

@@ -1,0 +1,77 @@
+import Encoding
+
+/// A translation has a lesson's headings and labels with other texts, and nothing else.
+extension LessonFile {
+    /// Takes the texts of `translation`. Where it lacks one, the lesson keeps its own, and the returned sentences say so.
+    ///
+    /// **Throws** if the translation has a head or a fence that only the lesson may have.
+    mutating func translate(by translation: LessonFile) throws(LabError) -> [String] {
+        let fence = ([translation.opening] + translation.sections).flatMap(\.fences).first
+        if let line = translation.head.first?.number ?? fence?.line {
+            throw LabError(
+                "\(translation.path):\(line): a translation holds only texts; the head, goals and solutions come from lab.md"
+            )
+        }
+        if !translation.title.isEmpty { title = translation.title }
+        opening.lead = translation.opening.lead
+        guard translation.sections.count == sections.count else {
+            return [
+                "it has \(translation.sections.count) headings with ##, and lab.md has \(sections.count)"
+            ]
+        }
+        return zip(sections.indices, translation.sections).flatMap { index, other in
+            sections[index].translate(by: other).map {
+                "below line \(other.line), it differs from lab.md in \($0)"
+            }
+        }
+    }
+}
+
+extension LessonSection {
+    /// Returns the parts that `other` has otherwise. Those stay as they are.
+    fileprivate mutating func translate(by other: LessonSection) -> [String] {
+        if other.name != nil, other.name != name { return ["the step's name"] }
+        var gaps: [String] = []
+        translatedTitle = other.title
+        lead = other.lead
+        instructions = other.instructions
+        if (other.task == nil) == (task == nil) {
+            task = other.task
+        } else {
+            gaps.append("**Do:**")
+        }
+        if (other.explanation == nil) == (explanation == nil) {
+            explanation = other.explanation
+        } else {
+            gaps.append("**See:**")
+        }
+        if other.hints.count == hints.count {
+            for index in hints.indices { hints[index].text = other.hints[index].text }
+        } else {
+            gaps.append("the number of hints")
+        }
+        if question != nil || other.question != nil,
+            other.question.flatMap({ question?.translate(by: $0) }) != true
+        {
+            gaps.append("the question, its options, or its wrong answers")
+        }
+        return gaps
+    }
+}
+
+extension LessonSection.Question {
+    /// Returns whether `other` has the same parts. Its answers are further words for the same answers.
+    fileprivate mutating func translate(by other: Self) -> Bool {
+        guard other.kind == kind, other.options.count == options.count, !other.reason.isEmpty,
+            other.mistakes.map(\.values.first) == mistakes.map(\.values.first)
+        else { return false }
+        asked.text = other.asked.text
+        options = other.options
+        reason = other.reason
+        answers += other.answers.filter { !answers.contains($0) }
+        mistakes = zip(mistakes, other.mistakes).map { own, other in
+            (own.values + other.values.filter { !own.values.contains($0) }, other.reply)
+        }
+        return true
+    }
+}

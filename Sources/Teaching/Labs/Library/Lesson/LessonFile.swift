@@ -1,0 +1,83 @@
+import Encoding
+
+/// The texts of a lab that is written as a Markdown lesson.
+///
+/// ```
+/// ---
+/// points: 10                       the head, which may be left out
+/// ---
+/// # Prices                         the lab's title, and below it the introduction
+///
+/// ## A lost update <!-- lost -->   a step's title, and its name if that is to be another
+/// **Predict:** ...                 with options, **Answer:**, **If VALUE:** and **Because:**
+/// **Do:** ...                      with **Hint:** items
+/// **See:** ...                     the explanation
+///
+/// ## Summary                       the steps below it are optional
+/// ```
+struct LessonFile {
+    let path: String
+    private(set) var head: [NumberedLine] = []
+    var title = ""
+    /// What stands above the first step.
+    var opening = LessonSection(title: "", name: nil, line: 1)
+    /// The steps, and the summary among them.
+    var sections: [LessonSection] = []
+
+    /// Whether `text` is a lesson. Any other lab begins with a `key: value` line, and has its steps in fences.
+    static func isLesson(_ text: String) -> Bool {
+        let start = text.drop { $0.isWhitespace }
+        return start.hasPrefix("---") || start.hasPrefix("#")
+    }
+
+    init(_ text: String, path: String) throws(LabError) {
+        self.path = path
+        var lines = NumberedLine.lines(of: text).drop { $0.text.trimmed.isEmpty }
+        if lines.first?.text.trimmed == "---" {
+            let inside = lines.dropFirst().prefix { $0.text.trimmed != "---" }
+            guard inside.endIndex < lines.endIndex else {
+                throw LabError("\(path):1: the head needs a second line --- as its end")
+            }
+            head = inside.filter { !$0.text.trimmed.isEmpty }
+            lines = lines[inside.endIndex...].dropFirst()
+        }
+        for block in try MarkdownBlock.blocks(of: lines, file: path) {
+            do { try take(block) } catch {
+                throw LabError("\(path):\(block.line): \(error.description)")
+            }
+        }
+        guard opening.task == nil, opening.question == nil else {
+            throw LabError("\(path):1: a task or a question needs a step: put `## TITLE` above it")
+        }
+    }
+
+    private mutating func take(_ block: MarkdownBlock) throws(LabError) {
+        switch block.content {
+        case .heading(level: 1, let text) where title.isEmpty: title = text
+        case .heading(level: 2, let text):
+            let heading = Annotated(text, line: block.line)
+            sections.append(
+                LessonSection(title: heading.text, name: heading.note, line: block.line))
+        case _ where sections.isEmpty: try opening.take(block)
+        default: try sections[sections.count - 1].take(block)
+        }
+    }
+}
+
+/// A text without the comment at its end, which no Markdown viewer shows: `Look at it. <!-- when pod/web is there -->`.
+struct Annotated {
+    var text: String
+    let note: String?
+    let line: Int
+
+    init(_ source: String, line: Int) {
+        self.line = line
+        guard source.hasSuffix("-->"), let (front, comment) = source.splitOnce("<!--") else {
+            text = source
+            note = nil
+            return
+        }
+        text = front.trimmed
+        note = String(comment.dropLast(3)).trimmed
+    }
+}

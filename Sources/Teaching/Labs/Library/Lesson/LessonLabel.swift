@@ -1,0 +1,36 @@
+import Encoding
+
+/// The word in bold with which a lesson marks a paragraph, such as `**Do:**` or `**任务：**`.
+enum LessonLabel: Equatable {
+    case ask(LabQuestion.Kind)
+    case answer
+    /// `**If 12:**` replies to the wrong answers that it lists.
+    case wrong(values: String)
+    case because
+    case task
+    case hint
+    case see
+
+    private static let words: [String: LessonLabel] = [
+        "Predict": .ask(.prediction), "预测": .ask(.prediction),
+        "Question": .ask(.question), "问题": .ask(.question),
+        "Answer": .answer, "答案": .answer,
+        "Because": .because, "原因": .because,
+        "Do": .task, "任务": .task,
+        "Hint": .hint, "提示": .hint,
+        "See": .see, "结果": .see,
+    ]
+
+    /// The label with which `line` begins, and the words behind it. The colon may stand inside the bold text or behind it.
+    static func split(_ line: Substring) -> (label: LessonLabel, rest: Substring)? {
+        guard line.hasPrefix("**"), case let inside = line.dropFirst(2),
+            let end = [":**", "：**", "**:", "**："].compactMap({ inside.firstRange(of: $0) })
+                .min(by: { $0.lowerBound < $1.lowerBound })
+        else { return nil }
+        let word = String(inside[..<end.lowerBound])
+        let wrong = ["If ", "如果答 "].first(where: word.hasPrefix).map {
+            LessonLabel.wrong(values: String(word.dropFirst($0.count)))
+        }
+        return (words[word] ?? wrong).map { ($0, inside[end.upperBound...]) }
+    }
+}

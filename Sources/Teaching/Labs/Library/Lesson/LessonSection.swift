@@ -1,0 +1,133 @@
+import Encoding
+
+/// What a lesson has below one heading: a step, the summary, or the introduction.
+struct LessonSection {
+    /// A question or a prediction, with its answers as the lesson writes them.
+    struct Question {
+        let kind: LabQuestion.Kind
+        /// Its note is the question's name.
+        var asked: Annotated
+        var options: [String] = []
+        var answers: [String] = []
+        var mistakes: [(values: [String], reply: String)] = []
+        var reason = ""
+    }
+
+    /// As `lab.md` has it. Unless the heading has a name, the step is named after it.
+    let title: String
+    var translatedTitle: String?
+    let name: String?
+    let line: Int
+    /// The prose above the question, or above the task if there is no question.
+    var lead = ""
+    var question: Question?
+    /// The prose between the question and the task.
+    var instructions = ""
+    var task: String?
+    /// The note of a hint is its condition.
+    var hints: [Annotated] = []
+    var explanation: String?
+    private(set) var fences: [LessonFence] = []
+
+    init(title: String, name: String?, line: Int) {
+        self.title = title
+        self.name = name
+        self.line = line
+    }
+
+    var isSummary: Bool { task == nil && ["Summary", "小结"].contains(title) }
+
+    /// Takes the next block below the heading. **Throws** a sentence without the file and the line.
+    mutating func take(_ block: MarkdownBlock) throws(LabError) {
+        switch block.content {
+        case .labelled(let label, let text): try take(label, text, of: block)
+        case .option(let text) where question?.answers.isEmpty == true && task == nil:
+            question?.options.append(text)
+        case .fence(let info, let lines):
+            guard let fence = LessonFence(info: info, lines: lines, line: block.line) else {
+                return addProse(block.source)
+            }
+            fences.append(fence)
+        case .heading, .option, .prose: addProse(block.source)
+        }
+    }
+
+    /// Prose belongs to the part that the last label has begun.
+    private mutating func addProse(_ source: String) {
+        if explanation != nil {
+            explanation? += "\n" + source
+        } else if task != nil {
+            task? += "\n" + source
+        } else if question != nil {
+            instructions += "\n" + source
+        } else {
+            lead += "\n" + source
+        }
+    }
+
+    private mutating func take(_ label: LessonLabel, _ text: String, of block: MarkdownBlock)
+        throws(LabError)
+    {
+        let isInQuestion = question != nil && task == nil
+        switch label {
+        case .ask(let kind) where question == nil && task == nil:
+            question = Question(kind: kind, asked: Annotated(text, line: block.line))
+        case .ask: throw LabError("a step has one question, and that stands above its **Do:**")
+        case .answer where isInQuestion: question?.answers += Self.values(text)
+        case .wrong(let values) where isInQuestion:
+            question?.mistakes.append((Self.values(values), text))
+        case .because where isInQuestion && question?.reason.isEmpty == true:
+            question?.reason = text
+        case .answer, .because:
+            throw LabError("**Answer:** and one **Because:** follow **Predict:** or **Question:**")
+        // A paragraph such as "**If it fails:** try again".
+        case .wrong: addProse(block.source)
+        case .task where task == nil: task = text
+        case .task: throw LabError("a step has one **Do:**; begin the next step with `## TITLE`")
+        case .hint where task != nil: hints.append(Annotated(text, line: block.line))
+        case .see where task != nil && explanation == nil: explanation = text
+        case .hint, .see: throw LabError("**Hint:** and one **See:** follow a step's **Do:**")
+        }
+    }
+
+    private static func values(_ text: String) -> [String] {
+        text.parts(between: " | ").map(\.trimmed.withoutBackticks)
+    }
+}
+
+/// A fence that Kubarium reads, and a learner does not see.
+struct LessonFence {
+    /// The first word behind the backticks.
+    enum Kind: String, CaseIterable {
+        case goals, solution, setup, question, functions, phrases
+    }
+
+    let kind: Kind
+    /// The step or question that it belongs to. In `lab.md` its place says that, so only `goals.md` names one.
+    let owner: String?
+    let lines: [NumberedLine]
+    let line: Int
+
+    /// Nil for a fence of the prose, such as ```` ```yaml ````.
+    init?(info: [String], lines: [NumberedLine], line: Int) {
+        guard let kind = info.first.flatMap(Kind.init) else { return nil }
+        self.kind = kind
+        owner = info.dropFirst().first
+        self.lines = lines
+        self.line = line
+    }
+
+    var text: String { lines.map(\.text).joined(separator: "\n") }
+}
+
+extension String {
+    /// The code inside, if the whole text is one piece of Markdown code; else the text.
+    var withoutBackticks: String {
+        let ticks = prefix { $0 == "`" }
+        let inside = dropFirst(ticks.count).dropLast(ticks.count)
+        guard !ticks.isEmpty, !inside.isEmpty, hasSuffix(ticks), !inside.contains(ticks) else {
+            return self
+        }
+        return String(inside).trimmed
+    }
+}
