@@ -25,7 +25,8 @@ def index(language: str, labs: list[Path]) -> str:
     for lab in labs:
         number = int(lab.name[:2])
         chapter = [row[column].strip() for row in rows if int(row[0]) <= number][-1]
-        title = html.escape((lab / file).read_text().splitlines()[0].removeprefix("title: "))
+        lines = (lab / file).read_text().splitlines()
+        title = html.escape(next(line for line in lines if line.startswith("# "))[2:])
         entry = f'<a class="lab" href="{lab.name}.{language}.html"><b>{number}</b><span>{title}</span></a>\n'
         chapters[chapter] = chapters.get(chapter, "") + entry
     others = " ".join(

@@ -56,6 +56,6 @@ class ManualTests(unittest.TestCase):
     def test_the_page_of_labs_lists_every_lab_with_its_title(self):
         text = (ROOT / "docs/learn/labs.md").read_text(encoding="utf-8")
         for lab in sorted(ROOT.glob("labs/*/lab.md")):
-            head = dict(line.split(": ", 1) for line in lab.read_text(encoding="utf-8").split("\n\n")[0].splitlines())
-            row = f"| {int(lab.parent.name.split('-')[0])} | {head['title']} |"
+            title = next(line for line in lab.read_text(encoding="utf-8").splitlines() if line.startswith("# "))[2:]
+            row = f"| {int(lab.parent.name.split('-')[0])} | {title} |"
             self.assertTrue(row in text, f"docs/learn/labs.md lacks the row {row}")
