@@ -31,6 +31,9 @@ package struct Checklist {
         /// The lab's own `missing:` line, and what the learner can do about the gap.
         package var advice: [String] = []
 
+        /// Plain sentences for a learner: what is there instead, and what to try. Empty if it is met.
+        package var explanation: [String] { gap == nil ? [] : advice }
+
         /// What `check` says below its name.
         func details(_ texts: Texts) -> [String] {
             guard let gap else { return [] }

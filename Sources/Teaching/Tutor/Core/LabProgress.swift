@@ -49,6 +49,7 @@ package final class LabProgress: Sendable {
         state = Confined(simulation, State(help: help, ledger: ledger, quiz: quiz))
     }
 
+    var scorecard: Scorecard? { state.value.scorecard }
     package var lab: Lab? { state.value.scorecard?.lab }
     package var step: Lab.Step? { state.value.scorecard?.step }
     /// The place of the open step among the lab's; their number once all are done.
@@ -368,7 +369,7 @@ package final class LabProgress: Sendable {
         state.value.scorecard?.knowsCause(in: view) ?? true
     }
 
-    private func ending(of lab: Lab) -> TutorEvent {
+    func ending(of lab: Lab) -> TutorEvent {
         .labDone(
             lab, points: points, understanding,
             openQuestions: quiz.questions.counting.map { $0 + 1 })
@@ -426,38 +427,6 @@ package final class LabProgress: Sendable {
             title: title, prose: lab?.prose(before: place) ?? "", scene: step?.scene,
             question: quiz.questions.text(before: place, texts), task: step?.task ?? "",
             checklist: place == stepIndex ? known ?? Checklist(step) : Checklist(nil))
-    }
-
-    /// What `check` shows: what is done, what differs, what to type next. It runs the open step's trial, if that has one.
-    ///
-    /// `hasNews` if the lab has just said something about the same command.
-    func report(
-        _ texts: Texts, hasNews: Bool, files: (String) -> String?, in view: any ClusterView
-    ) -> [TutorEvent] {
-        let before = stepIndex
-        let isTrial = step?.isJudgedOnRequest == true
-        let settled = settle(texts, in: view, isAsked: true)
-        if isTrial, stepIndex > before { return settled }
-        guard let scorecard = state.value.scorecard else { return .note(texts.noLab) }
-        guard let step = scorecard.step else {
-            // What has just been finished says so already.
-            return hasNews || !settled.isEmpty ? settled : [ending(of: scorecard.lab)]
-        }
-        let lines =
-            [texts.stepOpen(step.name)] + (scorecard.lastDifference.map(texts.lines(of:)) ?? [])
-        if let command = scorecard.nextCommand {
-            return settled + [.notes(lines + [texts.next(command.input.joined(separator: "\n"))])]
-        }
-        let goals = openGoals(texts, in: view)
-        let listed = goals?.checklist.lines(texts, withDetails: true) ?? []
-        let reasons =
-            (listed.isEmpty ? goals?.sentences ?? [] : listed) + scorecard.obstacles(in: view)
-        let credit =
-            step.givesPartialCredit ? [texts.earnedSoFar(points, of: scorecard.lab.points)] : []
-        let advice =
-            goals?.hasUnmetState == true
-            ? CommandAdvice.onManifests(in: scorecard, texts, files: files) : []
-        return settled + [.notes(lines + reasons + credit)] + advice
     }
 
     /// The open step's next hint that fits the current state; repeats the last hint at the end.

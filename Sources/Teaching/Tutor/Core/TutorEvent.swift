@@ -16,6 +16,8 @@ package enum TutorEvent {
     case task(StepCard)
     /// More goals of the open step are reached, or a guard is broken or mended.
     case goalsChanged(OpenGoals)
+    /// The answer to `check` while the step with this name is open.
+    case checked(step: String, [String])
     /// A scenario's hints are Markdown.
     case hint(String, isMarkdown: Bool)
     /// What was said to an answer or a prediction, with the questions that are still open.

@@ -57,6 +57,8 @@ struct EventPrinter {
             let listed = goals.checklist.lines(texts, withDetails: false)
             let count = texts.goalsReached(goals.reached, of: goals.count)
             return listed.isEmpty || !isForTerminal && goals.reached > 0 ? [count] + listed : listed
+        case .checked(let step, let lines):
+            return isForTerminal ? lines : [texts.stepOpen(step)] + lines
         case .hint(let text, let isMarkdown):
             return isMarkdown ? plain(texts.hint("").trimmed + "\n" + text) : [texts.hint(text)]
         case .labDone(let lab, _, _, _) where lab.isOptional: return [texts.optionalDone]
