@@ -14,11 +14,10 @@ struct WindowTests {
         #expect(text.split(separator: "\n").filter { TextWidth.columns($0) > 80 } == [])
     }
 
-    @Test("the list of labs and the help fit", arguments: [Language.english, .chinese])
+    @Test("the list of labs fits", arguments: [Language.english, .chinese])
     func lists(_ language: Language) throws {
         expectFits(
             LabList.text(try LabLibrary(root: RealLab.root, language: language).labs(), width: 80))
-        expectFits(OwnLines.wrappedHelp(Texts(language).help, to: 80))
     }
 
     @Test("a long last cell is wrapped in its column, or below the row")

@@ -1,186 +1,261 @@
-/// One row of `help`: what to type, and what it does in both languages.
-private struct HelpLine {
-    let typed: String
-    let english: String
-    let chinese: String
+import Phrases
 
-    init(_ typed: String, _ english: String, _ chinese: String) {
-        self.typed = typed
-        self.english = english
-        self.chinese = chinese
-    }
-}
+/// What `help` knows about one word of Kubarium's: a `PromptWord`, or a program such as `why`.
+struct HelpEntry: Sendable {
+    /// The headings of `help`, in their order.
+    enum Group: CaseIterable { case task, cluster, machines, work }
 
-extension PromptWord {
-    /// The word's rows in `help`.
-    fileprivate var help: [HelpLine] {
-        switch self {
-        case .labs: [HelpLine("labs", "the labs, and which are done", "列出所有实验及完成情况")]
-        case .lab:
-            [
-                HelpLine(
-                    "lab N", "open lab N on a fresh cluster; exit brings yours back",
-                    "在新集群上打开实验 N；exit 回到你自己的集群")
-            ]
-        case .next: [HelpLine("next", "open the next lab", "打开下一个实验")]
-        case .drill:
-            [
-                HelpLine(
-                    "drill [TOPIC]",
-                    "a broken cluster to repair; --level 1|2|3; --list names the faults",
-                    "修复一个出了故障的集群；--level 1|2|3；--list 列出所有故障"),
-                HelpLine(
-                    "drill --build",
-                    "something to build, judged by what it does; --list names the tasks",
-                    "搭建任务，按实际效果评判；--list 列出所有任务"),
-            ]
-        case .exam:
-            [
-                HelpLine(
-                    "exam", "drills against the clock, without hints; --for cka or --for ckad",
-                    "限时考试，没有提示；--for cka 或 --for ckad")
-            ]
-        case .task: [HelpLine("task", "show again what to do now", "再次显示当前任务")]
-        case .check: [HelpLine("check", "what is missing from the open step", "当前步骤还缺少什么")]
-        case .hint:
-            [
-                HelpLine(
-                    "hint", "a hint for the open step; again, a clearer one", "当前步骤的提示；再次输入得到更具体的提示"
-                )
-            ]
-        case .answer:
-            [
-                HelpLine(
-                    "answer VALUE", "answer the open question; answer alone shows it",
-                    "回答当前的问题；只输入 answer 则再次显示问题")
-            ]
-        case .optional:
-            [
-                HelpLine(
-                    "optional", "after a lab's end: its further steps, without points",
-                    "实验结束后：开始不计分的选做步骤")
-            ]
-        case .solution:
-            [
-                HelpLine(
-                    "solution", "what to type in the open step; it earns no points then",
-                    "显示当前步骤的参考解答；该步骤不再计分")
-            ]
-        case .skip:
-            [
-                HelpLine(
-                    "skip", "do the open step for me; it earns no points then", "代为完成当前步骤；该步骤不计分")
-            ]
-        case .undo:
-            [
-                HelpLine(
-                    "undo",
-                    "take back the last command that changed something; again, the one before",
-                    "撤销上一条造成改动的命令（包括集群状态）；可重复使用")
-            ]
-        case .reset:
-            [
-                HelpLine(
-                    "reset", "back to the start of the step; reset lab: of the lab",
-                    "回到步骤开始；reset lab 回到实验开始"),
-                HelpLine(
-                    "reset cluster", "outside a lab: back to a fresh cluster", "在实验之外：回到全新的集群"),
-            ]
-        case .progress:
-            [
-                HelpLine(
-                    "progress", "labs, steps and points; --for cka shows competencies",
-                    "实验，步骤和得分；--for cka 显示各项能力")
-            ]
-        case .submit:
-            [
-                HelpLine(
-                    "submit [N]",
-                    "in a class: hand in your best attempt; elsewhere: how to hand in",
-                    "在课堂中：提交最好的一次尝试；其他情况：说明如何提交")
-            ]
-        case .save:
-            [
-                HelpLine(
-                    "save FILE",
-                    "write a proof of this session into the workspace folder; save - prints it",
-                    "把本次会话的证明写入工作目录；save - 直接显示")
-            ]
-        case .images:
-            [
-                HelpLine(
-                    "images", "what pods can run; images redis for the tags of one",
-                    "列出 pod 可用的镜像；images redis 显示其标签"),
-                HelpLine(
-                    "images add", "NAME --like nginx makes any name an image",
-                    "NAME --like nginx 让任意名称成为镜像"),
-            ]
-        case .help, .start, .tutorial: []
-        }
-    }
-}
+    /// The word, and then its arguments.
+    let usage: String
+    let group: Group
+    /// Plain `help` lists the word if one of these applies. With none, only `help --all` does.
+    let topics: Set<HelpTopic>
+    /// At most `HelpText.gistWidth` columns.
+    let gist: Phrase
+    /// What `help WORD` says.
+    let text: Phrase
+    let example: String
 
-extension Texts {
-    /// The column at which the descriptions of `help` begin.
-    private static let helpColumn = 18
-
-    /// What `help` shows: the words in the order of their cases, and then the master's own programs.
-    package var help: String {
-        let words = PromptWord.allCases.filter { $0 != .images }.flatMap(\.help)
-        let rows = (words + Self.clusterHelp + PromptWord.images.help + Self.shellHelp).map {
-            let gap = String(repeating: " ", count: max(2, Self.helpColumn - $0.typed.count))
-            return $0.typed + gap + pick($0.english, $0.chinese) + "\n"
-        }
-        let rest = pick(
-            "Everything else runs on the master: kubectl, etcdctl, curl, and a shell with its tools.",
-            "其余都是主节点自己的命令：kubectl、etcdctl、curl，以及 shell 和常用工具。")
-        return rows.joined() + rest + "\n"
+    init(
+        _ usage: String, _ group: Group, in topics: Set<HelpTopic>, _ gist: Phrase, _ text: Phrase,
+        example: String
+    ) {
+        self.usage = usage
+        self.group = group
+        self.topics = topics
+        self.gist = gist
+        self.text = text
+        self.example = example
     }
 
-    private static let clusterHelp = [
-        HelpLine(
-            "clock", "the cluster's time; clock pace instant|real|step; clock advance 1h",
-            "集群时间；clock pace instant|real|step；clock advance 1h"),
-        HelpLine(
-            "why KIND/NAME", "what led to an object's state, and the cause of its trouble",
-            "对象当前状态的来龙去脉，以及故障的原因"),
-        HelpLine("why", "why your last request or connection has failed", "上一个失败的请求或连接为何失败"),
-        HelpLine(
-            "trace", "the way of your last request through the API server", "上一个请求在 API 服务器中经过的各个环节"
-        ),
-        HelpLine(
-            "draw [SCENE]", "a picture of the live cluster; draw --list names the scenes",
-            "画出集群当前的样子；draw --list 列出所有的图"),
-        HelpLine(
-            "step [N]", "after clock pace step: run the next reconcile and show it",
-            "在 clock pace step 之后：执行并显示下一次调谐"), HelpLine("ssh MACHINE", "log in to a node", "登录节点"),
-        HelpLine(
-            "power", "the machines; power off|on MACHINE switches one",
-            "列出机器；power off|on MACHINE 关闭或开启一台"),
-        HelpLine(
-            "addons [NAME]", "Ingress, storage, monitoring: list them, or save a manifest",
-            "Ingress、存储、监控等附加组件：列出它们，或保存一份清单"),
-        HelpLine(
-            "disturb", "try a controller: disturb watches KIND; disturb conflict KIND/NAME",
-            "考验控制器：disturb watches KIND；disturb conflict KIND/NAME"),
-        HelpLine(
-            "partition A,B C", "cut the network between groups of machines; heal joins it again",
-            "切断各组机器之间的网络；heal 恢复网络"),
-        HelpLine(
-            "crash M", "kill etcd member M; restart M starts it (kubarium --etcd-members 5)",
-            "终止 etcd 成员 M；restart M 重新启动（kubarium --etcd-members 5）"),
-        HelpLine(
-            "timeline", "the history of each etcd member; timeline --svg FILE as a picture",
-            "etcd 各成员的变化过程；timeline --svg FILE 输出为图片"),
+    var word: String { PromptWord.firstWord(of: usage) }
+
+    /// `start` and `tutorial` are other names of `lab`.
+    static func named(_ word: String) -> HelpEntry? {
+        let word = ["start", "tutorial"].contains(word) ? "lab" : word
+        return all.first { $0.word == word }
+    }
+
+    /// Every word, in the order of `help`.
+    static let all: [HelpEntry] = ofTask + ofCluster + ofMachines + ofWork
+
+    private static let ofTask = [
+        HelpEntry(
+            "task", .task, in: [.lab, .drill, .exam], Phrase("show the task again", "再次显示任务"),
+            Phrase("Shows what to do in the open step.", "显示当前步骤要做什么。"), example: "task"),
+        HelpEntry(
+            "check [hint]", .task, in: [.lab, .drill, .exam],
+            Phrase("what is still missing", "还缺少什么"),
+            Phrase(
+                "Says what the open step still needs. A drill is judged only when you type `check`.",
+                "说明当前步骤还缺少什么。演练只在你输入 `check` 时评判。"), example: "check"),
+        HelpEntry(
+            "hint", .task, in: [.lab, .drill], Phrase("get a hint", "获得提示"),
+            Phrase(
+                "Gives a hint for the open step. Type it again for a clearer one.",
+                "给出当前步骤的提示。再次输入可得到更具体的提示。"), example: "hint"),
+        HelpEntry(
+            "answer [VALUE]", .task, in: [.lab], Phrase("answer a question", "回答问题"),
+            Phrase(
+                "Answers the open question, or states a value that the step asks you to find. Without a value, it shows the question again.",
+                "回答当前的问题，或给出步骤要求你查找的值。不带值时再次显示问题。"), example: "answer b"),
+        HelpEntry(
+            "undo", .task, in: [.lab, .drill, .freePlay],
+            Phrase("take back the last change", "撤销上一次改动"),
+            Phrase(
+                "Takes back the last command that changed something, and returns the cluster to its state before that command. Type it again to go further back.",
+                "撤销上一条造成改动的命令，并让集群回到该命令之前的状态。可重复使用。"), example: "undo"),
+        HelpEntry(
+            "reset [lab | cluster]", .task, in: [.lab, .drill, .freePlay],
+            Phrase("start again", "重新开始"),
+            Phrase(
+                "Goes back to the start of the step. `reset lab` goes back to the start of the lab. Outside a lab, `reset cluster` gives you a fresh cluster.",
+                "回到步骤开始。`reset lab` 回到实验开始。在实验之外，`reset cluster` 给你一个全新的集群。"),
+            example: "reset lab"),
+        HelpEntry(
+            "solution", .task, in: [.lab, .drill],
+            Phrase("show it, for no points", "显示解答，不计分"),
+            Phrase(
+                "Shows the commands that solve the open step. The step then earns no points.",
+                "显示当前步骤的参考解答。该步骤不再计分。"), example: "solution"),
+        HelpEntry(
+            "skip [anyway]", .task, in: [.lab, .drill],
+            Phrase("solve it, for no points", "代为完成，不计分"),
+            Phrase(
+                "Types the solution of the open step for you. `skip anyway` ends the step and types nothing. The step earns no points.",
+                "代你输入当前步骤的解答。`skip anyway` 直接结束步骤，不输入任何命令。该步骤不计分。"), example: "skip"),
+        HelpEntry(
+            "optional", .task, in: [], Phrase("open the optional steps", "打开选做步骤"),
+            Phrase(
+                "After the end of a lab, opens its further steps. They earn no points.",
+                "实验结束后，打开其余的选做步骤。这些步骤不计分。"), example: "optional"),
     ]
 
-    private static let shellHelp = [
-        HelpLine(
-            "terminal NAME", "go to another terminal; without NAME, back to the first",
-            "切换到另一个终端；不带 NAME 时回到第一个"),
-        HelpLine("vi FILE", "edit a file on the master", "编辑主节点上的文件"),
-        HelpLine(
-            "exit, Ctrl-D", "leave a shell; in the last one, quit Kubarium",
-            "离开当前 shell，最后退出 Kubarium"),
+    private static let ofCluster = [
+        HelpEntry(
+            "why [KIND/NAME] [-n NAMESPACE] [--all]", .cluster, in: [.lab, .drill, .freePlay],
+            Phrase("find the cause of trouble", "查找故障的原因"),
+            Phrase(
+                "Says what is wrong with an object, and the cause. `--all` adds the commands, reconciles and writes that led to it. Plain `why` explains your last request or connection that failed. In a drill it counts as a hint.",
+                "说明对象有什么问题及其原因。`--all` 还会列出导致这一状态的命令、调谐和写入。只输入 `why` 则解释上一个失败的请求或连接。在演练中它算作一次提示。"
+            ), example: "why deployment/coredns -n kube-system"),
+        HelpEntry(
+            "draw [SCENE [OBJECT]] [--svg FILE]", .cluster, in: [.lab, .drill, .freePlay],
+            Phrase("a picture of the cluster", "画出集群"),
+            Phrase(
+                "Draws the cluster as it is now. Plain `draw` shows the scene of the open step, and `draw --list` names all scenes. In a drill it counts as a hint.",
+                "画出集群当前的样子。只输入 `draw` 显示当前步骤的图，`draw --list` 列出所有的图。在演练中它算作一次提示。"),
+            example: "draw cluster"),
+        HelpEntry(
+            "trace [on | off]", .cluster, in: [.lab, .freePlay],
+            Phrase("follow your last request", "跟踪上一个请求"),
+            Phrase(
+                "Shows the way of your last request through the API server.",
+                "显示上一个请求在 API 服务器中经过的各个环节。"), example: "kubectl get nodes; trace"),
+        HelpEntry(
+            "clock [advance TIME | pace instant|real|step]", .cluster,
+            in: [.lab, .drill, .exam, .freePlay], Phrase("see the time, skip ahead", "查看时间，或快进"),
+            Phrase(
+                "Shows the cluster's time. `clock advance` skips ahead. With pace `instant`, waiting takes none of your time; with `real`, the cluster follows your clock; with `step`, reconciles wait for `step`.",
+                "显示集群时间。`clock advance` 向前快进。节奏为 `instant` 时等待不占用你的时间；为 `real` 时集群跟随你的时钟；为 `step` 时调谐要等你输入 `step`。"
+            ), example: "clock advance 5m"),
+        HelpEntry(
+            "step [N]", .cluster, in: [], Phrase("run one reconcile", "执行一次调谐"),
+            Phrase(
+                "After `clock pace step`, runs the next reconcile, or the next N, and shows what each one did.",
+                "在 `clock pace step` 之后，执行下一次（或接下来 N 次）调谐，并显示它做了什么。"),
+            example: "clock pace step; kubectl create deploy web --image=nginx; step"),
+        HelpEntry(
+            "terminal [NAME]", .cluster, in: [.lab, .drill, .exam, .freePlay],
+            Phrase("go to another terminal", "切换到另一个终端"),
+            Phrase(
+                "Goes to the terminal of that name, and opens it if it is new. Plain `terminal` goes back to the first one.",
+                "切换到该名称的终端；如果它还不存在，就新开一个。只输入 `terminal` 回到第一个终端。"), example: "terminal bob"),
+        HelpEntry(
+            "images [NAME | add NAME --like IMAGE]", .cluster, in: [.freePlay],
+            Phrase("what pods can run", "pod 可用的镜像"),
+            Phrase(
+                "Lists the images that pods can run; with a name, the tags of one. `images add` makes a name of your own act like a known image.",
+                "列出 pod 可用的镜像；带名称时显示该镜像的标签。`images add` 让你自己的名称像某个已知镜像一样运行。"),
+            example: "images add shop:1.0 --like nginx"),
+        HelpEntry(
+            "addons [NAME]", .cluster, in: [.freePlay],
+            Phrase("Ingress, storage, metrics", "Ingress、存储、监控"),
+            Phrase(
+                "Lists the add-ons. With a name, it saves that add-on's manifest, for `kubectl apply -f`.",
+                "列出附加组件。带名称时保存该组件的清单，供 `kubectl apply -f` 使用。"),
+            example: "addons metrics-server"),
+        HelpEntry(
+            "disturb watches KIND | conflict KIND/NAME", .cluster, in: [],
+            Phrase("test your controller", "考验你的控制器"),
+            Phrase(
+                "Cuts the watches on a kind, or causes a conflict on an object, so that you can see how a controller of your own recovers.",
+                "切断对某类对象的 watch，或在某个对象上制造冲突，以观察你自己的控制器如何恢复。"), example: "disturb watches pods"),
+        HelpEntry(
+            "vi FILE", .cluster, in: [.lab, .exam],
+            Phrase("edit a file; also nano", "编辑文件；也可用 nano"),
+            Phrase(
+                "Edits a file of the machine that you are on. In vi, `i` starts writing, Esc ends it, and `:wq` saves and leaves. `nano FILE` is simpler.",
+                "编辑当前机器上的文件。在 vi 中，`i` 开始输入，Esc 结束输入，`:wq` 保存并离开。`nano FILE` 更简单。"),
+            example: "vi pod.yaml"),
+    ]
+
+    private static let ofMachines = [
+        HelpEntry(
+            "ssh MACHINE [COMMAND]", .machines, in: [.machines],
+            Phrase("log in to a machine", "登录机器"),
+            Phrase(
+                "Logs in to a machine, or runs one command there. `power` lists the machines, and `exit` brings you back.",
+                "登录一台机器，或在那里执行一条命令。`power` 列出所有机器，`exit` 返回。"), example: "ssh server5-node1"),
+        HelpEntry(
+            "power [on|off MACHINE]", .machines, in: [.machines],
+            Phrase("list, switch on or off", "列出、开启或关闭机器"),
+            Phrase("Lists the machines, or switches one on or off.", "列出所有机器，或开启、关闭其中一台。"),
+            example: "power off server5-node1"),
+        HelpEntry(
+            "partition MACHINE[,MACHINE...] [GROUP...]", .machines, in: [.etcdMembers],
+            Phrase("cut the network", "切断网络"),
+            Phrase(
+                "Cuts the network between groups of machines. Commas join the machines of one group. `partition --one-way FROM TO` cuts one direction.",
+                "切断各组机器之间的网络。同一组的机器用逗号连接。`partition --one-way FROM TO` 只切断一个方向。"),
+            example: "partition etcd1,etcd2 etcd3,etcd4,etcd5"),
+        HelpEntry(
+            "heal", .machines, in: [.etcdMembers], Phrase("repair the network", "恢复网络"),
+            Phrase("Repairs all that `partition` has cut.", "恢复被 `partition` 切断的所有连接。"),
+            example: "heal"),
+        HelpEntry(
+            "crash MEMBER", .machines, in: [.etcdMembers],
+            Phrase("kill an etcd member", "终止 etcd 成员"),
+            Phrase(
+                "Kills a member of etcd. It needs several members, as with `kubarium --etcd-members 5`.",
+                "终止一个 etcd 成员。需要有多个成员，例如 `kubarium --etcd-members 5`。"), example: "crash etcd1"),
+        HelpEntry(
+            "restart MEMBER", .machines, in: [.etcdMembers],
+            Phrase("start that member again", "重新启动该成员"),
+            Phrase("Starts a member of etcd again after `crash`.", "在 `crash` 之后重新启动 etcd 成员。"),
+            example: "restart etcd1"),
+        HelpEntry(
+            "timeline [--svg FILE]", .machines, in: [.etcdMembers],
+            Phrase("who has led etcd, and when", "etcd 各成员的变化过程"),
+            Phrase(
+                "Draws the history of each member, if etcd has several. `--svg` writes it as a picture.",
+                "如果 etcd 有多个成员，画出每个成员的变化过程。`--svg` 把它保存为图片。"), example: "timeline"),
+    ]
+
+    private static let ofWork = [
+        HelpEntry(
+            "labs", .work, in: [.lab, .freePlay], Phrase("list the labs", "列出所有实验"),
+            Phrase("Lists the labs, and which of them you have done.", "列出所有实验及完成情况。"),
+            example: "labs"),
+        HelpEntry(
+            "lab N", .work, in: [.lab, .freePlay], Phrase("open a lab", "打开实验"),
+            Phrase(
+                "Opens a lab on a fresh cluster. `exit` brings your own cluster back.",
+                "在新集群上打开实验。`exit` 回到你自己的集群。"), example: "lab 0"),
+        HelpEntry(
+            "next", .work, in: [.lab, .drill, .exam], Phrase("open the next one", "打开下一个"),
+            Phrase("Opens the next lab, drill, or task of an exam.", "打开下一个实验、演练或考试题目。"),
+            example: "next"),
+        HelpEntry(
+            "drill [TOPIC] [--level 1|2|3] [--build] [--list]", .work, in: [.drill, .freePlay],
+            Phrase("repair a broken cluster", "修复出故障的集群"),
+            Phrase(
+                "Opens a broken cluster for you to repair. With `--build`, you get something to build. `--list` names the topics, faults and tasks.",
+                "打开一个出了故障的集群供你修复。加 `--build` 得到搭建任务。`--list` 列出主题、故障和任务。"),
+            example: "drill --level 2"),
+        HelpEntry(
+            "exam [--for cka|ckad | N | end | new]", .work, in: [.exam, .freePlay],
+            Phrase("tasks against the clock", "限时考试"),
+            Phrase(
+                "Begins an exam: tasks against the clock, without hints. During one, `exam` shows the time left, `exam 3` goes to task 3, and `exam end` gives the report.",
+                "开始考试：限时完成任务，没有提示。考试中，`exam` 显示剩余时间，`exam 3` 转到第 3 题，`exam end` 结束并给出报告。"),
+            example: "exam --for cka"),
+        HelpEntry(
+            "progress [--for cka | ckad]", .work, in: [.drill, .freePlay],
+            Phrase("your points so far", "目前的得分"),
+            Phrase(
+                "Lists your labs, steps and points. With `--for`, it shows the competencies of that exam.",
+                "列出你的实验、步骤和得分。加 `--for` 显示该考试的各项能力。"), example: "progress --for cka"),
+        HelpEntry(
+            "submit [N]", .work, in: [.lab], Phrase("hand in your work", "提交作业"),
+            Phrase(
+                "In a class, hands in your best attempt. Elsewhere it says how to hand in.",
+                "在课堂中提交你最好的一次尝试。其他情况下说明如何提交。"), example: "submit"),
+        HelpEntry(
+            "save FILE", .work, in: [], Phrase("write a proof", "保存证明"),
+            Phrase(
+                "Writes a proof of this session into the workspace folder. `save -` prints it.",
+                "把本次会话的证明写入工作目录。`save -` 直接显示它。"), example: "save proof.txt"),
+        HelpEntry(
+            "exit", .work, in: [.drill, .exam, .freePlay],
+            Phrase("leave; also Ctrl-D", "离开；也可按 Ctrl-D"),
+            Phrase(
+                "Leaves the shell that you are in. In the last one, it leaves the lab or quits Kubarium.",
+                "离开当前 shell。在最后一个 shell 中，它离开实验或退出 Kubarium。"), example: "exit"),
+        HelpEntry(
+            "help [WORD | --all]", .work, in: [], Phrase("list or explain words", "列出或解释命令"),
+            Phrase(
+                "Lists the words that apply here. With a word, it explains that one. `--all` lists every word.",
+                "列出此处适用的命令。带命令名时解释该命令。`--all` 列出所有命令。"), example: "help why"),
     ]
 }

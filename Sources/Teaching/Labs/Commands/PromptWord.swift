@@ -7,10 +7,9 @@ package import Transcript
 /// Such a word only queues a request, which the tutor carries out after the command has ended.
 /// Its output therefore cannot be confused with a program's.
 ///
-/// A new word needs a case here. The compiler then asks for its rows in `PromptWord+Help.swift`, and
-/// for its action in `LabSession+Words.swift`.
+/// A new word needs a case here, an entry in `PromptWord+Help.swift`, and
+/// its action in `LabSession+Words.swift`.
 package enum PromptWord: String, CaseIterable, Sendable {
-    // `help` lists the words in this order.
     case labs, lab, next, drill, exam, task, check, hint, answer, optional, solution, skip, undo
     case reset, progress, submit, save, images, help, start, tutorial
 
@@ -37,16 +36,7 @@ package enum PromptWord: String, CaseIterable, Sendable {
     /// Whether it leaves an entry in the recording.
     package var isRecorded: Bool { ![.drill, .exam, .submit].contains(self) }
 
-    package var usage: String {
-        switch self {
-        case .check: "check [hint]"
-        case .reset: "reset [lab | cluster]"
-        case .progress: "progress [--for cka | ckad]"
-        case .skip: "skip [anyway]"
-        case .save: "save FILE"
-        default: rawValue
-        }
-    }
+    package var usage: String { HelpEntry.named(rawValue)?.usage ?? rawValue }
 
     /// The word with which `line` begins.
     package init?(beginning line: String) {

@@ -21,7 +21,7 @@ extension LabSession {
             if argument == nil { action() } else { sayUsage() }
         }
         switch request.word {
-        case .help: withoutArguments(showHelp)
+        case .help: showHelp(argument)
         case .labs: withoutArguments(showLabs)
         case .lab, .start, .tutorial:
             if let word = request.wantedLab { open(word) } else { sayUsage() }
@@ -50,8 +50,6 @@ extension LabSession {
         book.merge(progress.book)
         return book
     }
-
-    private func showHelp() { show([.table(OwnLines.wrappedHelp(texts.help, to: host.columns))]) }
 
     private func showLabs() {
         guard let all = workbench.library?.allLabs() else { return say(texts.noLabsFound) }

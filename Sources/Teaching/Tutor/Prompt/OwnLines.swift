@@ -44,13 +44,4 @@ package enum OwnLines {
             .enumerated().map { mark + ($0.offset == 0 ? String(head) : indent) + $0.element }
         }.joined(separator: "\n")
     }
-
-    /// Lines of a command and its description, with each description wrapped in its column.
-    static func wrappedHelp(_ text: String, to columns: Int) -> String {
-        text.split(separator: "\n").map { line in
-            let start = line.firstRange(of: /\s{2,}/)?.upperBound ?? line.startIndex
-            return TextWidth.row(String(line[..<start]), String(line[start...]), width: columns)
-                + "\n"
-        }.joined()
-    }
 }

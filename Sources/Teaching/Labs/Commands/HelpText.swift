@@ -1,0 +1,86 @@
+import Phrases
+
+/// What a prompt is used for, or what its cluster has. `help` lists only the words for these.
+package enum HelpTopic: Sendable {
+    case freePlay, lab, drill, exam
+    /// The learner works on machines, and not only with objects.
+    case machines
+    /// etcd has several members.
+    case etcdMembers
+}
+
+/// The three forms of `help`, made from the table in `PromptWord+Help.swift`.
+///
+/// ```
+/// Look at the cluster
+///   why       find the cause of trouble   draw      a picture of the cluster
+/// ```
+package struct HelpText {
+    /// Two words with their gists fill a line of 80 columns. **Unit**: columns.
+    static let gistWidth = 26
+    private static let wordWidth = 10
+
+    private let texts: Texts
+    private let width: Int
+
+    /// `width` is the number of columns that a line may have.
+    package init(_ texts: Texts, width: Int) {
+        self.texts = texts
+        self.width = width
+    }
+
+    /// Plain `help`: the words that apply to `topics`.
+    package func overview(of topics: Set<HelpTopic>) -> [String] {
+        list(HelpEntry.all.filter { !$0.topics.isDisjoint(with: topics) }) + [
+            texts.pick(
+                "Also kubectl, curl and a shell's tools. More: help WORD, help --all",
+                "还可以使用 kubectl、curl 和 shell 的常用工具。更多：help 命令名，help --all")
+        ]
+    }
+
+    /// `help --all`.
+    package var everything: [String] {
+        list(HelpEntry.all) + [texts.pick("To learn more about one: help WORD", "了解某个命令：help 命令名")]
+    }
+
+    /// `help WORD`.
+    package func explanation(of word: String) -> [String] {
+        guard let entry = HelpEntry.named(word) else {
+            return wrapped(
+                texts.pick(
+                    "\(word) is not a word of Kubarium's; `help --all` lists them. For a program, try: \(word) --help",
+                    "\(word) 不是 Kubarium 的命令；`help --all` 列出所有命令。如果它是一个程序，请试试：\(word) --help"))
+        }
+        return [entry.usage] + wrapped(entry.text.text(in: texts.language), indent: "  ")
+            + [texts.pick("  Example: ", "  示例：") + entry.example]
+    }
+
+    private func wrapped(_ text: String, indent: String = "") -> [String] {
+        TextWidth.wrapWords(text, to: width - indent.count, keepsCode: true).map { indent + $0 }
+    }
+
+    private func list(_ entries: [HelpEntry]) -> [String] {
+        let cellWidth = 2 + Self.wordWidth + Self.gistWidth
+        let perLine = width >= 2 * cellWidth ? 2 : 1
+        return HelpEntry.Group.allCases.flatMap { group -> [String] in
+            let cells = entries.filter { $0.group == group }.map {
+                "  " + $0.word.padding(to: Self.wordWidth) + $0.gist.text(in: texts.language)
+            }
+            let lines = stride(from: 0, to: cells.count, by: perLine).map { start in
+                cells[start...].prefix(perLine).reduce("") {
+                    $0.isEmpty ? $1 : $0.padding(to: cellWidth) + $1
+                }
+            }
+            return lines.isEmpty ? [] : [heading(of: group)] + lines
+        }
+    }
+
+    private func heading(of group: HelpEntry.Group) -> String {
+        switch group {
+        case .task: texts.pick("While you work", "操作过程中")
+        case .cluster: texts.pick("The cluster", "集群")
+        case .machines: texts.pick("The machines", "机器")
+        case .work: texts.pick("Labs and practice", "实验与练习")
+        }
+    }
+}
