@@ -3,34 +3,20 @@ import Session
 import TestSupport
 import Testing
 import Tutor
-import Userland
 
 @Suite("The line and the container from which a value must come", .contained)
 struct LineAndContainerTests {
     private static let phase = "goal: find Active\nfrom: did request resource=namespaces"
 
     @Test(
-        "a value counts from the line that the goal names, through any filter",
+        "the reply must have the value in the line that the goal names",
         arguments: [
             ("kubectl get ns", true, true),
-            ("kubectl get ns | grep -n public", true, true),
             ("kubectl get ns kube-public | awk '{print $2}'", true, true),
-            ("kubectl get ns | awk '/public/ {print $2}'", true, true),
-            ("kubectl get ns | awk '/system/ {print $2}'", false, true),
-            ("kubectl get ns | awk 'NR == 2 {print $2}'", false, true),
-            ("kubectl get ns | awk '{print $2}'", true, true),
-            ("kubectl get ns | grep public | awk '{print $2}'", true, true),
-            ("kubectl get ns | grep -v public | awk '{print $2}' | xargs", false, true),
-            (#"kubectl get ns | awk '/public/ {print $2, "is", $1}'"#, true, true),
+            ("kubectl get ns | awk 'NR == 4 {print $2}'", true, true),
             ("kubectl get ns > f; grep public f", true, true),
-            ("x=$(kubectl get ns | awk '/public/ {print $1, $2}'); echo $x", true, true),
-            ("kubectl get ns | grep system", false, true),
-            ("kubectl get ns | grep -n system", false, true),
-            ("kubectl get ns > f; grep system f", false, true),
-            (#"x=$(kubectl get ns); echo "$x" | grep system"#, false, true),
-            ("kubectl get ns | grep system | sed s/system/other/ | grep -c .", false, true),
+            ("kubectl get ns | wc -l", false, true),
             ("kubectl get ns kube-system", false, false),
-            ("kubectl get ns kube-system | sed s/system/public/", false, false),
             ("kubectl get ns kube-system | awk '{print $2}'", false, false),
         ])
     func line(_ command: String, isShown: Bool, isAnswerable: Bool) throws {
@@ -43,10 +29,10 @@ struct LineAndContainerTests {
 
     @Test(
         "line: without excludes the lines that have its words",
-        arguments: [("public", true), ("system", false)])
+        arguments: [("kube-public", true), ("kube-system", false)])
     func excludedLine(_ word: String, counts: Bool) throws {
         let open = try OpenLab(Self.phase + "\nline: without kube-system")
-        open.window.type("kubectl get ns | grep \(word)")
+        open.window.type("kubectl get ns \(word) | cut -c12-")
         #expect((open.step == nil) == counts)
     }
 
@@ -85,35 +71,6 @@ struct LineAndContainerTests {
     }
 
     @Test(
-        "an object's value does not count in the row of another object",
-        arguments: [
-            ("cat", true), ("grep tea", true), ("cut -c7-", true), ("grep milk", false),
-            ("grep milk | cut -c7-", false),
-        ])
-    func row(_ filter: String, counts: Bool) throws {
-        let open = try OpenLab(
-            "goal: find ${configmap/tea .data.price}\nfrom: did request verb=list resource=configmaps"
-        )
-        open.window.type(
-            "for n in tea milk; do kubectl create cm $n --from-literal=price=812; done",
-            "kubectl get cm -o custom-columns=N:.metadata.name,P:.data.price | \(filter)")
-        #expect((open.step == nil) == counts)
-    }
-
-    @Test(
-        "a variable is no source if the same command has given it the value",
-        arguments: [
-            ("printenv HOME", true), ("env | grep HOME=/root", true),
-            ("env A=b printenv HOME", true),
-            ("env HOME=/root printenv HOME", false), ("sh -c 'export HOME=/root; env'", false),
-        ])
-    func assigned(_ command: String, counts: Bool) throws {
-        let open = try OpenLab("goal: find /root\nfrom: did variable name=HOME")
-        open.window.type(command)
-        #expect((open.step == nil) == counts)
-    }
-
-    @Test(
         "filtered fits what the next program of a pipeline prints",
         arguments: [("", true), ("> f", true), ("| sed s/a/b/ | wc", true), ("| grep uid", false)])
     func filtered(_ rest: String, counts: Bool) throws {
@@ -132,49 +89,6 @@ struct LineAndContainerTests {
         let open = try OpenLab(Self.phase + "\ngoal: find kube-public")
         open.window.type("kubectl get ns | wc", "answer \(answer)")
         #expect((open.step == nil) == counts)
-    }
-
-    @Test(
-        "a value counts in a hex dump wherever a row ends", arguments: ["hexdump -C", "xxd"],
-        [8, 11, 13, 15])
-    func dump(_ program: String, indentation: Int) throws {
-        let open = try OpenLab(Self.phase)
-        let get =
-            "kubectl get ns default -o jsonpath='" + String(repeating: ":", count: indentation)
-        open.window.type("\(get){.metadata.name}' | \(program)")
-        #expect(open.step != nil)
-        open.window.type("\(get){.status.phase}' | \(program)")
-        #expect(open.points == 1)
-    }
-
-    @Test(
-        "a number counts with a unit that the learner adds, but not as an age or as a line's number",
-        arguments: [
-            ("-o jsonpath={.data.delay}s", true),
-            (#"-o yaml | awk -F'"' '/delay/ {print $2 "s"}'"#, true),
-            ("-o jsonpath={.data.age}", false), ("-o yaml | cat -n | grep -v delay", false),
-            ("-o yaml | cat -n | grep delay", true), ("-o yaml | awk '{print NR, $1}'", false),
-            ("-o json | jq -r '.data.delay, .kind' | xargs", true),
-        ])
-    func number(_ format: String, counts: Bool) throws {
-        let open = try OpenLab("goal: find 5\nfrom: did request verb=get resource=configmaps")
-        open.window.type(
-            "kubectl create cm a --from-literal=delay=5 --from-literal=age=5s",
-            "kubectl get cm a \(format)")
-        #expect((open.step == nil) == counts)
-    }
-
-    @Test(
-        "a value counts in the text that an editor opens, but not in what the learner writes there",
-        arguments: [
-            ("kubectl edit ns default", true), ("kubectl get ns > f\nvi f", true),
-            ("kubectl get ns -o name > f\nvi f", false),
-        ])
-    func editor(_ lines: String, counts: Bool) throws {
-        let open = try OpenLab(Self.phase)
-        open.window.host.editor = { ($0.contents ?? []) + "# Active\n".utf8 }
-        for line in lines.split(separator: "\n") { open.window.type(String(line)) }
-        #expect(open.points == (counts ? 1 : 0))
     }
 
     @Test(
@@ -206,22 +120,5 @@ struct LineAndContainerTests {
         #expect(open.window.type("check").contains("has ended"))
         open.window.type("kubectl get pods -w &", "sleep 1")
         #expect(open.points == 1)
-    }
-
-    @Test(
-        "a value does not count from a program that has only shared a pipe, a file or a line with the source",
-        arguments: ["{ A; B; } | tee f", "A > f\nB >> f\ncat f", "echo $(B) $(A)"],
-        [("-o yaml", true, true), ("-o yaml | grep uid", false, true), ("-o name", false, false)])
-    func bystander(_ lines: String, _ source: (rest: String, isShown: Bool, isAnswerable: Bool))
-        throws
-    {
-        let open = try OpenLab(Self.phase + " name=default")
-        let typed = lines.replacing("A", with: "kubectl get ns default " + source.rest)
-            .replacing(
-                "B", with: "kubectl get ns kube-system -o jsonpath='is {.status.phase}{\"\\n\"}'")
-        for line in typed.split(separator: "\n") { open.window.type(String(line)) }
-        #expect((open.step == nil) == source.isShown)
-        open.window.type("answer Active")
-        #expect(open.points == (source.isAnswerable ? 1 : 0))
     }
 }

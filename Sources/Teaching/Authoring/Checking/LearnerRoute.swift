@@ -19,6 +19,8 @@ import Encoding
 /// something that Kubarium must have said since the last command. A route that begins with `lab`
 /// opens the lab itself, in a session that was used before. Every route must end with the lab done.
 ///
+/// If the lab asks for `answer VALUE` after a long output and the route goes on otherwise, the value is stated for it.
+///
 /// `!! STEP` follows a near miss: STEP must still be open, also half a minute later. `lazy` is `solve`
 /// with the `LazyAnswer`s tried before each step; `lazy STEP/ANSWER ...` names those that may pass.
 package struct LearnerRoute: Sendable {

@@ -53,6 +53,7 @@ final class RouteLearner {
         host.isListening = true
         var problems = route.lines.flatMap { follow($0, in: lab) }
         typeHeld()
+        stateValues()
         let isDone = labSession.progress.lab?.name == lab.name && labSession.progress.step == nil
         if !isDone { problems.append("the lab is not done; \(place)") }
         // At another pace the route may meet other states than its author saw.
@@ -73,6 +74,7 @@ final class RouteLearner {
             return ["\(line): write a blank after \(word.prefix(2))"]
         }
         guard ["??", "!!", "solve", "lazy"].contains(word) else {
+            if word != PromptWord.answer.rawValue { stateValues() }
             host.said = ""
             typeRewritten(line)
             return []
@@ -80,11 +82,13 @@ final class RouteLearner {
         typeHeld()
         if word == "??" {
             // What Kubarium says about a mistake may depend on its spelling.
-            let isSaid =
-                rewriter != nil
-                || Self.unwrapped(host.said).contains(Self.unwrapped(rest))
+            var isSaid: Bool {
+                rewriter != nil || Self.unwrapped(host.said).contains(Self.unwrapped(rest))
+            }
+            if !isSaid { stateValues() }
             return isSaid ? [] : ["\(rest) was not said; \(place)"]
         }
+        if word != "!!" { stateValues() }
         if word == "lazy" { return tryLazyAnswers(in: lab, except: rest.parts(between: " ")) }
         // A route may begin in another lab.
         let lab = labSession.progress.lab ?? lab
@@ -101,6 +105,11 @@ final class RouteLearner {
             return ["\(line): the route has not come to that step; \(place)"]
         }
         return staysOpen(rest) ? [] : ["\(rest) has been passed; \(place)"]
+    }
+
+    /// A route need not have the `answer` for which the lab asks after a long output.
+    private func stateValues() {
+        labSession.stateValuesInLongOutput(at: labSession.session.control.terminal)
     }
 
     /// `text` without marks, blanks and line ends, in which a wrapped sentence differs.

@@ -1,3 +1,4 @@
+import Encoding
 package import Session
 package import Transcript
 
@@ -33,9 +34,9 @@ package struct Fact: Hashable, Sendable {
     /// Its value counts only once one of these has happened in the step; without any, once the learner has looked at anything.
     /// An effect with sources must come from a program that has had one of them.
     package var sources: [EffectPattern] = []
-    /// Its value counts only from a line of the reply that has the words of one of these (`ValueLines`).
+    /// The reply must have its value in a line with the words of one of these.
     package var lineMarks: [String] = []
-    /// It does not count from a line that has the words of one of these.
+    /// A line of the reply with the words of one of these does not count.
     package var excludedLineMarks: [String] = []
     /// Whether it counts only after the goals above it are reached.
     package var isOrdered = false
@@ -79,20 +80,29 @@ package struct Fact: Hashable, Sendable {
 
     /// Whether `line` has all `words` in their order, each as a word of its own.
     package static func shows(_ line: String, _ words: [String]) -> Bool {
+        place(of: words, in: line) != nil
+    }
+
+    /// The bytes of `line` from the first of `words` to the last, if it shows them.
+    static func place(of words: [String], in line: String) -> Range<Int>? {
         let line = Array(line.utf8)
+        var start: Int?
         var position = 0
         for word in words {
-            guard let end = find(Array(word.utf8), in: line, from: position) else { return false }
+            guard let end = find(Array(word.utf8), in: line, from: position) else { return nil }
+            start = start ?? end - word.utf8.count
             position = end
         }
-        return true
+        return (start ?? 0)..<position
     }
 
     /// Whether `output` has `words` on one line, or next to each other across a line's end, however they are escaped.
     static func shows(wrapped output: [String], _ words: [String]) -> Bool {
         let lines = output.map(unescaped)
         if lines.contains(where: { shows($0, words) }) { return true }
-        guard words.count > 1 else { return false }
+        guard words.count > 1,
+            words.allSatisfy({ word in lines.contains { $0.hasPart(word) } })
+        else { return false }
         let all = lines.flatMap { $0.split { $0.isWhitespace || frames.contains($0) } }
         return find(
             Array(words.joined(separator: " ").utf8), in: Array(all.joined(separator: " ").utf8),

@@ -12,8 +12,8 @@ package import Transcript
 /// scorecard.settle(texts, in: cluster)             finishes the steps whose goals are reached
 /// ```
 /// **Invariants**
-/// 1. A fact counts if it was shown or caused while its step was open. Words count only if they did
-///    not come from what the learner typed.
+/// 1. A fact counts if it was shown or caused while its step was open. Words count only if the
+///    cluster has given them to the learner.
 /// 2. A command counts for one step. One that came while a step waited only for a state counts for
 ///    the next step: a learner need not wait for a pod before looking into it. From format 4 on, any
 ///    command that was of no use to its step may count for a later one (`Backlog`), and the commands
@@ -49,6 +49,9 @@ package struct Scorecard {
     package private(set) var failedSetUp: String?
     /// The set-ups since somebody has taken them.
     private var openings: [Opening] = []
+    /// The sightings of finished steps since somebody has taken them, by the step's place.
+    private var sightings: [Int: [Sighting]] = [:]
+    private let asksForAnswers: Bool
 
     /// The commands of a line that have not been judged yet.
     private struct MidLine {
@@ -62,8 +65,11 @@ package struct Scorecard {
         }
     }
 
-    package init(_ lab: Lab) {
+    /// With `asksForAnswers`, a value in more than a screen of output counts only once `answer` states it.
+    /// That is for a prompt. A judge that has no learner to ask reads such output itself.
+    package init(_ lab: Lab, asksForAnswers: Bool = false) {
         self.lab = lab
+        self.asksForAnswers = asksForAnswers
         typed = TypedText(files: lab.files.values)
         commands = lab.format == 1 ? StepMatcher(lab) : nil
         openStep()
@@ -188,14 +194,25 @@ package struct Scorecard {
 
     /// Whether `answer` is the value of an open goal, even if it does not count yet.
     package func isValueOfGoal(_ answer: String, in view: any ClusterView) -> Bool {
-        !sheet.open(statedBy: answer, orSeen: true, in: view).isEmpty
+        sheet.isOpenValue(answer, in: view)
     }
 
     /// Whether an open goal is a value that `answer` can state.
     package var takesAnswer: Bool { openFacts.contains { !$0.values.isEmpty } }
 
     /// Whether the learner has also asked for that value, so that `check` offers `answer`.
-    package var offersAnswer: Bool { openFacts.contains(where: sheet.isAnswerable) }
+    package var offersAnswer: Bool { sheet.offersAnswer }
+
+    /// The open values that an output of more than a screen has shown, and that `answer` has yet to state.
+    package func valuesInLongOutput(in view: any ClusterView) -> [String] {
+        sheet.valuesInLongOutput(in: view)
+    }
+
+    /// What there is to say about the values that commands have shown for the step at `place` since the last call.
+    package mutating func takeSightings(ofStep place: Int) -> [Sighting] {
+        place == stepIndex
+            ? exchange(&sheet.sightings, with: []) : sightings.removeValue(forKey: place) ?? []
+    }
 
     /// Whether the last command, which was of no use to the open step, looks like the work of a later one: it reaches
     /// all goals of that step, or it writes something that only a later task names.
@@ -298,6 +315,7 @@ package struct Scorecard {
     }
 
     private mutating func openNextStep(typed: TypedText, in view: any ClusterView) {
+        sightings[stepIndex] = sheet.sightings.filter { $0 != .inLongOutput }
         stepIndex += 1
         commands?.finishStep()
         openStep()
@@ -316,8 +334,7 @@ package struct Scorecard {
             // What came after this step's last fact was meant for the step after it.
             backlog.spend { sheet.see($0, typed: typed, in: view) && sheet.open.isEmpty }
         }
-        sheet.wasTyped = false
-        sheet.forgetNearMisses()
+        sheet.forgetRemarks()
         (self.sheet, unused) = (sheet, nil)
     }
 
@@ -334,7 +351,8 @@ package struct Scorecard {
     }
 
     private mutating func openStep() {
-        sheet = FactSheet(commands == nil ? step.map(lab.facts(of:)) ?? [] : [], of: step)
+        let facts = commands == nil ? step.map(lab.facts(of:)) ?? [] : []
+        sheet = FactSheet(facts, of: step, asksForAnswers: asksForAnswers)
         (watch, failedTrial, marks) = (GuardWatch(step?.guards ?? []), nil, nil)
     }
 }

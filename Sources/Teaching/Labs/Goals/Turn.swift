@@ -1,6 +1,7 @@
 import Encoding
 import Session
 import Simulation
+import Transcript
 
 /// One command as the goals see it.
 struct Turn {
@@ -38,9 +39,28 @@ struct Turn {
         record.effects.contains { [.change(.file), .change(.shell)].contains($0.action) }
     }
 
-    /// Whether it, or a job in the background, has written to a file.
-    var hasWritten: Bool {
-        record.effects.contains { if case .write = $0.action { true } else { false } }
+    /// Whether the screen shows `value`.
+    func shows(_ value: [String]) -> Bool {
+        if output.isEmpty { return false }
+        // If one program prints no line end, the output of the next one joins its last word.
+        return ([output] + record.parts.map(\.lines)).contains { Fact.shows(wrapped: $0, value) }
+    }
+
+    /// Whether the screen shows `value` because the command line has it, as with `echo Failed`.
+    func repeatsInput(_ value: [String]) -> Bool {
+        Fact.shows(wrapped: input, value) && shows(value)
+            && (Fact.shows(wrapped: record.inventedLines, value)
+                || !TypedText.runs(given: [value], in: self).isEmpty)
+    }
+
+    /// Whether it has opened an editor on a text that has `value`.
+    func hasEditorRead(_ value: [String]) -> Bool {
+        let starts = record.ownEffects.filter { Transcript.Command.editors.contains($0.program) }
+        let editors = Set(starts.flatMap(record.runs(with:)))
+        let text = record.passed.text {
+            $0.writer == nil && $0.origin.runs.max().map(editors.contains) == true
+        }
+        return Fact.shows(wrapped: text.parts(between: "\n"), value)
     }
 
     /// Whether it has only changed the shell, as `export` does.
@@ -60,7 +80,7 @@ struct Turn {
     }
 
     /// The runs that have had the effects at `places` of the record's sequence, if their output is an answer to `source`.
-    func answers(at places: [Int], to source: EffectPattern, isForValue: Bool) -> [Int] {
+    func answers(at places: [Int], to source: EffectPattern) -> [Int] {
         places.map { record.sequence[$0] }.filter { effect in
             switch effect.action {
             // kubectl has read the object only to find the container whose output it shows.
@@ -72,12 +92,6 @@ struct Turn {
                 source.namesProgram
                     || run.kind != .launches
                         && !(run.areTyped && ["echo", "printf"].contains(effect.program))
-            // The command has given the variable this value itself.
-            case .read(.variable(let name, let value)) where isForValue:
-                !record.runs.contains {
-                    ["env", "export", name + "=" + value].contains($0.arguments.first ?? "")
-                        && $0.arguments.contains(name + "=" + value)
-                }
             case .http, .etcd, .connection, .lookup, .read, .write, .change: true
             }
         }.flatMap(record.runs(with:))

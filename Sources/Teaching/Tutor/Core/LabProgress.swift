@@ -81,10 +81,11 @@ package final class LabProgress: Sendable {
 
     /// Opens `lab`, and runs its first set-up.
     @discardableResult
-    package func open(_ lab: Lab, _ texts: Texts = Texts(.english), in view: any ClusterView)
-        -> [TutorEvent]
-    {
-        var scorecard = Scorecard(lab)
+    package func open(
+        _ lab: Lab, _ texts: Texts = Texts(.english), asksForAnswers: Bool = true,
+        in view: any ClusterView
+    ) -> [TutorEvent] {
+        var scorecard = Scorecard(lab, asksForAnswers: asksForAnswers)
         scorecard.setUp(in: view)
         let lines = scorecard.takeOpeningLines(texts)
         // What the prelude has done is somebody else's work.
@@ -193,6 +194,11 @@ package final class LabProgress: Sendable {
         return quiz.take(typed, remarks: remarks, texts, in: view)
     }
 
+    /// The values that the open step has asked the learner to state with `answer`.
+    package func valuesInLongOutput(in view: any ClusterView) -> [String] {
+        active.state.value.scorecard?.valuesInLongOutput(in: view) ?? []
+    }
+
     /// Judges further answers by another wording of the open lab's questions.
     func reword(_ questions: [LabQuestion]) { quiz.reword(questions) }
 
@@ -273,6 +279,7 @@ package final class LabProgress: Sendable {
         if givesUp { scorecard.finishStep(in: view) }
         let goals = scorecard.settle(texts, in: view, isAsked: isAsked)
         let setUp = scorecard.takeOpeningLines(texts)
+        let sightings = (first...scorecard.stepIndex).map { scorecard.takeSightings(ofStep: $0) }
         state.value.scorecard = scorecard
         state.value.goals = goals
         var events: [TutorEvent] = []
@@ -283,6 +290,7 @@ package final class LabProgress: Sendable {
                 Receipt(
                     step: name, points: lab.pointsOfSteps[place], isShown: isShown,
                     instant: entryInstant), of: lab)
+            events += .of(sightings[place - first], texts)
             events += leave(place, of: lab, texts, in: view)
         }
         if isAsked, let step = scorecard.step, !knowsSolution(of: step, in: lab),
@@ -294,6 +302,7 @@ package final class LabProgress: Sendable {
                     instant: entryInstant), of: lab)
         }
         events += .of(TutorEvent.notes, setUp)
+        events += .of(sightings.last ?? [], texts)
         guard let goals, lab.format > 1 else { return events }
         return events + news(of: goals)
     }

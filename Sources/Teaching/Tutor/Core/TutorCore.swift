@@ -242,7 +242,8 @@ package final class TutorCore {
         session.control.isInExam = lab.isExam
         session.mayInterruptScripts = lab.course != nil
         if lab.course != nil { session.home.trustOnlyTypedWork() }
-        let events = progress.open(lab, texts, in: console)
+        let events = progress.open(
+            lab, texts, asksForAnswers: plan.behavior.asksForValuesInLongOutput, in: console)
         (stamper, labStart) = (Stamper(), nil)
         passOverSetUp()
         noteStart()

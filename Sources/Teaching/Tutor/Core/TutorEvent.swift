@@ -8,6 +8,8 @@ package import Transcript
 package enum TutorEvent {
     /// A command is over, and the lab has judged it.
     case commandEnded(EndedCommand)
+    /// This line, one of many, has shown the value of a goal. It comes before the event of that goal or step.
+    case found(line: String)
     /// The step at this place of the lab is done.
     case stepDone(Int, of: Lab)
     /// A step has just been opened. Behind the last one, the card has only the lab's closing words.
@@ -91,6 +93,15 @@ extension [TutorEvent] {
     /// One event of `kind`, or none if there are no `lines`.
     static func of(_ kind: ([String]) -> TutorEvent = TutorEvent.notes, _ lines: [String]) -> Self {
         lines.isEmpty ? [] : [kind(lines)]
+    }
+
+    static func of(_ sightings: [Sighting], _ texts: Texts) -> Self {
+        sightings.map { sighting in
+            switch sighting {
+            case .line(let line): .found(line: line)
+            case .inLongOutput: .notes([texts.valueInLongOutput])
+            }
+        }
     }
 
     static func note(_ sentence: String) -> Self { [.notes([sentence])] }

@@ -68,6 +68,7 @@ struct EventPrinter {
                 open.isEmpty ? "" : texts.stillOpen(open),
             ].filter { !$0.isEmpty }
         case .question(let lines), .advice(let lines), .notes(let lines): return lines
+        case .found(let line): return [texts.found(line: line)]
         case .stamp(let line): return [line]
         case .markdown(let text): return plain(text)
         case .commandEnded, .table, .stumble, .duty: return []

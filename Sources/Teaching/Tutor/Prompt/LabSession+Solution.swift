@@ -126,7 +126,24 @@ extension LabSession {
         if command.prompt.isHost { leaveNestedShells(at: name) }
         session.terminal(name).prepareEditor(command.isEditor ? command.output : nil)
         defer { session.existingTerminal(name)?.prepareEditor(nil) }
-        return command.input.allSatisfy { press(.line($0), at: name) }
+        guard command.input.allSatisfy({ press(.line($0), at: name) }) else { return false }
+        stateValuesInLongOutput(at: name)
+        return true
+    }
+
+    /// Types `answer` for each value that the lab has asked for after a long output, as a reader of that output would.
+    package func stateValuesInLongOutput(at name: String) {
+        // One answer may finish the step, and the next step may ask for a value in an earlier output.
+        var stated: Set<String> = []
+        while let terminal = session.existingTerminal(name), terminal.reader != .program,
+            let prompt = terminal.prompt, prompt != "> ",
+            let value = progress.valuesInLongOutput(in: SessionConsole(session)).first,
+            stated.insert("\(progress.active.stepIndex) \(value)").inserted
+        {
+            let line = "\(PromptWord.answer.rawValue) \(value)"
+            output.showTyped(prompt + line + "\n", at: name)
+            feed(.word(line), to: name)
+        }
     }
 
     func leaveNestedShells(at name: String) {

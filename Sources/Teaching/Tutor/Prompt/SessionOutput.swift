@@ -92,7 +92,7 @@ final class SessionOutput {
 
     /// Shows a prompt with a line that no shell reads, and so no terminal echoes.
     func showTyped(_ text: String, at terminal: String) {
-        host.show(.echo(text, isPlayed: false))
+        host.show(.echo(text, isPlayed: state.playing.value))
         host.didPrint(printed(at: terminal)(Array(text.utf8), true))
     }
 

@@ -7,6 +7,8 @@ import Machine
 package struct Behavior: Sendable, Hashable {
     /// What must be known before the cluster boots. It follows the release in which the session began.
     package let boot: Boot
+    /// A value in more than a screen of output needs `answer`. It follows the release in which the session began.
+    package let asksForValuesInLongOutput: Bool
     private let release: Int
     private var isJudgingUnsealedWork = false
 
@@ -14,6 +16,7 @@ package struct Behavior: Sendable, Hashable {
     package init(release: Int, firstRelease: Int? = nil) {
         self.release = release
         boot = (firstRelease ?? release) >= 3 ? .current : .earlier
+        asksForValuesInLongOutput = (firstRelease ?? release) >= 5
     }
 
     /// That of a new session.

@@ -1,0 +1,224 @@
+import Session
+import Simulation
+import Transcript
+
+extension FactSheet {
+    /// One fact of the step, and how near the learner has come to it.
+    ///
+    /// A value counts when two things have happened, in one command or in several:
+    ///
+    /// ```
+    /// kubectl get secret db -o yaml       a source's `Reply` has had the value
+    /// echo amFzbWluZQ== | base64 -d       the screen shows it, or `answer` states it
+    /// ```
+    struct Entry {
+        let fact: Fact
+        var isOpen = true
+        /// What has ended it, if it is open again.
+        private(set) var lapse: Lapse?
+        /// The runs that have had one of its sources; nil until the learner has asked.
+        private(set) var askedRuns: Set<Int>?
+        /// The runs of earlier commands that have had a source. They go on, or a file or variable holds their output.
+        private var savedRuns: Set<Int> = []
+        /// The values that a reply has had.
+        private var received: Set<[String]> = []
+        /// Whether the learner may have got a value from a reply that did not have it literally.
+        private var mayHaveReceived = false
+        /// The `find` value that an output of more than a screen has shown, as the lab writes it.
+        private(set) var valueInLongOutput: String?
+        /// Whether Kubarium has said so.
+        var hasAskedForAnswer = false
+        /// For an effect with sources, the runs that have had it.
+        private(set) var doers: Set<Int>?
+        /// For a reached fact with `running=true`, the runs of which one must go on.
+        private(set) var jobs: Set<Int>?
+        /// How the latest similar effect differed from the fact's own effect, and from its first source.
+        var nearEffect: EffectPattern.NearMiss?
+        var nearSource: EffectPattern.NearMiss?
+
+        /// What one command means for the fact.
+        enum Outcome {
+            /// By the effect at this place of the record, or by the output.
+            case reached(place: Int, Sighting?)
+            /// An output of more than a screen has shown the value for the first time.
+            case inLongOutput
+            /// The screen shows the words only because the learner has typed them.
+            case typed
+            case nothing
+        }
+
+        init(_ fact: Fact) { self.fact = fact }
+
+        /// Whether a reply has had its value, even if the learner has not seen that yet.
+        var isReceived: Bool { !received.isEmpty }
+
+        /// Whether `answer` with the right value would reach it.
+        var isAnswerable: Bool { isOpen && !fact.values.isEmpty && (isReceived || mayHaveReceived) }
+
+        /// The runs whose output can have its value.
+        private var sourceRuns: Set<Int> { (askedRuns ?? []).union(savedRuns) }
+
+        /// Opens it again, and forgets what has reached it.
+        mutating func reopen(by lapse: Lapse) {
+            let savedRuns = savedRuns
+            self = Entry(fact)
+            self.savedRuns = savedRuns
+            self.lapse = lapse
+        }
+
+        /// Notes the sources in a command that came before the fact was due.
+        ///
+        /// An ordered fact or an effect needs a new look, or one that goes on, as `kubectl logs -f` does.
+        mutating func recall(_ turn: Turn, in view: any ClusterView) {
+            let needsLiveRun = fact.isOrdered || fact.isEffect
+            guard !needsLiveRun || !turn.record.liveRuns.isEmpty else { return }
+            for source in fact.sources {
+                let places = source.match(turn.record, in: view).places
+                let runs = turn.answers(at: places, to: source)
+                savedRuns.formUnion(
+                    runs.filter { !needsLiveRun || turn.record.liveRuns.contains($0) })
+            }
+        }
+
+        /// Takes the output of `turn`, and its effects `within` these places.
+        mutating func see(
+            _ turn: Turn, within: Range<Int>, _ rules: Rules, _ typed: TypedText,
+            in view: any ClusterView
+        ) -> Outcome {
+            noteSources(in: turn, within: within, view)
+            noteReply(in: turn, typed, view)
+            var outcome = Outcome.nothing
+            for sign in fact.signs {
+                let own: Outcome
+                switch sign {
+                case .did(let pattern):
+                    let place = place(of: pattern, in: turn, within: within, view)
+                    own = place.map { .reached(place: $0, nil) } ?? .nothing
+                case .seen(let text) where fact.sources.isEmpty:
+                    own = look(forWords: text, in: turn, at: within.lowerBound, rules, typed, view)
+                case .seen(let text):
+                    own = look(
+                        for: text, isFind: false, in: turn, at: within.lowerBound, rules, view)
+                case .find(let text):
+                    own = look(
+                        for: text, isFind: true, in: turn, at: within.lowerBound, rules, view)
+                }
+                if case .reached = own { return own }
+                if case .nothing = outcome { outcome = own }
+            }
+            return outcome
+        }
+
+        // MARK: - Values
+
+        private mutating func noteSources(
+            in turn: Turn, within: Range<Int>, _ view: any ClusterView
+        ) {
+            if fact.sources.isEmpty, turn.hasLooked { askedRuns = [] }
+            var runs: Set<Int> = []
+            if fact.sources.contains(where: \.isPlainRequest) {
+                runs.formUnion(turn.insights.flatMap(turn.record.runs(with:)))
+            }
+            for source in fact.sources {
+                let match = source.match(turn.record, within: within, in: view)
+                if source == fact.sources.first { nearSource = match.nearMiss(after: nearSource) }
+                runs.formUnion(turn.answers(at: match.places, to: source))
+            }
+            if !runs.isEmpty { askedRuns = runs.union(askedRuns ?? []) }
+        }
+
+        private mutating func noteReply(in turn: Turn, _ typed: TypedText, _ view: any ClusterView)
+        {
+            guard askedRuns != nil || !savedRuns.isEmpty else { return }
+            let texts = fact.sources.isEmpty ? fact.values : fact.signs.compactMap(\.shown)
+            let values = texts.compactMap { Fact.words(of: $0, in: view) }
+            if values.isEmpty { return }
+            let reply = Reply(
+                for: fact, with: values, from: fact.sources.isEmpty ? nil : sourceRuns, in: turn,
+                view)
+            for value in values where !received.contains(value) {
+                if askedRuns != nil, !mayHaveReceived { mayHaveReceived = reply.mayHave(value) }
+                // Without `from:`, any file is a source, but not one into which the learner has typed the value.
+                let isOwnText =
+                    fact.sources.isEmpty && !turn.record.hasUsedNetwork
+                    && typed.explains(value, turn.input, turn.record)
+                if reply.has(value), !isOwnText { received.insert(value) }
+            }
+        }
+
+        /// Looks on the screen for a value that a reply must have had.
+        private mutating func look(
+            for text: String, isFind: Bool, in turn: Turn, at place: Int, _ rules: Rules,
+            _ view: any ClusterView
+        ) -> Outcome {
+            guard let value = Fact.words(of: text, in: view) else { return .nothing }
+            if turn.hasAwaited(value, in: sourceRuns) { return .reached(place: place, nil) }
+            guard received.contains(value) else {
+                return turn.repeatsInput(value) ? .typed : .nothing
+            }
+            let isShown = turn.shows(value)
+            guard isFind else { return isShown ? .reached(place: place, nil) : .nothing }
+            // Kubarium does not know which part of a file an editor has shown.
+            guard isShown && Sighting.isLong(turn.output) || turn.hasEditorRead(value) else {
+                guard isShown else { return .nothing }
+                return .reached(place: place, .quoting(value, of: fact, in: turn.output, view))
+            }
+            guard rules.asksForAnswers else { return .reached(place: place, nil) }
+            valueInLongOutput = text
+            return exchange(&hasAskedForAnswer, with: true) ? .nothing : .inLongOutput
+        }
+
+        /// Looks on the screen for the words of a `seen` goal without sources. They count unless the learner has typed them.
+        private func look(
+            forWords text: String, in turn: Turn, at place: Int, _ rules: Rules,
+            _ typed: TypedText, _ view: any ClusterView
+        ) -> Outcome {
+            guard !turn.output.isEmpty, let words = Fact.words(of: text, in: view) else {
+                return .nothing
+            }
+            func shows(_ lines: [String]) -> Bool {
+                rules.joinsLines
+                    ? Fact.shows(wrapped: lines, words) : lines.contains { Fact.shows($0, words) }
+            }
+            let isInPart =
+                rules.joinsLines && turn.record.parts.count > 1
+                && turn.record.parts.contains { !$0.origin.isInvented && shows($0.lines) }
+            guard isInPart || shows(turn.output) else { return .nothing }
+            let isObserved = isInPart || shows(turn.record.observedLines(of: turn.output))
+            return isObserved && !typed.explains(words, turn.input, turn.record)
+                ? .reached(place: place, nil) : .typed
+        }
+
+        // MARK: - Effects
+
+        /// The place of the effect of `turn` that fits `pattern` and reaches the fact.
+        private mutating func place(
+            of pattern: EffectPattern, in turn: Turn, within: Range<Int>, _ view: any ClusterView
+        ) -> Int? {
+            let match = pattern.match(turn.record, within: within, in: view)
+            if pattern == fact.effect { nearEffect = match.nearMiss(after: nearEffect) }
+            let runs = Set(
+                match.places.flatMap { turn.record.runs(with: turn.record.sequence[$0]) })
+            guard fact.isEffect, !fact.sources.isEmpty else {
+                if pattern.demandsRunning, !match.places.isEmpty { jobs = runs }
+                return match.places.first
+            }
+            if !match.places.isEmpty { doers = runs.union(doers ?? []) }
+            // A job may write its first lines before it has the effect of the source.
+            let fitting = sourceRuns.intersection(doers ?? [])
+            if fitting.isEmpty { return nil }
+            if fact.sources.allSatisfy(\.demandsRunning) {
+                if fitting.isDisjoint(with: turn.record.liveRuns) { return nil }
+                jobs = fitting
+            }
+            return match.places.first ?? within.lowerBound
+        }
+    }
+}
+
+extension EffectPattern.Match {
+    /// The near miss to remember, given the `earlier` one.
+    fileprivate func nearMiss(after earlier: EffectPattern.NearMiss?) -> EffectPattern.NearMiss? {
+        places.isEmpty ? nearMiss?.after(earlier) ?? earlier : earlier
+    }
+}

@@ -1,0 +1,62 @@
+import Encoding
+import Session
+import Transcript
+
+/// What Kubarium tells a learner whose command has shown the value of a `find` goal among other output.
+package enum Sighting: Equatable, Sendable {
+    /// The goal is reached by this line.
+    case line(String)
+    /// The output was too long to count, so the learner must state the value.
+    case inLongOutput
+
+    /// The screen on which output is measured. It is a constant, so that a replay judges as the prompt did.
+    private static let screenRows = 50
+    private static let screenColumns = 100
+    /// An output of up to so many rows needs no quotation.
+    private static let fewRows = 5
+    /// **Unit**: characters.
+    private static let longestQuotation = 72
+
+    /// Whether `output` takes more than a screen.
+    static func isLong(_ output: [String]) -> Bool { rows(of: output) > screenRows }
+
+    /// The line of `output` that shows `value`; nil if the output is short, or has the value across two lines.
+    static func quoting(
+        _ value: [String], of fact: Fact, in output: [String], _ view: any ClusterView
+    ) -> Sighting? {
+        guard rows(of: output) > fewRows else { return nil }
+        let lines = output.filter { Fact.shows($0, value) }.filter(fact.lineFilter(in: view))
+        // In a table, other objects may have the same value.
+        let ownRow = lines.first { line in
+            fact.references.contains { Fact.shows(line, [$0.name]) }
+        }
+        return (ownRow ?? lines.first).map { .line(shortened($0, around: value)) }
+    }
+
+    private static func rows(of output: [String]) -> Int {
+        output.reduce(0) { $0 + 1 + max(0, $1.utf8.count - 1) / screenColumns }
+    }
+
+    private static func shortened(_ line: String, around value: [String]) -> String {
+        let text = line.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        guard text.count > longestQuotation, let place = Fact.place(of: value, in: text) else {
+            return text
+        }
+        let middle = String(
+            decoding: text.utf8.prefix(place.lowerBound + place.count / 2), as: UTF8.self)
+        let start = min(max(0, middle.count - longestQuotation / 2), text.count - longestQuotation)
+        let rest = text.dropFirst(start)
+        return (start > 0 ? "..." : "") + rest.prefix(longestQuotation)
+            + (rest.count > longestQuotation ? "..." : "")
+    }
+}
+
+extension Texts {
+    package func found(line: String) -> String { pick("Found: \(line)", "已找到：\(line)") }
+
+    package var valueInLongOutput: String {
+        pick(
+            "What you are looking for is in that output. Narrow it down, for example with grep, or type: answer VALUE",
+            "你要找的内容就在这段输出里。请用 grep 等命令缩小范围，或者输入：answer 值")
+    }
+}
