@@ -1,8 +1,10 @@
-import Phrases
 package import Labs
+import Phrases
 import Session
+
 /// The labs as lines of text.
 package enum LabList {
+    /// For scripts: each lab's name, its finished steps, and its title.
     package static func text(_ labs: [Lab], book: ProgressBook = ProgressBook(), width: Int = .max)
         -> String
     {
@@ -14,5 +16,30 @@ package enum LabList {
             let head = "\(mark) \(lab.name.padding(to: nameWidth)) \(points)"
             return TextWidth.row(head, lab.title, width: width) + "\n"
         }.joined()
+    }
+
+    /// For a person: what opens each lab, how far it is, its minutes, and its title.
+    package static func overview(_ labs: [Lab], book: ProgressBook, width: Int, _ texts: Texts)
+        -> String
+    {
+        let labelWidth = labs.map { TextWidth.columns($0.label) }.max() ?? 0
+        return labs.map { lab in
+            let done = book.doneSteps(of: lab)
+            let standing =
+                done == lab.steps.count ? "✓" : done == 0 ? "" : "\(done)/\(lab.steps.count)"
+            let minutes = lab.minutes.map { texts.pick("\($0) min", "\($0) 分钟") } ?? ""
+            let head =
+                lab.label.padding(to: labelWidth + 2) + standing.padding(to: 6)
+                + minutes.padding(to: 9)
+            return TextWidth.row(head, lab.title, width: width) + "\n"
+        }.joined()
+    }
+
+    /// The paths through `labs` below a heading; empty if the library recommends none.
+    package static func paths(
+        through labs: [Lab], of library: LabLibrary, book: ProgressBook, width: Int, _ texts: Texts
+    ) -> [String] {
+        let rows = LearningPaths(library, book: book).rows(among: labs, width: width, texts)
+        return rows.isEmpty ? [] : [texts.pick("Choose a path:", "选择一条学习路线：")] + rows
     }
 }

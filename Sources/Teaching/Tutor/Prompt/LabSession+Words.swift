@@ -1,3 +1,4 @@
+import Encoding
 import Labs
 import Session
 
@@ -52,9 +53,16 @@ extension LabSession {
     }
 
     private func showLabs() {
-        guard let all = workbench.library?.allLabs() else { return say(texts.noLabsFound) }
+        guard let library = workbench.library else { return say(texts.noLabsFound) }
+        let (all, book, width) = (library.allLabs(), book, host.columns)
+        let paths = LabList.paths(
+            through: all.labs, of: library, book: book, width: width - Texts.mark.count, texts)
         show([
-            .table(LabList.text(all.labs, book: book, width: host.columns)),
+            .table(
+                host.isTerminal
+                    ? LabList.overview(all.labs, book: book, width: width, texts)
+                    : LabList.text(all.labs, book: book, width: width)),
+            .table(OwnLines.marked(paths.flatMap { $0.parts(between: "\n") })),
             .notes(all.faults.map { "labs: \($0.error)" }),
         ])
     }
