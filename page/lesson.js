@@ -59,7 +59,8 @@ function task(lesson, run) {
   const { task, goals, judge, solution, hints = [] } = lesson.sections[lesson.sections.length - 1];
   /** @type {(label: string, word: string) => HTMLElement} */
   const word = (label, word) => el("button", { onclick: () => run(word, true) }, say(label));
-  const { kind } = lesson;
+  const { kind, beat } = lesson;
+  if (beat !== "work") return [el("div.row", word(beat === "see" ? "Next step" : "Skip the question", "task"))];
   const examWords = kind === "exam" && [word("Next task", "next")];
   if (task === null) {
     const onward = examWords || [
@@ -76,17 +77,17 @@ function task(lesson, run) {
     const onclick = () =>
       confirm(say("With the solution, this step brings no points. Show it?")) && run("solution", true);
     return [
-      el("p", line(task)),
+      el("div.task", blocks(task)),
       judge === "parts" && el("ul.checklist.parts", { key: "parts" }, goals.checklist.map(goalItem)),
       ...goals.missing.map((text) => el("p.goals", el("small", line(text)))),
       el("div.row", word(label, "check"), examWords, solution === "" && el("button", { onclick }, say("Solution"))),
       ...hints.map((hint) => (isMarkdown ? el("div.hint", blocks(hint)) : el("p.hint", line(hint)))),
     ];
   }
-  if (!goals) return [el("p", line(task))];
+  if (!goals) return [el("div.task", blocks(task))];
   if (goals.checklist.length > 0) {
     return [
-      el("p", line(task)),
+      el("div.task", blocks(task)),
       el("ul.checklist", { key: `goals ${lesson.sections.length}` }, goals.checklist.map(goalItem)),
       ...hints.map((hint) => el("p.hint", line(hint))),
     ];
@@ -95,7 +96,7 @@ function task(lesson, run) {
     index < goals.reached ? el("i.tick.reached", { ariaHidden: true }, "✓") : el("i.tick"),
   );
   return [
-    el("p", line(task)),
+    el("div.task", blocks(task)),
     el("p.goals", { key: "goals" }, ticks, el("small", say("goals: {0} of {1}", goals.reached, goals.count))),
     goals.missing.length > 0 &&
       el(
@@ -106,6 +107,40 @@ function task(lesson, run) {
       ),
     ...hints.map((hint) => el("p.hint", line(hint))),
   ];
+}
+
+/** @type {(section: import("./messages.js").Section, key: string, run: Run) => HTMLElement} */
+function stepText({ introduction, title, prose, question, instructions, task, solution, isDone, explanation }, key, run) {
+  return el(
+    `section.${isDone ? "earlier" : ""}`,
+    { key },
+    blocks(introduction),
+    title && el("h3.step", title),
+    blocks(prose),
+    question && card(question, run),
+    blocks(instructions),
+    solution && el("div.hint", el("h3", say("Solution")), blocks(solution)),
+    isDone && task && el("p.finished", el("i.tick.reached", "✓"), el("span", line(task.split("\n")[0]))),
+    explanation && el("div.explanation", blocks(explanation)),
+  );
+}
+
+/**
+ * The element of #text with which the present beat begins.
+ * @param {Lesson} lesson
+ * @returns {HTMLElement}
+ */
+function newestPart({ sections, beat }) {
+  const [before, last] = [null, ...$("#text").children].slice(-2);
+  /** @type {(section?: import("./messages.js").Section) => boolean} */
+  const isRevealed = (section) => Boolean(section?.question?.isPrediction && section.question.reply.length);
+  if (beat === "see") return last.querySelector(isRevealed(sections.at(-1)) ? ".question .reply" : ".finished") ?? last;
+  if (beat === "predict" || !sections.at(-1).question) {
+    // The lab's end follows the last result without a pause.
+    const isEnd = sections.at(-1).task === null && before;
+    return isEnd ? (before.querySelector(isRevealed(sections.at(-2)) ? ".question .reply" : ".finished") ?? last) : last;
+  }
+  return last.querySelector(".question .reply");
 }
 
 /**
@@ -132,25 +167,14 @@ export function showLesson(link, run) {
         el("h2", { title: label }, title),
         kind === "lab" && el("div.steps", { ariaHidden: true }, dashes),
       ]);
-      const parts = sections.map(({ prose, question, task, solution, isDone }, index) =>
-        el(
-          `section.${isDone ? "earlier" : ""}`,
-          { key: `${lab} ${index}` },
-          blocks(prose),
-          question && card(question, run),
-          solution && el("div.hint", el("h3", say("Solution")), blocks(solution)),
-          isDone && task && el("p.finished", el("i.tick.reached", "✓"), el("span", line(task))),
-        ),
-      );
+      const parts = sections.map((section, index) => stepText(section, `${lab} ${index}`, run));
       update($("#text"), parts);
       update($("#task"), task(lesson, run));
-      if (shown === `${lab} ${sections.length}`) return;
-      shown = `${lab} ${sections.length}`;
+      const told = `${lab} ${sections.length} ${lesson.beat}`;
+      if (shown === told) return;
+      shown = told;
       $("#task").scrollTop = 0;
-      // The verdict on a prediction stands in the step that has just ended.
-      const [before, open] = [null, ...$("#text").children].slice(-2);
-      const isRevealed = sections.at(-2)?.question?.isPrediction && sections.at(-2)?.question?.reply.length;
-      $("#text").scrollTop = (isRevealed ? before.querySelector(".question .reply") : open).offsetTop - 12;
+      $("#text").scrollTop = newestPart(lesson).offsetTop - 12;
     },
   });
 }

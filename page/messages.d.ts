@@ -105,7 +105,15 @@ export type Question = {
   isRight: boolean | null;
 };
 export type Section = {
+  /** Empty except in the first section. */
+  introduction: string;
+  title: string;
+  /** What stands above the question. */
   prose: string;
+  /** What stands below it; empty while the question stands alone. */
+  instructions: string;
+  /** Empty until the step is done. */
+  explanation: string;
   /** Null for a lab's last words. */
   task: string | null;
   isDone: boolean;
@@ -133,6 +141,8 @@ export type Lesson = {
   step: number;
   steps: number;
   sections: Section[];
+  /** What the last section shows: its question alone, its task, or its result. */
+  beat: "predict" | "work" | "see";
   offersOptional: boolean;
   score: { points: number; of: number; understood: number; questions: number };
 };

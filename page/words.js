@@ -8,6 +8,8 @@ const CHINESE = {
     "开始一场 8 题、60 分钟的考试吗？如果已有进行中的考试，则继续那一场。",
   "Check the step": "检查这一步",
   "Go on": "继续",
+  "Next step": "下一步",
+  "Skip the question": "跳过这个问题",
   Solution: "参考解答",
   "With the solution, this step brings no points. Show it?": "看了参考解答，这一步就不再计分。要显示吗？",
   "Run it": "运行",

@@ -46,6 +46,12 @@ package struct Drill: Sendable {
         }
     }
 
+    /// What a repair must leave in place. A building task names that in its guards.
+    package func protections(in language: Language) -> [String] {
+        guard case .repair(let drill) = work else { return [] }
+        return drill.parts.flatMap(\.stays).map { $0.text(in: language) }
+    }
+
     /// What its `lab.md` would hold.
     package func labText(in language: Language) -> String {
         switch work {

@@ -19,16 +19,10 @@ extension RepairDrill {
     }
 
     private func rules(_ language: Language) -> [[String]] {
-        [
-            [Phrase("These must stay:", "以下各项必须保持不变：").text(in: language)]
-                + parts.flatMap(\.stays).map { "- " + $0.text(in: language) },
-            [
-                Phrase(
-                    "If all works, `check` replaces the pods, lets some minutes pass, and looks again.",
-                    "如果一切正常，`check` 会替换所有 pod，过几分钟再检查一次。"
-                ).text(in: language)
-            ],
-        ]
+        let rule = Phrase(
+            "Remove no protection (`task --all` lists them). `check` also tests that the repair lasts.",
+            "不要移除任何保护措施（`task --all` 会列出它们）。`check` 还会检验修复是否持久。")
+        return [[rule.text(in: language)]]
     }
 
     /// What the user in the task reports.

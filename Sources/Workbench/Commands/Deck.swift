@@ -52,11 +52,13 @@ struct Deck {
     private mutating func begin(step place: Int) {
         step = place
         takeScene()
-        add("prose", ["text": .string(lab.prose(before: step))])
+        add("prose", ["text": .string(lab.prose(aboveQuestionOf: step))])
         if lab.questions.contains(where: { $0.place == step }) {
             add("question", ["question": Value(count: questions.count)])
         }
         answerQuestion(.question)
+        let rest = lab.prose(belowQuestionOf: step)
+        if !rest.isEmpty { add("prose", ["text": .string(rest)]) }
         if let task = lab.step(at: step)?.task { add("task", ["text": .string(task)]) }
     }
 

@@ -49,6 +49,8 @@ package final class TerminalHost: SessionHost {
 
     package var isTerminal: Bool { prompt != nil }
 
+    package var isReadAloud: Bool { appearance.isPlain }
+
     package func showing<Result>(_ note: String, during work: () -> Result) -> Result {
         guard isTerminal, !appearance.isPlain else { return work() }
         Screen.showForNow(Texts.mark + note)

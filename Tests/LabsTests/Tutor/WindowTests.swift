@@ -42,11 +42,13 @@ struct WindowTests {
         expectFits(text)
     }
 
-    @Test("every lab ends with a recap of three lines", arguments: RealLab.names)
-    func recap(_ name: String) throws {
+    @Test(
+        "every lab has its minutes and a summary, and each step a title and an explanation",
+        arguments: RealLab.names)
+    func parts(_ name: String) throws {
         let lab = try LabLibrary(root: RealLab.root, language: .english).lab(name)
-        let end = lab.prose(before: lab.steps.count)
-        #expect(end.split(separator: "\n").count >= 3)
+        #expect(lab.minutes != nil && !lab.summary.isEmpty)
+        #expect(lab.steps.filter { $0.title.isEmpty || $0.explanation.isEmpty }.map(\.name) == [])
     }
 
     @Test("a solution shows commands, not the holes of their outputs")

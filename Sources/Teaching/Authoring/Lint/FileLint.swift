@@ -44,7 +44,7 @@ struct FileLint {
         for step in lab.steps {
             mentions += step.solution.flatMap(\.input) + step.hints.map(\.text)
         }
-        mentions += (0...lab.steps.count).map(lab.prose) + lab.steps.map(\.task)
+        mentions += (0...lab.steps.count).map(lab.prose(before:)) + lab.steps.map(\.task)
         return names.filter { name in !mentions.contains { $0.contains(name) } }
             .map { LintFinding(.files, path($0), 0, texts.unusedFile($0)) }
     }

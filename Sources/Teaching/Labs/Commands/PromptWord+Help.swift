@@ -41,8 +41,11 @@ struct HelpEntry: Sendable {
 
     private static let ofTask = [
         HelpEntry(
-            "task", .task, in: [.lab, .drill, .exam], Phrase("show the task again", "再次显示任务"),
-            Phrase("Shows what to do in the open step.", "显示当前步骤要做什么。"), example: "task"),
+            "task [--all]", .task, in: [.lab, .drill, .exam],
+            Phrase("show the task again", "再次显示任务"),
+            Phrase(
+                "Shows the open step again. `task --all` lists its goals, and all that must stay. Enter on an empty line repeats only the task.",
+                "再次显示当前步骤。`task --all` 列出它的目标，以及所有必须保持不变的内容。在空行上按回车只会重复任务本身。"), example: "task"),
         HelpEntry(
             "check [hint]", .task, in: [.lab, .drill, .exam],
             Phrase("what is still missing", "还缺少什么"),

@@ -143,6 +143,9 @@ package struct Lab: Sendable {
         /// The line of its head in the lab file, counted from 1.
         package var line: Int
 
+        /// What sentences call it: its title in quotes, or its name if it has none.
+        package var label: String { title.isEmpty ? name : "\"\(title)\"" }
+
         /// The names and values that its task has in backticks, each once.
         package var namesInTask: [String] {
             var seen: Set<String> = []
@@ -281,9 +284,23 @@ package struct Lab: Sendable {
 
     /// All that the lab says between the task of the step at `index` and the one before; after the last step, all the rest.
     package func prose(before index: Int) -> String {
-        let above = index == 0 ? introduction : step(at: index - 1)?.explanation ?? ""
-        let below = step(at: index)?.instructions ?? summary
-        return [above, lead(of: index), below].filter { !$0.isEmpty }.joined(separator: "\n\n")
+        Self.joined(prose(aboveQuestionOf: index), prose(belowQuestionOf: index))
+    }
+
+    /// The part of that text which may be shown before the step's question.
+    package func prose(aboveQuestionOf index: Int) -> String {
+        Self.joined(
+            index == 0 ? introduction : step(at: index - 1)?.explanation ?? "", lead(of: index))
+    }
+
+    /// The rest, which may give the answer away.
+    package func prose(belowQuestionOf index: Int) -> String {
+        step(at: index)?.instructions ?? summary
+    }
+
+    /// Paragraphs as one text.
+    package static func joined(_ parts: String...) -> String {
+        parts.filter { !$0.isEmpty }.joined(separator: "\n\n")
     }
 
     /// The prose that opens the step at `index`; after the last one, the prose that follows it.

@@ -222,14 +222,15 @@ package struct Quiz {
         settle(index, .closed)
     }
 
-    /// The step at `place` is done: says whether its prediction was right.
+    /// The step at `place` is done: says whether its prediction was right, and why. Without a prediction it says only why.
     package mutating func reveal(after place: Int, _ texts: Texts, in view: any ClusterView)
         -> [String]
     {
         closePrediction(before: place)
-        guard let index = questions.firstIndex(where: { $0.place == place }),
-            case .predicted(let value) = standings[index]
-        else { return [] }
+        guard let index = questions.firstIndex(where: { $0.place == place }) else { return [] }
+        guard case .predicted(let value) = standings[index] else {
+            return questions[index].kind == .prediction ? [questions[index].reason] : []
+        }
         standings[index] = .closed
         let (question, key) = (questions[index], AnswerKey(questions[index], in: view))
         if key.right.isEmpty { return [texts.youPredicted(value) + texts.cannotJudge] }

@@ -128,11 +128,6 @@ extension Texts {
     package var exitBringsBack: String {
         pick("exit brings back your own cluster", "exit 可回到你自己的集群")
     }
-    package func nextLab(_ lab: Lab) -> String {
-        pick(
-            "next: lab \(lab.label), \(lab.title) (type: next)",
-            "下一个：实验 \(lab.label)，\(lab.title)（输入 next）")
-    }
     package var noNextLab: String { pick("this was the last lab", "这是最后一个实验") }
     package func title(_ lab: Lab) -> String { lab.name + pick(": ", "：") + lab.title }
     /// With the number of the open step, counted from 1.

@@ -9,8 +9,8 @@ import Transcript
 
 /// The lab that is open in a session, and how far the learner is. Its methods return the events that they cause.
 ///
-/// It follows the lab's steps with a `Scorecard`. The rest is the job of `LabQuiz`, `StepHints`, `HelpLog`,
-/// `ReceiptLedger` and `CommandAdvice`.
+/// It follows the lab's steps with a `Scorecard`. The rest is the job of `Beats`, `LabQuiz`, `StepHints`,
+/// `HelpLog`, `ReceiptLedger` and `CommandAdvice`.
 package final class LabProgress: Sendable {
     private struct State {
         var scorecard: Scorecard?
@@ -21,11 +21,10 @@ package final class LabProgress: Sendable {
         /// Follows the lab's optional steps, once the learner has opened them.
         var optional: LabProgress?
         var requests: [PromptRequest] = []
-        /// How many goals of the open step had been reached when that was last said; nil if it has
-        /// just been opened.
+        var beats: Beats?
+        var waits = false
+        /// How many goals of the open step were reached at the last look; nil before the first.
         var reached: Int? = 0
-        /// Its checklist then.
-        var checklist = Checklist(nil)
         /// Whether the learner has been told that the open step is behind their work.
         var hasSaidStillOpen = false
         var entryInstant = SimulatedInstant(secondsSinceEpoch: 0)
@@ -98,8 +97,10 @@ package final class LabProgress: Sendable {
         quiz.ask(before: 0, in: view)
         state.value.hints = StepHints()
         state.value.reached = 0
-        state.value.checklist = Checklist(nil)
         state.value.hasSaidStillOpen = false
+        state.value.beats = Beats(lab)
+        // A replay does not ask for the `introduction`.
+        _ = tell(texts) { $0.open(0, $1) }
         return .of(TutorEvent.notes, lines)
     }
 
@@ -146,6 +147,7 @@ package final class LabProgress: Sendable {
         var setUp: [TutorEvent] = []
         if state.value.optional == nil {
             let optional = LabProgress(simulation)
+            optional.waits = waits
             setUp = optional.open(part, texts, in: view)
             state.value.optional = optional
         }
@@ -213,14 +215,10 @@ package final class LabProgress: Sendable {
     /// What is expected next in the open step, counted in its section of the transcript.
     var commandIndex: Int { state.value.scorecard?.commandIndex ?? 0 }
 
-    /// What is shown when a lab is opened: its title and what stands before its first step.
-    func introduction(_ texts: Texts) -> [TutorEvent] {
-        lab.map { [.stepOpened(card(before: 0, title: texts.title($0), texts))] } ?? []
-    }
-
-    /// Takes a command that is over. `files` gives the learner's files by their names as typed.
+    /// Takes a command that is over, and ends a pause as far as `wish` says. `files` gives the learner's files by their names as typed.
     func take(
-        _ ended: EndedCommand, _ texts: Texts, files: @escaping (String) -> String?,
+        _ ended: EndedCommand, wish: Beats.Wish?, _ texts: Texts,
+        files: @escaping (String) -> String?,
         in view: any ClusterView
     ) -> [TutorEvent] {
         let command = ended.command
@@ -243,36 +241,43 @@ package final class LabProgress: Sendable {
         state.value.scorecard = scorecard
         switch event {
         case .differs(let difference):
-            return .note(texts.labDiffers) + advice.explaining(difference)
+            return .note(texts.labDiffers) + advice.explaining(difference) + goOn(wish, texts)
         case .other:
             let notes =
                 (scorecard.wasTyped ? [texts.typedYourself] : []) + counted.map(texts.countsAsHint)
                 + (isFruitless ? [texts.foundNoCause] : [])
             let errors = advice.explainingErrors(in: scorecard, quiz: quiz.questions)
-            let news = settle(texts, in: view)
+            let news = settle(texts, in: view, wish: wish)
             return errors + .of(TutorEvent.notes, notes)
-                + (news.isEmpty && command?.isOwn == false ? reminder(texts, in: view) : news)
-        case .matched, .stepTyped: return settle(texts, in: view)
+                + (news.isEmpty ? reminder(after: ended, texts, in: view) : news)
+        case .matched, .stepTyped: return settle(texts, in: view, wish: wish)
         }
     }
 
-    /// Names the open step, once, if the last command belongs to a later one.
-    private func reminder(_ texts: Texts, in view: any ClusterView) -> [TutorEvent] {
-        guard !state.value.hasSaidStillOpen, let step, let goals = state.value.goals,
+    /// Repeats the task after an empty line, and once if the last command belongs to a later step.
+    private func reminder(after ended: EndedCommand, _ texts: Texts, in view: any ClusterView)
+        -> [TutorEvent]
+    {
+        guard let step else { return [] }
+        if ended.isEmptyLine { return waits ? [.task(step)] : [] }
+        guard ended.command?.isOwn == false, !state.value.hasSaidStillOpen,
             state.value.scorecard?.seemsAhead(in: view) == true
         else { return [] }
         state.value.hasSaidStillOpen = true
-        return [
-            .notes([texts.stillAt(step.name)] + goals.checklist.lines(texts, withDetails: false))
-        ]
+        return .note(texts.stillAt(step.label)) + [.task(step)]
     }
 
     /// Finishes the steps whose goals are reached. `isAsked` after `check`. With `givesUp`, the open step ends as it is.
     package func settle(
         _ texts: Texts, in view: any ClusterView, isAsked: Bool = false, givesUp: Bool = false
-    )
-        -> [TutorEvent]
-    {
+    ) -> [TutorEvent] {
+        settle(texts, in: view, isAsked: isAsked, givesUp: givesUp, wish: nil)
+    }
+
+    private func settle(
+        _ texts: Texts, in view: any ClusterView, isAsked: Bool = false, givesUp: Bool = false,
+        wish: Beats.Wish?
+    ) -> [TutorEvent] {
         guard var scorecard = state.value.scorecard else { return [] }
         let lab = scorecard.lab
         let first = scorecard.stepIndex
@@ -290,8 +295,9 @@ package final class LabProgress: Sendable {
                 Receipt(
                     step: name, points: lab.pointsOfSteps[place], isShown: isShown,
                     instant: entryInstant), of: lab)
-            events += .of(sightings[place - first], texts)
-            events += leave(place, of: lab, texts, in: view)
+            events += leave(
+                place, of: lab, texts, in: view, found: .of(sightings[place - first], texts),
+                isGivenUp: givesUp && place == first)
         }
         if isAsked, let step = scorecard.step, !knowsSolution(of: step, in: lab),
             let share = scorecard.marks?.share(of: lab.points), share > points
@@ -301,28 +307,28 @@ package final class LabProgress: Sendable {
                     step: Receipt.part, points: share, isShown: false,
                     instant: entryInstant), of: lab)
         }
-        events += .of(TutorEvent.notes, setUp)
-        events += .of(sightings.last ?? [], texts)
-        guard let goals, lab.format > 1 else { return events }
-        return events + news(of: goals)
+        if let goals, lab.format > 1 { closePrediction(ifAdvancedTo: goals) }
+        events +=
+            first < scorecard.stepIndex ? tell(texts) { $0.afterFinishing($1) } : goOn(wish, texts)
+        return events + .of(TutorEvent.notes, setUp) + .of(sightings.last ?? [], texts)
+            + goalNews(texts)
     }
 
     /// Goes from the step at `place`, which the scorecard has finished, to the next one.
-    private func leave(_ place: Int, of lab: Lab, _ texts: Texts, in view: any ClusterView)
-        -> [TutorEvent]
-    {
+    private func leave(
+        _ place: Int, of lab: Lab, _ texts: Texts, in view: any ClusterView,
+        found: [TutorEvent] = [], isGivenUp: Bool = false
+    ) -> [TutorEvent] {
         state.value.hints = StepHints()
         state.value.reached = nil
         state.value.hasSaidStillOpen = false
-        let done: [TutorEvent] =
-            [.stepDone(place, of: lab)] + quiz.reveal(after: place, texts, in: view)
+        let verdict = quiz.reveal(after: place, texts, in: view)
         quiz.ask(before: place + 1, in: view)
         let clues = exchange(&state.value.clues, with: ClueLog(lab.step(at: place + 1)))
         let finds: [TutorEvent] = .of(TutorEvent.notes, texts.finds(in: clues))
-        let next = [TutorEvent.stepOpened(card(before: place + 1, texts))]
-        // The text behind a last step explains the cause, and the finds go on from there.
-        return place + 1 == lab.steps.count
-            ? done + next + finds + [ending(of: lab)] : done + finds + next
+        return tell(texts) {
+            $0.finish(place, isGivenUp: isGivenUp, found: found, verdict: verdict, $1)
+        } + finds
     }
 
     /// Leaves the open step without a receipt. Returns the scorecard as it stood, to which later commands can be given.
@@ -335,6 +341,7 @@ package final class LabProgress: Sendable {
         state.value.scorecard = scorecard
         state.value.goals = nil
         _ = leave(before.stepIndex, of: before.lab, texts, in: view)
+        _ = tell(texts) { $0.afterFinishing($1) }
         return before
     }
 
@@ -345,22 +352,12 @@ package final class LabProgress: Sendable {
         if step?.name == carried.name { passStep(texts, in: view) }
     }
 
-    /// The open step's goals, if more are reached than when it was last said, or its checklist has changed.
-    private func news(of goals: OpenGoals) -> [TutorEvent] {
-        let list = goals.checklist
-        let last = state.value.checklist
-        defer {
-            state.value.reached = goals.reached
-            state.value.checklist = list
+    /// A learner who has reached a goal of the open step has acted, and can no longer predict.
+    private func closePrediction(ifAdvancedTo goals: OpenGoals) {
+        if let before = exchange(&state.value.reached, with: goals.reached), goals.reached > before
+        {
+            quiz.closePrediction(before: stepIndex)
         }
-        guard let before = state.value.reached else { return [] }
-        guard goals.reached > before else {
-            let isSame =
-                list.brokenGuards == last.brokenGuards && list.reachedGoals == last.reachedGoals
-            return isSame ? [] : [.goalsChanged(goals)]
-        }
-        quiz.closePrediction(before: stepIndex)
-        return [.goalsChanged(goals)]
     }
 
     /// How far the open step's goals are; nil if no step is open.
@@ -405,7 +402,7 @@ package final class LabProgress: Sendable {
             hasSeenSolution: lab.flatMap { lab in
                 step.map { knowsSolution(of: $0, in: lab) }
             } ?? false,
-            points: points, understood: understanding?.understood ?? 0)
+            points: points, understood: understanding?.understood ?? 0, told: told)
     }
 
     /// Whether those states have come true.
@@ -417,33 +414,81 @@ package final class LabProgress: Sendable {
         return step.states.allSatisfy { view.holds($0) == .holds }
     }
 
-    /// What to do now: title, place in the lab, the text of the open step, and how much is done.
-    func task(_ texts: Texts, in view: any ClusterView) -> [TutorEvent] {
-        guard let lab else { return [] }
-        guard step != nil else { return [ending(of: lab)] }
-        var card = card(before: stepIndex, title: texts.title(lab, step: stepIndex + 1), texts)
-        guard lab.format > 1, let goals = openGoals(texts, in: view), goals.reached > 0 else {
-            return [.task(card)]
+    // MARK: - Beats
+
+    /// Whether a person reads along, so that the lab waits between its beats. No result depends on it.
+    var waits: Bool {
+        get { state.value.waits }
+        set {
+            state.value.waits = newValue
+            state.value.optional?.waits = newValue
         }
-        card.checklist = Checklist(nil)
-        return [.task(card), .goalsChanged(goals)]
     }
 
-    private func card(before place: Int, title: String? = nil, _ texts: Texts) -> StepCard {
-        let step = lab?.step(at: place)
-        let known = step?.isJudgedOnRequest == false ? state.value.goals?.checklist : nil
-        return StepCard(
-            title: title, prose: lab?.prose(before: place) ?? "", scene: step?.scene,
-            question: quiz.questions.text(before: place, texts), task: step?.task ?? "",
-            checklist: place == stepIndex ? known ?? Checklist(step) : Checklist(nil))
+    /// The step that is being told, and its beat. That step is the one before the open step while its result is shown.
+    var told: (place: Int, beat: Beat) {
+        state.value.beats.map { ($0.place, $0.beat) } ?? (0, .work)
     }
+
+    private func tell(_ texts: Texts, _ body: (inout Beats, Beats.Standing) -> [TutorEvent])
+        -> [TutorEvent]
+    {
+        guard var beats = state.value.beats, let lab else { return [] }
+        beats.waits = waits
+        defer { state.value.beats = beats }
+        let standing = Beats.Standing(
+            question: { self.quiz.questions.text(before: $0, texts) },
+            ending: { self.ending(of: lab) })
+        return body(&beats, standing)
+    }
+
+    /// Ends a pause as far as `wish` says. Returns nothing if the lab goes on waiting, or has not waited.
+    func goOn(_ wish: Beats.Wish?, _ texts: Texts) -> [TutorEvent] {
+        guard let wish, case let events = tell(texts, { $0.goOn(wish, $1) }), !events.isEmpty
+        else { return [] }
+        return events + goalNews(texts)
+    }
+
+    /// Goes on to the task once the question that stands alone has its answer.
+    func goOnAfterAnswer(_ texts: Texts) -> [TutorEvent] {
+        let (place, beat) = told
+        let isSettled = beat == .predict && quiz.questions.text(before: place, texts).isEmpty
+        return goOn(isSettled || beat == .see ? .nextBeat : nil, texts)
+    }
+
+    private func goalNews(_ texts: Texts) -> [TutorEvent] {
+        guard let goals = state.value.goals, lab?.format != 1 else { return [] }
+        return tell(texts) { beats, _ in beats.news(of: goals) }
+    }
+
+    /// What is shown when a lab is opened: its title, its introduction, and the beginning of its first step.
+    func introduction(_ texts: Texts) -> [TutorEvent] {
+        guard let lab else { return [] }
+        return [.labOpened(lab, step: nil)] + .lesson(lab.introduction)
+            + tell(texts) { $0.open(0, $1) }
+    }
+
+    /// Tells the open step again, with the goals that are reached. Its question stands alone only if the learner `hasJustCome`.
+    func task(_ texts: Texts, in view: any ClusterView, hasJustCome: Bool = false) -> [TutorEvent] {
+        guard let lab else { return [] }
+        guard step != nil else { return [ending(of: lab)] }
+        if lab.format > 1 { review(texts, in: view) }
+        let opening = tell(texts) { beats, standing in
+            beats.waits = beats.waits && hasJustCome
+            return beats.open(stepIndex, standing)
+        }
+        return [.labOpened(lab, step: stepIndex)] + .lesson(stepIndex == 0 ? lab.introduction : "")
+            + opening + goalNews(texts)
+    }
+
+    // MARK: - Hints and requests
 
     /// The open step's next hint that fits the current state; repeats the last hint at the end.
     package func nextHint(_ texts: Texts, in view: any ClusterView) -> [TutorEvent] {
         guard let lab else { return .note(texts.noLab) }
         guard let step else { return .note(texts.noHint) }
-        let checklist = state.value.scorecard?.marks?.checklist ?? state.value.checklist
-        let reached = step.hasNamedGoals ? checklist.reachedInOrder : state.value.reached ?? 0
+        let checklist = state.value.scorecard?.marks?.checklist ?? state.value.goals?.checklist
+        let reached = (step.hasNamedGoals ? checklist?.reachedInOrder : state.value.reached) ?? 0
         let hints = state.value.hints
         guard let next = hints.next(of: step, in: lab, reached: reached, view) else {
             return .note(texts.noHint)

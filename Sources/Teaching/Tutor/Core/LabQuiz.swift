@@ -30,8 +30,8 @@ final class LabQuiz {
         let before = ledger.book.understood(in: lab)
         let lines = change { $0.take(typed, texts, in: view) } + remarks
         let now = ledger.book.understood(in: lab)
-        let score = now > before ? [texts.understood(now, of: lab.questions.count)] : []
-        return .of(TutorEvent.question, lines + score)
+        return .of(TutorEvent.question, lines)
+            + (now > before ? [.understood(now, of: lab.questions.count)] : [])
     }
 
     /// Ends the time for a prediction about the step at `place`, because the learner has begun that step.

@@ -1,6 +1,7 @@
 import Simulation
 import Cluster
 import ContainerRuntime
+import Drills
 import Evidence
 import Labs
 import Session
@@ -10,6 +11,13 @@ import Transcript
 extension TutorCore {
     /// Carries out a request. `hasNews` if the lab has just said something about the same command.
     func grant(_ request: PromptRequest, hasNews: Bool = false) -> [TutorEvent] {
+        let beats = progress.active.goOn(request.wish, texts)
+        // At a pause, `task` does what Enter does.
+        if !beats.isEmpty, request.asksForTask { return beats }
+        return beats + carryOut(request, hasNews: hasNews || !beats.isEmpty)
+    }
+
+    private func carryOut(_ request: PromptRequest, hasNews: Bool) -> [TutorEvent] {
         let argument = request.arguments.first
         let wish = argument.map(PromptWord.init(rawValue:)) ?? request.word
         if progress.lab?.isExam == true, wish == .hint || wish == .solution {
@@ -23,6 +31,7 @@ extension TutorCore {
             (.check, nil):
             return check(hasNews: hasNews)
         case (.lab, nil), (.task, nil): return task(in: console)
+        case (.task, "--all"): return allDemands()
         case (.hint, nil), (.check, "hint"): return progress.active.nextHint(texts, in: console)
         case (.answer, let typed?): return answer(typed)
         case (.optional, nil):
@@ -51,9 +60,24 @@ extension TutorCore {
     }
 
     /// What to do now: title, place in the lab, the text of the open step.
-    func task(in view: any ClusterView) -> [TutorEvent] {
+    func task(in view: any ClusterView, hasJustCome: Bool = false) -> [TutorEvent] {
         guard progress.lab != nil else { return .note(texts.noLab) }
-        return progress.active.task(texts, in: view) + [.duty(.repeatHandIn)]
+        return progress.active.task(texts, in: view, hasJustCome: hasJustCome) + [
+            .duty(.repeatHandIn)
+        ]
+    }
+
+    /// `task --all`: the task, its goals, and all that must stay.
+    private func allDemands() -> [TutorEvent] {
+        guard let lab = progress.lab else { return .note(texts.noLab) }
+        guard let step = progress.active.step else { return .note(texts.nothingOpen) }
+        let items = Checklist(step).items
+        let kept =
+            (lab.drill?.protections(in: texts.language) ?? []) + items.filter(\.isGuard).map(\.name)
+        return [.task(step)]
+            + .of(
+                TutorEvent.notes,
+                texts.demands(items.filter { !$0.isGuard }.map(\.name), kept: kept))
     }
 
     private func check(hasNews: Bool) -> [TutorEvent] {
@@ -66,12 +90,12 @@ extension TutorCore {
         // A checker that fails names its gaps itself, and so does the next page.
         if checker != nil { _ = takeGaps() }
         guard progress.stepIndex == step else {
-            guard case .script(let script)? = checker else { return events + end(after: step) }
+            guard case .script(let script)? = checker else { return events }
             let own = session.simulation.gaps.entries(since: mark).withoutRepeats.filter {
                 $0.place?.file == script.file && !$0.isSlight
             }.prefix(5).map(texts.gap)
             let doubt = own.isEmpty ? [] : [texts.passedWithGap] + own
-            return .of(TutorEvent.notes, doubt) + events + end(after: step)
+            return .of(TutorEvent.notes, doubt) + events
         }
         if progress.step?.isJudgedOnRequest == true {
             events += stumble(.error, over: progress.standing.goals?.sentences ?? [], at: step)
@@ -82,11 +106,13 @@ extension TutorCore {
     /// After the lab's last stamp, a right answer needs one more.
     private func answer(_ typed: String) -> [TutorEvent] {
         let (before, step) = (progress.understanding, progress.stepIndex)
-        let events = stamping(progress.answer(typed, texts, in: console))
+        let open = progress.active.stepIndex
+        var events = stamping(progress.answer(typed, texts, in: console))
+        if progress.active.stepIndex == open { events += progress.active.goOnAfterAnswer(texts) }
         noteStart()
         guard progress.stepIndex == step else {
             passOverSetUp()
-            return events + end(after: step)
+            return events
         }
         guard progress.lab != nil, progress.step == nil, progress.understanding != before,
             case .stamp(let line)? = nextStamp()
@@ -113,7 +139,7 @@ extension TutorCore {
     private func solution() -> [TutorEvent] {
         withSolution { step, commands, points in
             guard !commands.isEmpty || !step.solutionText.isEmpty else { return nil }
-            let heading = texts.solution(step.name, points: points)
+            let heading = texts.solution(step.label, points: points)
             guard step.solutionText.isEmpty else {
                 return [.notes([heading]), .markdown(step.solutionText)]
             }
@@ -131,19 +157,19 @@ extension TutorCore {
     private func skip() -> [TutorEvent] {
         withSolution { step, commands, points in
             commands.isEmpty && step.widerSolution.isEmpty && step.checker != .reading
-                ? nil : [.notes([texts.skipping(step.name, points: points)]), .duty(.skip)]
+                ? nil : [.notes([texts.skipping(step.label, points: points)]), .duty(.skip)]
         }
     }
 
     /// Ends the open step as it is, without its points.
     private func giveUp() -> [TutorEvent] {
-        let (active, place) = (progress.active, progress.stepIndex)
-        let opening = withSolution { step, _, _ in .note(texts.leftAsItIs(step.name)) }
+        let active = progress.active
+        let opening = withSolution { step, _, _ in .note(texts.leftAsItIs(step.label)) }
         guard active.step != nil else { return opening }
         let events = stamping(active.settle(texts, in: console, givesUp: true))
         passOverSetUp()
         noteStart()
-        return opening + events + end(after: place)
+        return opening + events
     }
 
     /// Takes the open step's points, unless `body` has no solution to give. It gets the points that are lost.
@@ -167,6 +193,19 @@ extension TutorCore {
 extension PromptRequest {
     /// Behind `skip`, it ends the step without typing the solution.
     static let anyway = "anyway"
+
+    /// Whether it asks what to do now.
+    fileprivate var asksForTask: Bool { [.task, .lab].contains(word) && arguments.isEmpty }
+
+    /// How far it takes a lab that waits, before it is carried out.
+    fileprivate var wish: Beats.Wish? {
+        switch word {
+        case _ where asksForTask: .nextBeat
+        case .check, .hint, .solution, .skip, .task: .task
+        case .answer, .undo, .reset: nil
+        default: .end
+        }
+    }
 
     /// The lab that it asks to open.
     var wantedLab: String? {

@@ -285,17 +285,20 @@ package final class TutorCore {
             hasNamedCause: session.control.hasNamedCause
                 || !session.cluster.behavior.value.whyMustNameCause)
         session.control.hasNamedCause = false
+        // A word of Kubarium's says itself how far the lab goes on, and so does an `exit`.
+        let wish: Beats.Wish? =
+            command == nil || progress.hasRequests ? nil : terminal.hasEnded ? .end : .nextBeat
         let news = progress.active.take(
-            ended, texts, files: { terminal.text(ofFile: $0) }, in: console)
-        var events = [.commandEnded(ended)] + stamping(news)
+            ended, wish: wish, texts, files: { terminal.text(ofFile: $0) }, in: console)
+        var events = [TutorEvent.commandEnded(ended)]
         if progress.stepIndex != ended.step { passOverSetUp() }
         if command?.isOwn == false, result.exitCode ?? 0 != 0 {
             events += stumble(.error, over: result.output, at: ended.step)
         }
-        events += .of(TutorEvent.notes, remarks(on: ended, at: terminal))
+        // What the lab says comes last, because it may end with a task or a question.
+        events += .of(TutorEvent.notes, remarks(on: ended, at: terminal)) + stamping(news)
         noteStart()
         if terminal.hasEnded, !name.isEmpty { session.control.terminal = "" }
-        events += end(after: ended.step)
         // The learner has asked for help with the step that was on the screen, and not with the one that has just opened.
         let isOtherStep =
             progress.stepIndex != ended.step && progress.step != nil
@@ -307,11 +310,6 @@ package final class TutorCore {
                 : grant(request, hasNews: !news.isEmpty)
         }
         return events
-    }
-
-    /// The duty at the lab's end, if the lab has been finished since the step at `place` was open.
-    func end(after place: Int) -> [TutorEvent] {
-        progress.step == nil && progress.stepIndex > place ? [.duty(.endLab)] : []
     }
 
     /// What the command has met that Kubarium does not have.

@@ -1,5 +1,6 @@
+import Encoding
 package import Labs
-import Scenes
+package import Scenes
 package import Session
 package import Transcript
 
@@ -8,22 +9,35 @@ package import Transcript
 package enum TutorEvent {
     /// A command is over, and the lab has judged it.
     case commandEnded(EndedCommand)
+    /// The lab's heading. With a `step`, the learner has asked where they are.
+    case labOpened(Lab, step: Int?)
+    /// The heading of the step at this place of the lab.
+    case stepOpened(Int, of: Lab)
+    /// Prose of the lab, as Markdown.
+    case lesson(String)
+    /// The question that stands before a step.
+    case asked([String])
+    /// What to do in this step.
+    case task(Lab.Step)
     /// This line, one of many, has shown the value of a goal. It comes before the event of that goal or step.
     case found(line: String)
-    /// The step at this place of the lab is done.
-    case stepDone(Int, of: Lab)
-    /// A step has just been opened. Behind the last one, the card has only the lab's closing words.
-    case stepOpened(StepCard)
-    /// The learner has asked what to do now.
-    case task(StepCard)
-    /// More goals of the open step are reached, or a guard is broken or mended.
-    case goalsChanged(OpenGoals)
+    /// The goals of the open step that are newly reached, and the guards that are newly broken or mended.
+    /// There are none if a goal is only open again, or the step's goals have no names.
+    case goalsChanged([Checklist.Item], reached: Int, of: Int)
+    /// The step at this place of the lab is done. `goals` names those of its goals that have not been told yet.
+    case stepDone(Int, of: Lab, goals: [String])
+    /// The drawing that explains the step which has just been done.
+    case scene(SceneName)
+    /// The lab waits in this beat for Enter or a command.
+    case pause(Beat)
     /// The answer to `check` while the step with this name is open.
     case checked(step: String, [String])
     /// A scenario's hints are Markdown.
     case hint(String, isMarkdown: Bool)
     /// What was said to an answer or a prediction, with the questions that are still open.
     case question([String])
+    /// So many of the lab's questions are now answered correctly.
+    case understood(Int, of: Int)
     /// Why a command has failed.
     case advice([String])
     /// The lab is done; also said again when the learner asks.
@@ -64,18 +78,13 @@ package struct EndedCommand {
     package let step: Int
     /// False if a `why` in it has found no cause.
     let hasNamedCause: Bool
+
+    /// Whether the learner has only pressed Enter.
+    var isEmptyLine: Bool { command?.input.allSatisfy(\.trimmed.isEmpty) == true }
 }
 
-/// What stands before a step.
-package struct StepCard {
-    var title: String?
-    /// Markdown.
-    var prose: String
-    var scene: SceneName?
-    var question: [String] = []
-    /// Markdown.
-    var task = ""
-    var checklist = Checklist(nil)
+extension TutorEvent {
+    var isPause: Bool { if case .pause = self { true } else { false } }
 }
 
 /// What has gone wrong for a learner, for a teacher who wants to know what many get wrong.
@@ -105,6 +114,8 @@ extension [TutorEvent] {
     }
 
     static func note(_ sentence: String) -> Self { [.notes([sentence])] }
+
+    static func lesson(_ markdown: String) -> Self { markdown.isEmpty ? [] : [.lesson(markdown)] }
 
     package var endedCommand: EndedCommand? {
         lazy.compactMap { if case .commandEnded(let ended) = $0 { ended } else { nil } }.first

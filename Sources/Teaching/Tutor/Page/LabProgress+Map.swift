@@ -10,8 +10,11 @@ extension LabProgress {
             \.question)
     }
 
-    /// Whether the map would show the answer to a prediction that the learner can still give.
-    package var mapShowsAnswer: Bool { openPredictions.contains(where: \.hidesMap) }
+    /// Whether the map would show the answer to a prediction that the learner can still give. The result of the step
+    /// before it stays in sight.
+    package var mapShowsAnswer: Bool {
+        active.told.beat != .see && openPredictions.contains(where: \.hidesMap)
+    }
 
     /// The objects that the open step asks for. There are none while a prediction is open, or where the
     /// learner has to find out what to do.

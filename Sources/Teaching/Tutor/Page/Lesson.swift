@@ -15,6 +15,8 @@ package struct Lesson {
         let hasSeenSolution: Bool
         let points: Int
         let understood: Int
+        /// The step that is being told, and its beat.
+        let told: (place: Int, beat: Beat)
     }
 
     private let lab: Lab
@@ -48,6 +50,7 @@ package struct Lesson {
             "title": .string(lab.title),
             "step": Value(count: step),
             "steps": Value(count: lab.steps.count), "sections": .array(sections),
+            "beat": .string((optional?.standing ?? standing).told.beat.rawValue),
             "offersOptional": .bool(optional == nil && !lab.optionalBlocks.isEmpty),
             "score": [
                 "points": Value(count: standing.points), "of": Value(count: lab.points),
@@ -57,12 +60,17 @@ package struct Lesson {
         ]
     }
 
-    /// Each step with what stands before it; the lab's last words are a section without a step.
+    /// Each step that has been told; the lab's last words are a section without a step.
     private static func sections(of lab: Lab, upTo open: Int, _ standing: Standing) -> [Value] {
-        (0...open).map { index in
+        (0...min(open, standing.told.place)).map { index in
             let step = lab.step(at: index)
+            let isAsked = index == standing.told.place && standing.told.beat == .predict
             var section: Value = [
-                "prose": .string(lab.prose(before: index)),
+                "introduction": .string(index == 0 ? lab.introduction : ""),
+                "title": .string(step?.title ?? ""),
+                "prose": .string(lab.lead(of: index)),
+                "instructions": .string(isAsked ? "" : lab.prose(belowQuestionOf: index)),
+                "explanation": .string(index < open ? step?.explanation ?? "" : ""),
                 "task": step.map { .string($0.task) } ?? .null,
                 "isDone": .bool(index < open),
                 "question": standing.cards.first { $0.question.place == index }.map(value(of:))

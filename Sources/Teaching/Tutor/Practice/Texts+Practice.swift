@@ -22,16 +22,6 @@ extension Texts {
                 ? pick("; a harder one: drill --level \(harder)", "；更难的：drill --level \(harder)")
                 : "")
     }
-    func offerDrill(_ lab: Lab) -> String {
-        pick(
-            "to repair a cluster with what you have learnt: drill --lab \(lab.number)",
-            "用刚学到的知识修复一个集群：drill --lab \(lab.number)")
-    }
-    func offerTask(_ lab: Lab) -> String {
-        pick(
-            "to build something with what you have learnt: drill --build --lab \(lab.number)",
-            "用刚学到的知识完成一个搭建任务：drill --build --lab \(lab.number)")
-    }
     /// What the page shows in place of a scene that nobody has asked for.
     package var sceneIsHint: String {
         pick(

@@ -1,22 +1,44 @@
 import Encoding
 import Labs
+import Phrases
 import Scenes
 
-/// Writes the tutor's events as the lines of a terminal.
+/// Writes the tutor's events as the lines of a terminal or a pipe.
+///
+/// A person gets titles, ticks and empty lines. A pipe gets the lines that scripts read, such as `step create done (1 of 5)`.
 struct EventPrinter {
     let texts: Texts
-    /// Whether a person reads the lines. Scripts read a pipe, which keeps the lines of the earlier releases.
+    /// Whether a person reads the lines.
     var isForTerminal = false
+    var columns = Int.max
+    /// Gives the lines of a drawing of the cluster as it is now; nil if it cannot be drawn.
+    var draw: (SceneName) -> [String]? = { _ in nil }
 
-    /// Stands for an empty line without the mark.
-    private static let gap = "\n"
-
-    /// Whole lines, not yet wrapped.
+    /// Whole lines, marked and wrapped.
     func text(of events: [TutorEvent]) -> String {
-        (isForTerminal ? Self.withStampsInFront(events) : events).map { event in
-            if case .table(let rows) = event { return rows }
-            return lines(of: event).map { $0 == Self.gap ? "\n" : OwnLines.marked([$0]) }.joined()
-        }.joined()
+        var text = ""
+        var previous: TutorEvent?
+        let events = texts.isBesideLesson ? Self.withoutLesson(events) : events
+        for event in isForTerminal ? Self.withStampsInFront(events) : events {
+            let own = self.text(of: event)
+            if own.isEmpty { continue }
+            text += gap(between: previous, and: event) + own
+            previous = event
+        }
+        return text
+    }
+
+    /// Leaves out what a page shows beside the terminal, unless the learner has asked for the task there.
+    private static func withoutLesson(_ events: [TutorEvent]) -> [TutorEvent] {
+        if events.contains(where: { if case .labOpened(_, _?) = $0 { true } else { false } }) {
+            return events
+        }
+        return events.filter {
+            switch $0 {
+            case .stepOpened, .lesson, .asked, .task, .scene, .pause: false
+            default: true
+            }
+        }
     }
 
     /// Moves each stamp in front of the verdicts that it covers, so that a success and its explanation stay together.
@@ -32,50 +54,94 @@ struct EventPrinter {
         return events
     }
 
+    /// An empty line sets a step and the lab's end apart, and a line with only the mark each part of them.
+    private func gap(between previous: TutorEvent?, and event: TutorEvent) -> String {
+        guard isForTerminal else { return "" }
+        switch (previous, event) {
+        case (_, .stepOpened), (_, .labDone): return "\n"
+        case (nil, _), (.labDone, .lesson), (.asked, .pause): return ""
+        case (_, .lesson), (_, .asked), (_, .task), (_, .scene), (.scene, _):
+            return OwnLines.marked([""])
+        default: return ""
+        }
+    }
+
+    private func text(of event: TutorEvent) -> String {
+        switch event {
+        case .table(let rows): return rows
+        case .scene(let scene) where isForTerminal:
+            guard let rows = draw(scene) else { return "" }
+            // A drawing that is wrapped cannot be read.
+            let fits = rows.allSatisfy { TextWidth.columns(Texts.mark + $0) <= columns }
+            return OwnLines.marked(fits ? rows : [texts.picture(scene.description)])
+        default: return OwnLines.wrapped(OwnLines.marked(lines(of: event)), to: columns)
+        }
+    }
+
     private func lines(of event: TutorEvent) -> [String] {
         switch event {
-        case .stepDone(let place, let lab):
+        case .labOpened(let lab, let step): return heading(of: lab, step: step)
+        case .stepOpened(let place, let lab):
+            let isNamed = lab.step(at: place)?.title.isEmpty == false
+            let isShown = isNamed || isForTerminal && lab.steps.count > 1
+            return isShown ? [texts.stepHeading(place, of: lab)] : []
+        case .task(let step):
+            return step.task.isEmpty ? [] : PlainMarkdown.lines(texts.task(step.task))
+        case .goalsChanged(let items, let reached, let count):
+            let isCounted = reached > 0 && (!isForTerminal || items.isEmpty)
+            return (isCounted ? [texts.goalsReached(reached, of: count)] : [])
+                + items.flatMap(lines(of:))
+        case .stepDone(let place, let lab, let goals):
+            guard !isForTerminal else {
+                return (goals.isEmpty ? [texts.allReached] : goals).map(texts.reached)
+            }
             let name = lab.steps[place].name
             return [
                 lab.isOptional
                     ? texts.optionalStepDone(name)
                     : texts.stepDone(name, place + 1, of: lab.steps.count)
             ]
-        case .stepOpened(let card) where texts.isBesideLesson: return plain(card.title ?? "")
-        case .stepOpened(let card), .task(let card):
-            let lesson =
-                plain(card.title.map { $0 + "\n\n" + card.prose } ?? card.prose)
-                + (card.scene.map { [texts.picture($0.description)] } ?? [])
-            let goals =
-                card.checklist.items.count > 1
-                ? card.checklist.lines(texts, withDetails: false) : []
-            let task = card.task.isEmpty ? [] : plain(texts.task(card.task)) + goals
-            let parts = [lesson, card.question, task].filter { !$0.isEmpty }
-            guard isForTerminal else { return parts.flatMap(\.self) }
-            return Array(parts.flatMap { [Self.gap] + $0 }.dropFirst(card.title == nil ? 0 : 1))
-        case .goalsChanged(let goals):
-            let listed = goals.checklist.lines(texts, withDetails: false)
-            let count = texts.goalsReached(goals.reached, of: goals.count)
-            return listed.isEmpty || !isForTerminal && goals.reached > 0 ? [count] + listed : listed
-        case .checked(let step, let lines):
-            return isForTerminal ? lines : [texts.stepOpen(step)] + lines
+        case .scene(let scene): return [texts.picture(scene.description)]
+        case .pause(let beat): return [beat == .see ? texts.enterGoesOn : texts.enterSkips]
         case .hint(let text, let isMarkdown):
-            return isMarkdown ? plain(texts.hint("").trimmed + "\n" + text) : [texts.hint(text)]
+            return isMarkdown
+                ? PlainMarkdown.lines(texts.hint("").trimmed + "\n" + text) : [texts.hint(text)]
         case .labDone(let lab, _, _, _) where lab.isOptional: return [texts.optionalDone]
+        case .labDone(let lab, let points, let understanding, _) where isForTerminal:
+            return [texts.labEnd(lab, points: points, understanding)]
         case .labDone(let lab, let points, let understanding, let open):
             return [
                 texts.labDone(lab, points: points), understanding.map(texts.summary) ?? "",
                 open.isEmpty ? "" : texts.stillOpen(open),
             ].filter { !$0.isEmpty }
-        case .question(let lines), .advice(let lines), .notes(let lines): return lines
+        case .understood(let count, let all):
+            return isForTerminal ? [] : [texts.understood(count, of: all)]
+        case .checked(let step, let lines):
+            return isForTerminal ? lines : [texts.stepOpen(step)] + lines
+        case .asked(let lines), .question(let lines), .advice(let lines), .notes(let lines):
+            return lines
         case .found(let line): return [texts.found(line: line)]
         case .stamp(let line): return [line]
-        case .markdown(let text): return plain(text)
+        case .lesson(let text), .markdown(let text): return PlainMarkdown.lines(text)
         case .commandEnded, .table, .stumble, .duty: return []
         }
     }
 
-    private func plain(_ markdown: String) -> [String] {
-        markdown.isEmpty ? [] : PlainMarkdown.lines(markdown)
+    private func heading(of lab: Lab, step: Int?) -> [String] {
+        guard isForTerminal else {
+            return [step.map { texts.title(lab, step: $0 + 1) } ?? texts.title(lab)]
+        }
+        guard step == nil, lab.drill == nil, !texts.isBesideLesson else {
+            return [texts.labHeading(lab)]
+        }
+        return [texts.labHeading(lab), texts.extent(of: lab)]
+    }
+
+    private func lines(of item: Checklist.Item) -> [String] {
+        guard isForTerminal else {
+            return [(item.isGuard ? item.isMet ? "[=] " : "[!] " : "[x] ") + item.name]
+                + item.explanation.map { "  " + $0 }
+        }
+        return [item.isMet ? texts.reached(item.name) : texts.broken(item.name)] + item.explanation
     }
 }

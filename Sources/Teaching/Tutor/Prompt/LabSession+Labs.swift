@@ -103,7 +103,7 @@ extension LabSession {
     /// Names the open step to a learner who leaves the lab, and may believe that the last command has finished it.
     func openStepReminder(isQuitting: Bool) -> [String] {
         guard host.isTerminal, !texts.isBesideLesson, state.attempt.number != nil,
-            let lab = progress.lab, lab.drill == nil, let step = progress.step?.name,
+            let lab = progress.lab, lab.drill == nil, let step = progress.step?.label,
             !progress.hasFailedSetUp
         else { return [] }
         let library = workbench.library
@@ -136,7 +136,8 @@ extension LabSession {
     /// What to do now: title, place in the lab, the text of the open step.
     package func showTask() {
         // The recording has no entry for this look, so it must leave no trace in the cluster.
-        let events = core.task(in: peekingView)
+        progress.waits = host.isTerminal
+        let events = core.task(in: peekingView, hasJustCome: true)
         show(events)
         events.duties.forEach(perform)
     }
@@ -181,20 +182,25 @@ extension LabSession {
                     texts.offerDrill(after: drill), aside.map { _ in texts.exitBringsBack },
                 ]
         } else {
-            let catalog =
-                workbench.library?.names.contains(lab.name) == true
-                ? try? workbench.library?.faultCatalog() : nil
-            let hasDrill = catalog?.faults.contains { $0.labs.contains(lab.number) } == true
-            let hasTask = catalog?.tasks.contains { $0.entry.labs.contains(lab.number) } == true
             lines =
-                handInLines(lab) + [
-                    lab.optionalPart.map { texts.offerOptional($0.steps.count) },
-                    hasDrill ? texts.offerDrill(lab) : hasTask ? texts.offerTask(lab) : nil,
-                    workbench.library?.lab(after: lab).map(texts.nextLab),
-                    aside.map { _ in texts.exitBringsBack },
-                ]
+                host.isTerminal
+                ? waysOn(from: lab) + handInLines(lab) : handInLines(lab) + waysOn(from: lab)
         }
+        if host.isTerminal { output.show(own: OwnLines.marked([""])) }
         say(lines: lines.compactMap(\.self))
+    }
+
+    /// The next lab of the learner's path, or else the one with the next number; and the optional steps.
+    private func waysOn(from lab: Lab) -> [String] {
+        let library = workbench.library
+        let following = library?.lab(after: lab)
+        let next = library.flatMap { LearningPaths($0, book: book).lab(after: lab) } ?? following
+        return [
+            next.map {
+                texts.nextLab($0, command: $0.name == following?.name ? "next" : "lab \($0.label)")
+            },
+            lab.optionalPart.map { texts.offerOptional($0.steps.count) },
+        ].compactMap(\.self)
     }
 
     /// Opens the lab behind the open one; without one, the first that is not done. After a drill it

@@ -125,7 +125,7 @@ extension LabSession {
         // The message of `reset` names the step itself.
         if rewind.files.undone != nil, let step = progress.active.step, step.name != rewind.openStep
         {
-            say(texts.stepIsOpenAgain(step.name))
+            say(texts.stepIsOpenAgain(step.label))
         }
         if rewind.thenSkips { feed(.word(PromptWord.skip.rawValue), to: session.control.terminal) }
         save()

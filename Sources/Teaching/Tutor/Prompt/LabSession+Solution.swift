@@ -28,9 +28,9 @@ extension LabSession {
             let isUnjudged = !step.refusalsOfChecker(
                 among: session.simulation.gaps.entries(since: gapMark)
             ).isEmpty
-            if !isUnjudged { say(texts.solutionCannotBeTyped(step.name)) }
+            if !isUnjudged { say(texts.solutionCannotBeTyped(step.label)) }
         } else if hasChanged, canRewind, session.cluster.real == nil,
-            host.ask(texts.askToSkipFromStart(step.name)) ?? true
+            host.ask(texts.askToSkipFromStart(step.label)) ?? true
         {
             reset(to: planner.stepStart, thenSkips: true)
         } else {
@@ -114,7 +114,7 @@ extension LabSession {
             // No entry of the recording tells of it, so its head must.
             core.plan.spent = (core.plan.spent + [key]).sorted()
             progress.usedHelp += [key]
-            say(texts.solutionStaysSeen(step.name))
+            say(texts.solutionStaysSeen(step.label))
         }
     }
 

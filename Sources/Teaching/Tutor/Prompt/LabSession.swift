@@ -132,6 +132,7 @@ package final class LabSession {
     /// Gives `entries` to the session without showing anything.
     func replay(_ entries: [InputLogEntry], until end: SimulatedInstant?) {
         detach()
+        progress.waits = host.isTerminal
         let report = workbench.onReplay
         let total = entries.count(where: \.input.isLine)
         var begun = 0
@@ -246,6 +247,7 @@ package final class LabSession {
         }
         if input == .told, !output.isSilent { countSeenSolutions() }
         let start = core.stepStart?.instant
+        progress.waits = host.isTerminal
         let events = core.take(input, at: terminal)
         if core.stepStart?.instant != start { dispatcher?.forgetReads() }
         guard !output.isSilent, !events.isEmpty else { return events }

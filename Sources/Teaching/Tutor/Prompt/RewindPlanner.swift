@@ -65,16 +65,18 @@ struct RewindPlanner {
 
     /// The start of the open step, or of the lab if that is finished; nil outside a lab.
     var stepStart: Target? {
-        guard core.progress.active.step != nil else { return labStart }
+        guard let step = core.progress.active.step else { return labStart }
         guard let start = core.stepStart, core.progress.lab != nil else { return nil }
         return Target(
-            index: start.index, instant: start.instant, name: texts.backAtStep(start.step ?? ""))
+            index: start.index, instant: start.instant, name: texts.backAtStep(step.label))
     }
 
     /// The start of the open lab; nil outside a lab.
     var labStart: Target? {
         guard let start = core.labStart, let lab = core.progress.lab else { return nil }
-        return Target(index: start.index, instant: start.instant, name: texts.backAtLab(lab.name))
+        return Target(
+            index: start.index, instant: start.instant,
+            name: texts.backAtLab(lab.drill == nil ? lab.label : lab.title))
     }
 
     /// The cluster before anything was typed; in a lab, the lab's start.

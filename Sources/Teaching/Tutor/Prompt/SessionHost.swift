@@ -14,6 +14,8 @@ package protocol SessionHost: AnyObject {
     var columns: Int { get }
     /// Whether a person reads Kubarium's own lines, and not a script.
     var isTerminal: Bool { get }
+    /// Whether a screen reader reads them, so that sentences stand in the place of drawings.
+    var isReadAloud: Bool { get }
     /// Runs `work`, which takes a while, and shows `note` until it has ended.
     func showing<Result>(_ note: String, during work: () -> Result) -> Result
 
@@ -40,6 +42,7 @@ package protocol SessionHost: AnyObject {
 extension SessionHost {
     package var columns: Int { UnattendedHost.columns }
     package var isTerminal: Bool { false }
+    package var isReadAloud: Bool { false }
     package func showing<Result>(_ note: String, during work: () -> Result) -> Result { work() }
     package func ask(_ question: String) -> Bool? { nil }
     package func takeInterrupt() -> Bool { false }

@@ -1,5 +1,7 @@
 import Cluster
+import Diagnosis
 import Labs
+import Scenes
 import Session
 import Simulation
 import Userland
@@ -103,8 +105,18 @@ final class SessionOutput {
 
     /// `events` as lines that are marked, and wrapped to the host's width.
     func text(of events: [TutorEvent]) -> String {
-        let printer = EventPrinter(texts: texts, isForTerminal: host.isTerminal)
-        return OwnLines.wrapped(printer.text(of: events), to: host.columns)
+        EventPrinter(
+            texts: texts, isForTerminal: host.isTerminal, columns: host.columns, draw: lines(of:)
+        ).text(of: events)
+    }
+
+    /// What `draw` would print. Looking leaves no trace in the cluster.
+    private func lines(of name: SceneName) -> [String]? {
+        guard let scene = try? SceneMaker(ClusterReader(session.cluster)).scene(name) else {
+            return nil
+        }
+        return host.isReadAloud
+            ? scene.sentences(in: texts.language) : scene.lines(in: texts.language)
     }
 
     /// Shows lines that are marked and wrapped already.

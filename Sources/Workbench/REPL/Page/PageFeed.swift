@@ -73,7 +73,7 @@ package final class PageFeed {
     func take(_ events: [TutorEvent]) {
         for event in events {
             switch event {
-            case .stepDone, .goalsChanged, .hint, .question: hasNews = true
+            case .stepDone, .goalsChanged, .hint, .question, .task, .pause, .labDone: hasNews = true
             case .stumble(let stumble) where isSeat && !isAlone:
                 link.send(
                     ToClass.stumble.message(

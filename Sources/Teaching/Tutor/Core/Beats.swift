@@ -1,0 +1,141 @@
+import Labs
+
+/// The part of a step that a learner has in front of them.
+package enum Beat: String, Sendable {
+    /// The step's question stands alone.
+    case predict
+    /// The task is known.
+    case work
+    /// The step is done, and its explanation stands alone.
+    case see
+}
+
+/// Tells a lab one beat at a time, and knows how far it has been told.
+///
+/// ```
+///           answer, Enter,         the goals           Enter, or
+///           or any command        are reached         any command
+///  predict ───────────────▶ work ────────────▶ see ──────────────▶ predict of the next step
+/// ```
+/// **Invariants**
+/// 1. Only the telling waits. A command counts for the scorecard's open step, whether that has been told or not.
+/// 2. No text of the lesson is left out: a step that is done before it was told is told then.
+/// 3. A goal is told once, and only after its task. A guard is told whenever it breaks or is mended.
+struct Beats {
+    /// How far an input takes the telling.
+    enum Wish {
+        /// Only from the lab's last question to its end.
+        case end
+        case nextBeat
+        /// Up to the open step's task.
+        case task
+    }
+
+    /// What the beats need to know of the learner's progress.
+    struct Standing {
+        /// The lines of the open question before the step at a place; empty if there is none.
+        let question: (Int) -> [String]
+        /// The event that ends the lab.
+        let ending: () -> TutorEvent
+    }
+
+    /// Whether a person reads along. For a script or a judge nothing waits.
+    var waits = false
+    /// The place of the step that is being told; the number of steps at the lab's end.
+    private(set) var place = 0
+    private(set) var beat = Beat.work
+    private let lab: Lab
+    private let stepCount: Int
+    /// The open step's checklist as it was told last, and the places in it of the goals that have been told.
+    private var told = Checklist(nil)
+    private var toldGoals: Set<Int> = []
+    private var toldCount = 0
+
+    init(_ lab: Lab) {
+        self.lab = lab
+        stepCount = lab.steps.count
+    }
+
+    /// Tells the step at `place` from its beginning. Behind the last step, that is the last question and the lab's end.
+    mutating func open(_ place: Int, _ standing: Standing) -> [TutorEvent] {
+        let question = standing.question(place)
+        let opening = begin(place) + .of(TutorEvent.asked, question)
+        return waits && !question.isEmpty ? opening + [.pause(.predict)] : opening + work(standing)
+    }
+
+    /// Ends a pause. Returns nothing if there is none, or `wish` does not end it.
+    mutating func goOn(_ wish: Wish, _ standing: Standing) -> [TutorEvent] {
+        switch (beat, wish) {
+        case (.work, _): []
+        case (.predict, .end): place == stepCount ? work(standing) : []
+        case (.predict, _): work(standing)
+        case (.see, .end): []
+        case (.see, .nextBeat): open(place + 1, standing)
+        case (.see, .task): open(place + 1, standing).filter { !$0.isPause } + goOn(.task, standing)
+        }
+    }
+
+    /// Tells that the step at `place` is done, and then its result. `found` quotes the lines that have counted, and
+    /// `verdict` is on its prediction.
+    mutating func finish(
+        _ place: Int, isGivenUp: Bool, found: [TutorEvent], verdict: [TutorEvent],
+        _ standing: Standing
+    )
+        -> [TutorEvent]
+    {
+        guard let step = lab.step(at: place) else { return [] }
+        var events = self.place < place ? begin(place) : []
+        if beat == .predict { events += work(standing) }
+        let goals = Checklist(step).items.enumerated()
+            .filter { !isGivenUp && !$1.isGuard && !toldGoals.contains($0) }.map(\.element.name)
+        let scene = step.scene.map { [TutorEvent.scene($0)] } ?? []
+        let result = verdict + scene + .lesson(step.explanation)
+        // Without a result there is nothing to read, and the lab's end follows its last result at once.
+        let isRead = waits && !result.isEmpty && place + 1 < stepCount
+        beat = isRead ? .see : .work
+        return events + found + [.stepDone(place, of: lab, goals: goals)] + result
+    }
+
+    /// What follows the last of the steps that one input has finished: a pause, or the next step.
+    mutating func afterFinishing(_ standing: Standing) -> [TutorEvent] {
+        beat == .see ? [.pause(.see)] : open(place + 1, standing)
+    }
+
+    /// What has changed in the open step's goals since they were told last.
+    mutating func news(of goals: OpenGoals) -> [TutorEvent] {
+        guard beat == .work else { return [] }
+        let list = goals.checklist
+        let changed = list.items.enumerated().filter { index, item in
+            item.isGuard
+                ? item.isMet != told.items[index].isMet
+                : item.isMet && !toldGoals.contains(index)
+        }
+        let isSame = list.items.elementsEqual(told.items) { $0.isMet == $1.isMet }
+        let hasGrown = goals.reached > toldCount
+        toldGoals.formUnion(changed.map(\.offset))
+        toldCount = goals.reached
+        // A step that only `check` judges has no list between two checks.
+        if !list.items.isEmpty { told = list }
+        guard hasGrown || !isSame && !list.items.isEmpty else { return [] }
+        return [.goalsChanged(changed.map(\.element), reached: goals.reached, of: goals.count)]
+    }
+
+    private mutating func begin(_ place: Int) -> [TutorEvent] {
+        self.place = place
+        beat = .predict
+        told = Checklist(lab.step(at: place))
+        toldGoals = []
+        toldCount = 0
+        return (place < stepCount ? [.stepOpened(place, of: lab)] : [])
+            + .lesson(lab.lead(of: place))
+    }
+
+    private mutating func work(_ standing: Standing) -> [TutorEvent] {
+        beat = .work
+        guard let step = lab.step(at: place) else {
+            return [standing.ending()] + .lesson(lab.summary)
+                + (lab.isOptional ? [] : [.duty(.endLab)])
+        }
+        return .lesson(step.instructions) + [.task(step)]
+    }
+}
