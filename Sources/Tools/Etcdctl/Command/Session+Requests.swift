@@ -21,7 +21,7 @@ extension Result {
 }
 
 extension Session {
-    /// Carries out one request at the first endpoint that can be reached.
+    /// Carries out one request at one of the endpoints that can be reached.
     ///
     /// **Throws** what etcdctl prints and returns: the client's warning, then the error.
     func call<Response: Sendable>(
@@ -81,7 +81,7 @@ extension Session {
         }
     }
 
-    /// The service behind the first endpoint that can be reached, in the user's name.
+    /// The service behind one of the endpoints that can be reached, in the user's name.
     ///
     /// With none, etcdctl keeps trying until the command's time is over.
     func connect(
@@ -108,11 +108,20 @@ extension Session {
             ))
     }
 
-    /// The first of the endpoints that can be reached.
+    /// The endpoints in the order in which a call tries them. The real client balances its calls round robin,
+    /// from a random start. A lab's check takes them as listed, so that it changes no later call.
+    private func balancedEndpoints() -> [EtcdEndpoint] {
+        let all = endpoints
+        guard spreadsCalls, all.count > 1, !Peek.isActive else { return all }
+        let start = simulation.random("etcdctl endpoints").int(in: all.indices)
+        return Array(all[start...] + all[..<start])
+    }
+
+    /// The first of `chosen` that can be reached, or else any endpoint that can.
     private func reach(
         _ method: String, key: Key?, at chosen: [EtcdEndpoint]?
     ) async throws(Exit) -> (any EtcdService, EtcdEndpoint) {
-        let endpoints = chosen ?? endpoints
+        let endpoints = chosen ?? balancedEndpoints()
         guard !endpoints.isEmpty else {
             throw Exit(.badConnection, "etcdclient: no available endpoints")
         }

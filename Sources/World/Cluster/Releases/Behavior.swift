@@ -71,6 +71,8 @@ package struct Behavior: Sendable, Hashable {
     var kubectlCopiesFolderContents: Bool { !isJudgingUnsealedWork }
     /// `kubectl -f /dev/stdin` reads the standard input.
     var kubectlReadsInputPaths: Bool { !isJudgingUnsealedWork }
+    /// etcdctl spreads its calls over its endpoints.
+    var etcdctlSpreadsCalls: Bool { !isJudgingUnsealedWork }
     /// Helm's repositories have `EarlierCharts`.
     var servesEarlierCharts: Bool { isJudgingUnsealedWork }
 }
