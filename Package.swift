@@ -197,7 +197,8 @@ let node: [Target] =
         ],
         tests: nil)
     + component(
-        "NodeTools", in: "Node", imports: onMachine + ["ContainerRuntime", "JQ", "PKI"], tests: nil)
+        "NodeTools", in: "Node", imports: onMachine + ["ContainerRuntime", "Digests", "JQ", "PKI"],
+        tests: nil)
     + component(
         "Kubelet", in: "Node",
         imports: onMachine + ["Client", "ContainerRuntime", "Kinds", "PKI", "Settings"],

@@ -159,7 +159,11 @@ package struct CertificateVerifier: Sendable {
 extension CertificateVerifier {
     /// `sha256:` and the hash of the certificate's public key, as `kubeadm join` pins it (RFC 7469).
     package static func publicKeyPin(ofDER der: [UInt8]) -> String? {
-        let key = try? Certificate(derEncoded: der).publicKey.serializeAsPEM()
-        return key.map { "sha256:" + Digest.sha256.hex($0.derBytes) }
+        publicKey(ofDER: der).map { "sha256:" + Digest.sha256.hex($0) }
+    }
+
+    /// The certificate's SubjectPublicKeyInfo, in DER.
+    package static func publicKey(ofDER der: [UInt8]) -> [UInt8]? {
+        try? Certificate(derEncoded: der).publicKey.serializeAsPEM().derBytes
     }
 }

@@ -16,11 +16,13 @@ struct OpenSSLProgram: Applet {
           req [-new|-x509] -subj /CN=NAME/O=GROUP {-key FILE|-newkey ed25519 -keyout FILE}
               [-out FILE] [-days N] [-addext subjectAltName=DNS:NAME]
           x509 [-in FILE] [-noout] [-subject] [-issuer] [-serial] [-dates] [-enddate] [-text]
-              [-ext subjectAltName] [-checkend SECONDS]
+              [-ext subjectAltName] [-checkend SECONDS] [-pubkey]
           x509 -req -in FILE -CA FILE -CAkey FILE [-out FILE] [-days N]
           req -in FILE [-noout] [-subject|-text]
           s_client -connect HOST:PORT [-servername NAME] [-CAfile FILE] [-showcerts]
           verify [-CAfile FILE] FILE
+          {pkey|rsa} -pubin [-in FILE] [-outform pem|der]
+          dgst [-sha256] [-hex] [FILE]
           rand {-base64|-hex} BYTES | version
         """
 
@@ -55,8 +57,12 @@ struct OpenSSLProgram: Applet {
             return try await show(
                 parse(
                     call, values: "in ext checkend",
-                    switches: "noout subject issuer serial dates enddate text"), call)
+                    switches: "noout subject issuer serial dates enddate text pubkey"), call)
         case "verify": return try await verify(parse(call, values: "CAfile"), call)
+        case "pkey", "rsa":
+            try await convertPublicKey(
+                parse(call, values: "in outform", switches: "pubin pubout"), call)
+        case "dgst", "sha256": try await digest(parse(call, switches: "sha256 hex"), call)
         case "version":
             _ = try parse(call)
             try await call.print("OpenSSL 3 (Kubarium's built-in openssl, with Ed25519 keys only)")
@@ -187,6 +193,9 @@ struct OpenSSLProgram: Applet {
             case "serial":
                 try await call.print("serial=" + Hex.text(facts.serialNumber).uppercased())
             case "dates": try await call.print(["notBefore=" + dates[0], "notAfter=" + dates[1]])
+            case "pubkey":
+                let key = CertificateVerifier.publicKey(ofDER: der) ?? []
+                try await write(PEM.encode(key, as: "PUBLIC KEY"), to: nil, call)
             case "enddate": try await call.print("notAfter=" + dates[1])
             case "ext" where others.isEmpty: _ = try await call.fail("No extensions in certificate")
             case "ext":

@@ -110,9 +110,15 @@ struct HostFiles {
         for host in topology.etcdHosts { hosts += "\(host.address) \(host.name)\n" }
         try files.put("/etc/hosts", hosts)
         try files.put("/etc/resolv.conf", "nameserver \(topology.nameServer)\n")
-        let release =
-            "NAME=\"CentOS Linux\"\nVERSION=\"7 (Core)\"\nID=\"centos\"\n"
-            + "PRETTY_NAME=\"CentOS Linux 7 (Core)\"\n"
+        let release = """
+            PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"
+            NAME="Debian GNU/Linux"
+            VERSION_ID="12"
+            VERSION="12 (bookworm)"
+            VERSION_CODENAME=bookworm
+            ID=debian
+
+            """
         try files.put("/etc/os-release", release)
         try files.put("/etc/passwd", "root:x:0:0:root:/root:/bin/bash\n")
         try files.put("/etc/group", "root:x:0:\n")

@@ -61,6 +61,9 @@ struct KubeletProgram: Program {
         (configuration.bootCount, configuration.hardware) = (node.bootCount, node.machine.hardware)
         configuration.secondsFromUTC = cluster.topology.hostSecondsFromUTC
         configuration.kubeletVersion = version
+        if let name = node.files.text("/etc/os-release")?.firstMatch(of: /PRETTY_NAME="(.*)"/)?.1 {
+            configuration.osImage = String(name)
+        }
         configuration.containerRuntimeVersion = "containerd://" + node.runtime.version
         configuration.replacesMirrorsAtOnce = cluster.topology.behavior.replacesMirrorsAtOnce
         configuration.podDirectories = node.podDirectories
