@@ -47,7 +47,10 @@ package final class NetworkNamespace: Sendable {
     /// A namespace that is down (its node has lost power) neither sends nor answers.
     package var isUp: Bool {
         get { state.value.isUp }
-        set { state.value.isUp = newValue }
+        set {
+            state.value.isUp = newValue
+            if host == nil { network.changes.wakeAll() }
+        }
     }
 
     /// Tells whether a host passes on packets that are not its own; nil if it always does.
@@ -111,11 +114,13 @@ package final class NetworkNamespace: Sendable {
         }
         let listener = Listener(self, Endpoint(address, chosen))
         state.value.listeners[chosen, default: []].append(listener)
+        network.changes.wakeAll()
         return listener
     }
 
     func remove(_ listener: Listener) {
         state.value.listeners[listener.local.port]?.removeAll { $0 === listener }
+        network.changes.wakeAll()
     }
 
     /// The listener that would accept a connection to `endpoint` in this namespace.

@@ -17,7 +17,7 @@ struct PacketPath {
     private var rewrites: [Journey.Rewrite] = []
     /// The last machine that the packet has come to.
     private var place: NetworkNamespace
-    private let original: Packet
+    let original: Packet
     private let source: NetworkNamespace
     private var network: SimulatedNetwork { source.network }
 
@@ -40,14 +40,16 @@ struct PacketPath {
 
     /// Writes the packet's way into the `Trail`; `receiver` is nil if it has reached none.
     func noteJourney(to receiver: NetworkNamespace?) {
-        TypedWork.note(
-            .packet(
-                Journey(
-                    source: original.source, sourceHost: source.hostName,
-                    isFromPod: source.host != nil, isRelayed: TypedWork.isRelaying,
-                    transport: original.transport, dialled: original.destination,
-                    rewrites: rewrites,
-                    end: receiver.map(end) ?? obstacle ?? .unknownAddress(host: place.hostName))))
+        TypedWork.note(.packet(journey(to: receiver)))
+    }
+
+    /// The packet's way; `receiver` is nil if it has reached none.
+    func journey(to receiver: NetworkNamespace?) -> Journey {
+        Journey(
+            source: original.source, sourceHost: source.hostName,
+            isFromPod: source.host != nil, isRelayed: TypedWork.isRelaying,
+            transport: original.transport, dialled: original.destination, rewrites: rewrites,
+            end: receiver.map(end) ?? obstacle ?? .unknownAddress(host: place.hostName))
     }
 
     private func end(in receiver: NetworkNamespace) -> Journey.End {

@@ -13,6 +13,9 @@ package import Simulation
 /// Pods reach every pod and host without translation, as Kubernetes demands of a network.
 package final class SimulatedNetwork: Sendable {
     package let simulation: Simulation
+    /// Woken when a connection may end differently than before: a port opens or closes, a host goes off or
+    /// on, a cut is made or healed, or a host's rules change.
+    package let changes: WaitQueue
     private struct State {
         /// **Shape**: a host's name, then a name below its `/run/netns`.
         var named: [String: [String: NetworkNamespace]] = [:]
@@ -33,6 +36,7 @@ package final class SimulatedNetwork: Sendable {
 
     package init(_ simulation: Simulation) {
         self.simulation = simulation
+        changes = WaitQueue(simulation)
         state = Confined(simulation, State())
     }
 
@@ -149,7 +153,7 @@ package final class SimulatedNetwork: Sendable {
     package func rules(of host: NetworkNamespace) -> PacketRules {
         let host = host.host ?? host
         if let rules = state.value.rules[ObjectIdentifier(host)] { return rules }
-        let rules = PacketRules(simulation)
+        let rules = PacketRules(simulation, changes: changes)
         state.value.rules[ObjectIdentifier(host)] = rules
         return rules
     }
@@ -160,12 +164,14 @@ package final class SimulatedNetwork: Sendable {
     package func setCut(from source: String, to destination: String, _ isCut: Bool) {
         let cut = Cut(from: source, to: destination)
         if isCut { state.value.cuts.insert(cut) } else { state.value.cuts.remove(cut) }
+        changes.wakeAll()
     }
 
     /// Ends all cuts between the hosts of these names.
     package func removeCuts(among names: [String]) {
         let names = Set(names)
         state.value.cuts = state.value.cuts.filter { !names.isSuperset(of: [$0.from, $0.to]) }
+        changes.wakeAll()
     }
 
     // MARK: - Carrying
@@ -229,7 +235,6 @@ package final class SimulatedNetwork: Sendable {
         from source: NetworkNamespace, to remote: Endpoint
     ) async throws(SocketError) -> Connection {
         var path = PacketPath(from: source, port: source.ephemeralPort(), to: remote, .tcp)
-        let local = path.packet.source
         // `tcpdump` must see the connections of all turns.
         if !captures.isEmpty { Routine.turn?.expire() }
         let route: Route
@@ -241,6 +246,28 @@ package final class SimulatedNetwork: Sendable {
             try await waitOut(error)
             throw error
         }
+        return try await open(path, along: route, from: source)
+    }
+
+    /// Opens a TCP connection, and tells the way of its first packet. If that is lost, it returns at once and
+    /// does not wait for a timeout.
+    package func attemptConnection(from source: NetworkNamespace, to remote: Endpoint) async -> (
+        journey: Journey, connection: Connection?
+    ) {
+        var path = PacketPath(from: source, port: source.ephemeralPort(), to: remote, .tcp)
+        guard let route = try? follow(&path, from: source) else {
+            path.captured.show("S")
+            return (path.journey(to: nil), nil)
+        }
+        let connection = try? await open(path, along: route, from: source)
+        return (path.journey(to: route.namespace), connection)
+    }
+
+    /// The handshake of a connection whose first packet arrives.
+    private func open(_ path: PacketPath, along route: Route, from source: NetworkNamespace)
+        async throws(SocketError) -> Connection
+    {
+        let (local, remote) = (path.original.source, path.original.destination)
         let (captured, client) = (path.captured, path.packet.source)
         captured.show("S")
         try await sleep(route.latency * 2)

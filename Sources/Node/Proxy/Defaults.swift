@@ -6,6 +6,10 @@ enum Defaults {
     static let fullSyncPeriod: Duration = .hours(1)
     /// How often kube-proxy looks whether its rules were flushed. Upstream: `syncPeriod`.
     static let syncPeriod: Duration = .seconds(30)
+    /// The least time between two syncs. Upstream: `minSyncPeriod`.
+    static let minSyncPeriod: Duration = .seconds(1)
+    /// How long a sync takes. It is an estimate for `iptables-restore` with a few Services.
+    static let syncTime: Duration = .milliseconds(50)
     /// Marks packets that are to be masqueraded. Upstream: `masqueradeBit` 14.
     static let masqueradeMark: UInt32 = 0x4000
     /// Serves `/proxyMode` on the loopback address. Upstream: `metricsBindAddress`.

@@ -15,6 +15,9 @@ import Simulation
 ///
 /// Every node hears of every EndpointSlice, and few carry a packet before the next change. So the
 /// plan is made only when the rules are needed (`Proxier.sync`), from the caches as they are then.
+///
+/// Differs: kube-proxy's rules follow a change at once, except on a machine from which `traffic` sends. There a
+/// sync takes 50 ms, and the next one waits for `minSyncPeriod`, which is always 1 s.
 package final class KubeProxyProcess: Sendable {
     package let name = "kube-proxy"
     private let informers: SharedInformers
@@ -92,7 +95,11 @@ package final class KubeProxyProcess: Sendable {
                     runner.changed()
                     while true {
                         try await runner.waitForChange()
-                        sync()
+                        if host.network.rules(of: host).steadyClients.value > 0 {
+                            try await syncWithDelays()
+                        } else {
+                            sync()
+                        }
                     }
                 } catch { return }
             }
@@ -121,6 +128,26 @@ package final class KubeProxyProcess: Sendable {
 
     private func sync() {
         writeRules()
+        finishSync()
+    }
+
+    /// Until the sync has ended, packets follow the old rules. Later changes wait for the next sync.
+    ///
+    /// Upstream: kubernetes pkg/proxy/runner/bounded_frequency_runner.go.
+    private func syncWithDelays() async throws(CancellationError) {
+        let ports = ReconcileCost.ignoring { plan(for: services.list()).ports }
+        let numbers = state.value.ports.numbers
+        state.value.areRulesPending = false
+        try await simulation.sleep(for: Defaults.syncTime)
+        state.value.written = simulation.now
+        state.value.areRulesPending = false
+        proxier.sync(numbers: numbers) { ports }
+        finishSync()
+        try await simulation.sleep(for: Defaults.minSyncPeriod)
+    }
+
+    private func finishSync() {
+        host.network.changes.wakeAll()
         let checked = checkedServices[""]
         state.value.hasHealthChecks = !checked.isEmpty
         health.replaceAll(checked.isEmpty ? [] : plan(for: checked).healthChecks)

@@ -13,6 +13,7 @@ import Userland
 struct ConditionChecker: Sendable {
     let cluster: Cluster
     let machine: SimulatedMachine
+    let traffic: TrafficBoard
     /// The id of a write in the `History`. Objects are then judged as they were just before it.
     var mark: Int?
 
@@ -28,6 +29,9 @@ struct ConditionChecker: Sendable {
         condition.test = test
         if condition.kind == RaftObjects.kind {
             return judge(RaftObjects(cluster)?.object(named: condition.name), condition)
+        }
+        if condition.kind == TrafficBoard.kind {
+            return judge(traffic.object(named: condition.name, in: condition.namespace), condition)
         }
         if condition.isInHistory,
             let write = firstWriteSinceMark(to: condition.kind, condition.namespace, condition.name)
@@ -66,6 +70,9 @@ struct ConditionChecker: Sendable {
     func object(of reference: FieldReference) async -> Value? {
         if reference.kind == RaftObjects.kind {
             return RaftObjects(cluster)?.object(named: reference.name)
+        }
+        if reference.kind == TrafficBoard.kind {
+            return traffic.object(named: reference.name, in: reference.namespace)
         }
         if let write = firstWriteSinceMark(to: reference.kind, reference.namespace, reference.name)
         {

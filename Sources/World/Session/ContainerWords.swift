@@ -7,7 +7,7 @@ import Userland
 package struct ContainerWords: Sendable {
     package static let names: Set<String> = [
         "clock", "crash", "draw", "heal", "partition", "power", "restart", "step", "terminal",
-        "timeline", "trace", "why",
+        "timeline", "trace", "traffic", "why",
     ]
 
     /// The master's login shell.

@@ -38,6 +38,7 @@ struct MasterHost {
             "trace": TraceProgram(cluster: cluster),
             "why": WhyProgram(reader: ClusterReader(cluster), control: control),
             "draw": DrawProgram(reader: ClusterReader(cluster), control: control),
+            "traffic": TrafficProgram(reader: ClusterReader(cluster), control: control),
             "power": PowerProgram(cluster: cluster),
             "addons": AddOnsProgram(topology: cluster.topology),
             "step": StepProgram(control: control), "disturb": DisturbProgram(cluster: cluster),
@@ -56,7 +57,7 @@ struct MasterHost {
         for (name, program) in own.sorted(by: { $0.key < $1.key }) { catalog[name] = program }
         let login = RemoteLogin(cluster: cluster, programs: own.keys.sorted() + ["scp"])
         (catalog["ssh"], catalog["scp"]) = (SSHProgram(login: login), SCPProgram(login: login))
-        catalog.declare(.looks, ["draw", "etcdctl", "timeline", "trace", "why"])
+        catalog.declare(.looks, ["draw", "etcdctl", "timeline", "trace", "traffic", "why"])
         catalog.declare(.launches, ["ssh"])
         // `undo` takes these back, but they change nothing in the cluster.
         catalog.declare(.waits, ["clock", "terminal"])

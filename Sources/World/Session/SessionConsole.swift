@@ -156,7 +156,8 @@ package final class SessionConsole: Console {
 
     package func value(of reference: FieldReference) -> String? {
         let checker = ConditionChecker(
-            cluster: session.cluster, machine: session.master, mark: mark)
+            cluster: session.cluster, machine: session.master, traffic: session.control.traffic,
+            mark: mark)
         let peek: Peek = isPeeking ? .unrecorded : .recorded
         let value = try? session.simulation.run(limit: Defaults.commandLimit) {
             await Peek.$current.withValue(peek) { await checker.value(of: reference) }
@@ -185,8 +186,12 @@ package final class SessionConsole: Console {
         if reference.kind == RaftObjects.kind {
             return RaftObjects(cluster)?.object(named: reference.name)
         }
+        if reference.kind == TrafficBoard.kind {
+            return session.control.traffic.object(named: reference.name, in: reference.namespace)
+        }
         if cluster.real != nil {
-            let checker = ConditionChecker(cluster: cluster, machine: session.master)
+            let checker = ConditionChecker(
+                cluster: cluster, machine: session.master, traffic: session.control.traffic)
             return
                 (try? session.simulation.run(limit: Defaults.commandLimit) {
                     await Peek.$current.withValue(.unrecorded) {
@@ -208,7 +213,8 @@ package final class SessionConsole: Console {
     ) -> ConditionOutcome {
         let peek: Peek? = isPeeking ? .unrecorded : condition.isIndependent ? .recorded : nil
         let checker = ConditionChecker(
-            cluster: session.cluster, machine: session.master, mark: mark)
+            cluster: session.cluster, machine: session.master, traffic: session.control.traffic,
+            mark: mark)
         let simulation = session.simulation
         let end = simulation.now.advanced(by: limit)
         do {

@@ -31,11 +31,13 @@ package final class SessionControl: Sendable {
     private let simulation: Simulation
     private let state: Confined<State>
     let failures: FailureMemory
+    package let traffic: TrafficBoard
 
     package init(_ simulation: Simulation, pace: Pace) {
         self.simulation = simulation
         state = Confined(simulation, State(pace: pace))
         failures = FailureMemory(simulation)
+        traffic = TrafficBoard(simulation)
     }
 
     package var pace: Pace {
@@ -105,6 +107,7 @@ package final class SessionControl: Sendable {
 
     /// Runs a typed command. Reconciles are not held while it waits, as `kubectl wait` would forever.
     func run(_ command: () async -> Int32) async -> Int32 {
+        defer { for generator in traffic.generators { generator.checkSoon() } }
         guard simulation.reconciles.isClosed else { return await command() }
         let opener = simulation.spawn("waiting command") { [self] in
             repeat {

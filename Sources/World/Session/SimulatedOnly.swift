@@ -21,6 +21,12 @@ struct SimulatedOnly: Program {
                 "真实集群不记录前因后果；请使用 kubectl describe、kubectl events 或 kubectl -v=8")
         ),
         (
+            "traffic",
+            Phrase(
+                "requests to a real cluster are not simulated; try it without --cluster",
+                "不会模拟发往真实集群的请求；请不带 --cluster 再试")
+        ),
+        (
             "etcdctl etcdutl partition heal crash restart timeline",
             Phrase(
                 "Kubarium does not reach a real cluster's etcd; try it without --cluster",

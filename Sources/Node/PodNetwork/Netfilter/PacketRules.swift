@@ -37,9 +37,15 @@ package final class PacketRules: Sendable {
     let random: RandomStream
     private let simulation: Simulation
     private let state: Confined<State>
+    private let changes: WaitQueue
+    /// How many clients on the host send requests all the time. While there is one, kube-proxy takes its real
+    /// time for each change.
+    package let steadyClients: Confined<Int>
 
-    init(_ simulation: Simulation) {
+    init(_ simulation: Simulation, changes: WaitQueue) {
         self.simulation = simulation
+        self.changes = changes
+        steadyClients = Confined(simulation, 0)
         state = Confined(simulation, State())
         random = simulation.random("packet rules")
     }
@@ -50,7 +56,10 @@ package final class PacketRules: Sendable {
             if let rewrite = state.value.pending.take() { rewrite(&state.value.tables) }
             return state.value.tables
         }
-        set { (state.value.tables, state.value.hasOtherRules) = (newValue, true) }
+        set {
+            (state.value.tables, state.value.hasOtherRules) = (newValue, true)
+            changes.wakeAll()
+        }
     }
 
     /// Replaces kube-proxy's rules by `rewrite`; they act only on the destination `ports`, if given.
@@ -67,7 +76,10 @@ package final class PacketRules: Sendable {
     /// Gives the ingress and egress rules of the host's pod with an address; nil if it is unrestricted.
     package var policy: @Sendable (IPv4Address) -> PodPolicy? {
         get { state.value.policy }
-        set { state.value.policy = newValue }
+        set {
+            state.value.policy = newValue
+            changes.wakeAll()
+        }
     }
 
     /// The translated connections that started within `Defaults.flowLifetime`, oldest first.

@@ -51,8 +51,9 @@ struct NameLint {
 
     /// The objects whose state decides whether the step is done.
     private func checked(_ step: Lab.Step) -> [String] {
-        step.checks.filter { !["user", "raft"].contains($0.kind) && !$0.isGuard }.map(\.name).filter
-        { !$0.isEmpty }
+        step.checks.filter { !["user", "raft", "traffic"].contains($0.kind) && !$0.isGuard }.map(
+            \.name
+        ).filter { !$0.isEmpty }
     }
 
     /// The names and values that a line gives to something of its own making.

@@ -116,6 +116,13 @@ struct HelpEntry: Sendable {
                 "Shows the way of your last request through the API server.",
                 "显示上一个请求在 API 服务器中经过的各个环节。"), example: "kubectl get nodes; trace"),
         HelpEntry(
+            "traffic [service/NAME[:PORT] [-n NAMESPACE] | reset | stop]", .cluster,
+            in: [.lab, .freePlay], Phrase("send steady requests", "持续发送请求"),
+            Phrase(
+                "Sends ten requests a second to a Service until `traffic stop`. Plain `traffic` shows which pod has answered when, and why requests have failed. `traffic reset` counts afresh.",
+                "每秒向 Service 发送十个请求，直到输入 `traffic stop`。只输入 `traffic` 显示哪个 Pod 在何时应答，以及请求失败的原因。`traffic reset` 重新计数。"
+            ), example: "traffic service/kube-dns:metrics -n kube-system"),
+        HelpEntry(
             "clock [advance TIME | pace instant|real|step]", .cluster,
             in: [.lab, .drill, .exam, .freePlay], Phrase("see the time, skip ahead", "查看时间，或快进"),
             Phrase(

@@ -107,7 +107,7 @@ struct ErrorReader {
         "cat", "check", "clock", "crash", "curl", "echo", "env", "etcdctl", "exit", "export",
         "grep", "heal", "hint", "kubectl", "lab", "labs", "ls", "partition", "printenv", "restart",
         "terminal",
-        "timeline", "vi",
+        "timeline", "traffic", "vi",
     ]
 
     private func shell(_ line: String) -> Reason? {

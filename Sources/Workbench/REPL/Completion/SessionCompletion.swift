@@ -52,6 +52,7 @@ package struct SessionCompletion: CompletionContext {
         case "partition": ["--one-way"] + session.cluster.hostNames
         case "crash", "restart": etcdMembers
         case "timeline": ["--svg"]
+        case "traffic": ["reset", "stop"]
         case "draw": SceneName.Kind.allCases.map(\.rawValue)
         case "reset": ["lab"]
         case "drill":

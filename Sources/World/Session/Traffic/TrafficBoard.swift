@@ -1,0 +1,60 @@
+import API
+import Simulation
+
+/// The traffic of a session: one generator for each Service. It describes each as an object, so that a goal can judge it.
+///
+/// ```
+/// traffic/web has {.failed} = 0
+/// traffic/web in shop has {.cause.podEnded} = true
+/// ```
+package final class TrafficBoard: Sendable {
+    static let kind = "traffic"
+
+    private let state: Confined<[TrafficGenerator]>
+
+    init(_ simulation: Simulation) { state = Confined(simulation, []) }
+
+    /// Those that run and those that were stopped. **Order**: as they were started.
+    package var generators: [TrafficGenerator] { state.value }
+
+    /// Adds `generator` in place of an earlier one for its Service.
+    func add(_ generator: TrafficGenerator) {
+        let old = self.generator(for: generator.target.service, in: generator.target.namespace)
+        old?.stop()
+        state.value = generators.filter { $0 !== old } + [generator]
+    }
+
+    private func generator(for service: String, in namespace: String) -> TrafficGenerator? {
+        generators.first { $0.target.service == service && $0.target.namespace == namespace }
+    }
+
+    /// Nil if no traffic has been sent to the Service `name`.
+    func object(named name: String, in namespace: String) -> Value? {
+        guard let generator = generator(for: name, in: namespace) else { return nil }
+        let record = generator.record
+        let summary = TrafficSummary(record)
+        let causes = summary.failures.map(\.cause)
+        var hasCause: Value = [:]
+        for cause in TrafficOutcome.Cause.allCases {
+            hasCause[cause.rawValue] = .bool(causes.contains(cause))
+        }
+        let latest = record.latest.map { $0.cause == nil ? "answered" : "failed" }
+        return [
+            "running": .bool(generator.isRunning),
+            "answered": .string(String(summary.answered)),
+            "failed": .string(String(summary.failed)),
+            "anyAnswered": .bool(summary.answered > 0),
+            "anyFailed": .bool(summary.failed > 0),
+            "latest": .string(latest ?? "none"),
+            "causes": Self.list(causes.map(\.rawValue)),
+            "cause": hasCause,
+            "pods": .string(String(Set(summary.backends.map(\.pod)).count)),
+            "versions": Self.list(summary.versions),
+            "versionCount": .string(String(summary.versions.count)),
+        ]
+    }
+
+    private static func list(_ names: [String]) -> Value {
+        .string(names.isEmpty ? "none" : names.sorted().joined(separator: ","))
+    }
+}

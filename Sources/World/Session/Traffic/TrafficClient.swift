@@ -1,0 +1,130 @@
+import API
+import Cluster
+import Diagnosis
+import Encoding
+import PodNetwork
+import Simulation
+
+/// A port of a Service.
+package struct TrafficTarget: Hashable, Sendable {
+    package let namespace: String
+    package let service: String
+    package let port: Int
+}
+
+/// Sends single requests to a Service from one machine, and finds out what has become of each.
+///
+/// The packet's `Journey` decides the outcome. The API server's cache only tells which pod has an address,
+/// and whether that pod is being deleted.
+struct TrafficClient {
+    /// How long a server may take for its response.
+    private static let responseLimit: Duration = .seconds(1)
+
+    private let target: TrafficTarget
+    private let reader: ClusterReader
+    private let source: NetworkNamespace
+    /// The Service's address when it was last seen.
+    private var address: IPv4Address
+    /// A rule may lead to an address whose pod is gone, and the API server may be down.
+    private var backends: [IPv4Address: TrafficOutcome.Backend] = [:]
+
+    init(
+        _ target: TrafficTarget, at address: IPv4Address, from source: NetworkNamespace,
+        reader: ClusterReader
+    ) {
+        self.target = target
+        self.address = address
+        self.source = source
+        self.reader = reader
+    }
+
+    /// Sends `GET /` over a new connection.
+    mutating func send() async -> TrafficOutcome {
+        let service = reader.item(.service, target.service, in: target.namespace)
+        address = service.flatMap { IPv4Address($0.spec.text("clusterIP")) } ?? address
+        let (journey, connection) = await source.network.attemptConnection(
+            from: source, to: PodNetwork.Endpoint(address, target.port))
+        let backend = backend(at: journey.target, of: service)
+        guard let connection else {
+            let isDeleted = service == nil && reader.cluster.apiServer != nil
+            return .failed(
+                journey.rewrites.isEmpty
+                    ? isDeleted ? .noService : Self.cause(atService: journey.end)
+                    : cause(of: journey, to: backend))
+        }
+        defer { connection.close() }
+        guard let status = await status(over: connection) else { return .failed(.noResponse) }
+        return status < 400 ? .answered(by: backend) : .failed(.httpError)
+    }
+
+    private func status(over connection: Connection) async -> Int? {
+        let simulation = reader.cluster.simulation
+        let headers = HTTPHeaders([
+            ("Host", target.service), ("User-Agent", "kubarium-traffic"), ("Connection", "close"),
+        ])
+        let alarm = simulation.spawn("traffic limit") {
+            if (try? await simulation.sleep(for: Self.responseLimit)) != nil { connection.close() }
+        }
+        defer { alarm.cancel() }
+        try? await HTTP1.writeRequest(
+            HTTPRequest(method: "GET", target: "/", headers: headers), to: connection)
+        return try? await HTTP1.readResponseHead(from: HTTP1.Reader(simulation, connection)).status
+    }
+
+    // MARK: - Pods
+
+    private mutating func backend(at endpoint: PodNetwork.Endpoint, of service: Item?)
+        -> TrafficOutcome.Backend
+    {
+        let text = endpoint.address.description
+        let entry = service.map(reader.endpoints(of:))?.first {
+            $0.texts("addresses").contains(text)
+        }
+        if let name = entry?["targetRef"]?.text("name"),
+            let pod = reader.item(.pod, name, in: target.namespace)
+        {
+            backends[endpoint.address] = TrafficOutcome.Backend(
+                pod: name, version: Self.container(at: endpoint.port, of: pod)?.text("image") ?? "")
+        }
+        return backends[endpoint.address] ?? TrafficOutcome.Backend(pod: text, version: "unknown")
+    }
+
+    /// The container that declares `port`, or else the first one.
+    private static func container(at port: Int, of pod: Item) -> Value? {
+        let containers = pod.spec.list("containers")
+        return containers.first { $0.list("ports").contains { $0["containerPort"].int == port } }
+            ?? containers.first
+    }
+
+    // MARK: - Causes
+
+    /// For a packet that no rule has sent on to a pod.
+    private static func cause(atService end: Journey.End) -> TrafficOutcome.Cause {
+        switch end {
+        case .rejected, .nobodyListens: .noReadyPod
+        case .dropped: .network
+        default: .noRule
+        }
+    }
+
+    /// For a packet that a rule has sent on to `backend`.
+    private func cause(of journey: Journey, to backend: TrafficOutcome.Backend)
+        -> TrafficOutcome.Cause
+    {
+        let pod = reader.item(.pod, backend.pod, in: target.namespace)
+        if pod.flatMap({ reader.cluster.node($0.spec.text("nodeName")) })?.isOn == false {
+            return .nodeDown
+        }
+        switch journey.end {
+        case .cut: return .nodeDown
+        case .ingressPolicy, .egressPolicy: return .networkPolicy
+        case .accepted, .rejected, .dropped, .noWayBack, .notForwarded: return .network
+        case .unknownAddress, .hostDown, .nobodyListens: break
+        }
+        guard let pod, Pod(pod.value).isActive else { return .podEnded }
+        let name = Self.container(at: journey.target.port, of: pod)?.text("name") ?? ""
+        if reader.process(of: name, in: pod) == nil { return .containerEnded }
+        guard case .nobodyListens(_, let listening) = journey.end else { return .network }
+        return listening.isEmpty ? .notListening : .wrongPort
+    }
+}

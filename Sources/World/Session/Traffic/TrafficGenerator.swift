@@ -1,0 +1,127 @@
+package import Cluster
+import Diagnosis
+package import Encoding
+import PodNetwork
+import Simulation
+
+/// Keeps up steady requests to one Service, and records their outcomes.
+///
+/// ```
+///   change on the network            no change for 5 s                          change
+///     │── every request is sent ──────────│── the last 50 outcomes repeat ──────────│── sent ──
+///                                          ▴ ▴   ▴       ▴               ▴  single checks
+/// ```
+/// A check that has a new kind of outcome counts as a change. The pauses between checks double, and begin
+/// again after each typed command.
+///
+/// Differs: in a steady stretch, `traffic` counts requests without sending them, so pods neither log them nor
+/// use CPU for them.
+package final class TrafficGenerator: Sendable {
+    /// How many requests are sent after a change, and then stand for the steady stretch.
+    private static let patternLength = 5 * TrafficRecord.requestsPerSecond
+    private static let shortestPause: Duration = .seconds(1)
+    /// With longer pauses the checks would not count as `SideWork`.
+    private static let longestPause: Duration = .minutes(5)
+
+    private struct State {
+        var record: TrafficRecord
+        /// The outcomes since the last change.
+        var pattern: [TrafficOutcome] = []
+        var pause = TrafficGenerator.shortestPause
+        /// Nil once it is stopped.
+        var task: Task<Void, Never>?
+    }
+
+    package let target: TrafficTarget
+    private let simulation: Simulation
+    private let source: NetworkNamespace
+    private let state: Confined<State>
+    private let alarms: WaitQueue
+
+    /// Starts sending to `address`, the Service's cluster IP, from a node of the control plane.
+    package init(_ target: TrafficTarget, at address: IPv4Address, in cluster: Cluster) {
+        self.target = target
+        simulation = cluster.simulation
+        source = (cluster.servingMachines.first ?? cluster.controlPlane).network
+        state = Confined(simulation, State(record: TrafficRecord(start: simulation.now)))
+        alarms = WaitQueue(simulation)
+        cluster.network.rules(of: source).steadyClients.value += 1
+        let client = TrafficClient(
+            target, at: address, from: source, reader: ClusterReader(cluster))
+        // The requests outlive the command that starts them, and are none of its effects.
+        state.value.task = TypedWork.apart {
+            Peek.$current.withValue(nil) {
+                simulation.spawn("traffic") { [self] in
+                    await SideWork.declared.run { await run(client) }
+                }
+            }
+        }
+    }
+
+    package var isRunning: Bool { state.value.task != nil }
+
+    /// The requests so far.
+    package var record: TrafficRecord {
+        var record = state.value.record
+        if isRunning { record.extend(to: record.request(dueFrom: simulation.now)) }
+        return record
+    }
+
+    package func stop() {
+        guard isRunning else { return }
+        state.value.record = record
+        state.value.task.take()?.cancel()
+        source.network.rules(of: source).steadyClients.value -= 1
+    }
+
+    /// Makes the next check soon. A command may have changed what a server answers.
+    func checkSoon() {
+        state.value.pause = Self.shortestPause
+        alarms.wakeAll()
+    }
+
+    // MARK: - Sending
+
+    private func run(_ client: TrafficClient) async {
+        let watcher = simulation.spawn("traffic changes") { [self] in
+            while (try? await source.network.changes.wait()) != nil {
+                state.value.pattern = []
+                alarms.wakeAll()
+            }
+        }
+        defer { watcher.cancel() }
+        var client = client
+        while let request = try? await waitForNextRequest() {
+            let outcome = await client.send()
+            if Task.isCancelled { return }
+            take(outcome, of: request)
+        }
+    }
+
+    private var isSteady: Bool { state.value.pattern.count == Self.patternLength }
+
+    /// Returns the number of the next request that is to be sent, once that is due.
+    private func waitForNextRequest() async throws(CancellationError) -> Int {
+        if isSteady {
+            let pause = state.value.pause
+            state.value.pause = min(max(pause * 2, Self.shortestPause), Self.longestPause)
+            _ = try await alarms.wait(for: pause)
+        }
+        let record = state.value.record
+        let request = max(record.count, record.request(dueFrom: simulation.now))
+        try await simulation.sleep(until: record.instant(of: request))
+        return request
+    }
+
+    private func take(_ outcome: TrafficOutcome, of request: Int) {
+        if isSteady {
+            if state.value.pattern.contains(where: { $0.cause == outcome.cause }) { return }
+            state.value.pattern = []
+        }
+        state.value.pattern.append(outcome)
+        // The stretch begins with this request, so its outcome comes first.
+        let pattern = isSteady ? [outcome] + state.value.pattern.dropLast() : [outcome]
+        state.value.record.begin(pattern, at: request)
+        state.value.pause = Self.shortestPause
+    }
+}

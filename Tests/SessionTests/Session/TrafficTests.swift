@@ -1,0 +1,133 @@
+import Cluster
+import Phrases
+import Simulation
+import TestSupport
+import Testing
+
+@testable import Session
+
+@Suite("traffic", .contained)
+struct TrafficTests {
+    private static let preStop = "lifecycle: {preStop: {sleep: {seconds: 5}}}"
+    private static let slowStart = #"command: [sh, -c, "sleep 5; exec nginx"]"#
+    private static let probe = "readinessProbe: {httpGet: {port: 80}, periodSeconds: 1}"
+
+    /// A Deployment of nginx behind a Service, with traffic that has run for ten seconds.
+    private func site(replicas: Int = 3, container fields: String...) throws -> SessionConsole {
+        let console = SessionConsole(try LearnerSession(.init(simulation: Simulation(seed: 3))))
+        let container = (["name: web", #"image: "nginx:1.25""#] + fields).joined(separator: ", ")
+        console.type(
+            "echo '{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: \(replicas), "
+                + "selector: {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, "
+                + "spec: {containers: [{\(container)}]}}}}' | kubectl create -f -")
+        console.type(
+            "kubectl expose deploy web --port 80; kubectl rollout status deploy/web; sleep 10")
+        console.type("traffic svc/web; sleep 10")
+        return console
+    }
+
+    private func rollOut(_ console: SessionConsole) {
+        console.type(
+            "kubectl set image deploy/web web=nginx:1.26; kubectl rollout status deploy/web; sleep 15"
+        )
+    }
+
+    private func expect(
+        _ console: SessionConsole, _ fields: KeyValuePairs<String, String>,
+        sourceLocation: SourceLocation = #_sourceLocation
+    ) throws {
+        for (field, value) in fields {
+            let state = try #require(
+                StateCondition(parsing: "traffic/web has {.\(field)} = \(value)"))
+            #expect(console.holds(state) == .holds, sourceLocation: sourceLocation)
+        }
+    }
+
+    @Test("a Service without a ready pod loses requests, and one with a second pod does not")
+    func noReadyPod() throws {
+        let console = try site(replicas: 1, container: Self.preStop, Self.slowStart, Self.probe)
+        let deleteOne = "kubectl delete $(kubectl get pods -o name | head -1); sleep 15"
+        console.type("kubectl scale deploy web --replicas 0; sleep 15")
+        try expect(console, ["cause.noReadyPod": "true", "latest": "failed"])
+        console.type("kubectl scale deploy web --replicas 2; sleep 20; traffic reset")
+        console.type(deleteOne)
+        try expect(console, ["failed": "0", "latest": "answered"])
+    }
+
+    @Test(
+        "a pod gets requests before it listens, unless it has a readiness probe",
+        arguments: [false, true])
+    func notListening(hasProbe: Bool) throws {
+        let console =
+            try hasProbe
+            ? site(container: Self.preStop, Self.slowStart, Self.probe)
+            : site(container: Self.preStop, Self.slowStart)
+        rollOut(console)
+        try expect(console, ["causes": hasProbe ? "none" : "notListening", "versionCount": "2"])
+    }
+
+    @Test(
+        "a rule leads to a pod that has ended, unless the pod has a preStop wait",
+        arguments: [false, true])
+    func podEnded(waits: Bool) throws {
+        let console = try waits ? site(container: Self.preStop) : site()
+        rollOut(console)
+        try expect(
+            console,
+            [
+                "causes": waits ? "none" : "podEnded", "versions": "nginx:1.25,nginx:1.26",
+                "pods": "6",
+            ])
+    }
+
+    @Test(
+        "a node that dies loses requests until it is noticed, unless it was drained",
+        arguments: [false, true])
+    func nodeDown(isDrained: Bool) throws {
+        let console = try site(container: Self.preStop)
+        if isDrained { console.type("kubectl drain server5-node1 --ignore-daemonsets") }
+        console.type("power off server5-node1; sleep 90")
+        try expect(console, ["causes": isDrained ? "none" : "nodeDown", "latest": "answered"])
+    }
+
+    @Test(
+        "a long quiet stretch is counted without being sent, and is folded in a strip of 80 columns"
+    )
+    func quietStretch() throws {
+        let console = try site()
+        rollOut(console)
+        console.type("clock advance 19h")
+        let record = try #require(console.session.control.traffic.generators.first).record
+        #expect(TrafficSummary(record).answered > 19 * 36_000)
+        let logged = console.type("kubectl logs -l app=web --tail=-1 | grep -c kubarium-traffic")
+        #expect(try #require(logged.first.flatMap { Int($0) }) < 500)
+        let lines = console.type("traffic")
+        #expect(lines.allSatisfy { $0.count < 80 })
+        #expect(lines.contains("# answered   x failed   a column is 1s   ~ the same for a while"))
+        #expect(lines.contains { $0.hasPrefix("failed") && $0.contains("x") })
+    }
+
+    @Test("stop keeps the count, and wrong words are refused")
+    func words() throws {
+        let console = try site()
+        console.type("traffic stop")
+        let strip = console.type("traffic")
+        #expect(console.type("sleep 20; traffic") == strip)
+        try expect(console, ["running": "false", "anyAnswered": "true"])
+        #expect(console.type("traffic reset").first?.contains("none is running") == true)
+        #expect(console.type("traffic svc/shop").first?.contains("no service/shop") == true)
+        #expect(console.type("traffic svc/web:81").first?.contains("no TCP port 81") == true)
+    }
+
+    @Test("a steady stretch repeats its pattern")
+    func pattern() {
+        var record = TrafficRecord(start: SimulatedInstant(secondsSinceEpoch: 0))
+        let answer = TrafficOutcome.answered(by: .init(pod: "a", version: "v1"))
+        record.begin([answer, .failed(.nodeDown), answer], at: 0)
+        record.begin([answer], at: 100)
+        let summary = TrafficSummary(record)
+        #expect(summary.answered == 68)
+        #expect(summary.failed == 33)
+        #expect(record.outages == [1...97])
+    }
+}
