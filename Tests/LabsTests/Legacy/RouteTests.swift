@@ -33,9 +33,11 @@ private struct Route: Sendable, CustomTestStringConvertible {
             "kubectl exec curl-am -c main -- sh -c "
                 + "'curl -s localhost:8001/api/v1/namespaces/default/pods/curl-am' | grep '\"phase\"'",
             "kubectl logs -c ambassador curl-am",
+            "curl $(kubectl get po curl-am -o jsonpath={.status.podIP}):8001",
             "(sed 's/curl-am/reader/' curl-am.yaml; "
                 + "echo '    command: [sh, -c, \"exec /kubectl proxy -p 9000\"]') > r.yaml",
             "kubectl apply -f r.yaml", "kubectl wait --for=condition=Ready po/reader",
+            "kubectl exec reader -c main -- curl -s localhost:9000/version",
         ], doesExercise: true)
 
     private static let environment = Route(
@@ -68,19 +70,9 @@ private struct Route: Sendable, CustomTestStringConvertible {
             "kubectl exec -it curl -- sh", "TOKEN=$(cat \(account)/token)",
             "curl -H \"Authorization: Bearer $TOKEN\" -k "
                 + "https://kubernetes/api/v1/namespaces/default/pods",
-            "exit", "kubectl create cm note --from-literal=text=old",
-            "kubectl exec -it curl -- sh", "TOKEN=$(cat \(account)/token)",
-            "curl -sk -H \"Authorization: Bearer $TOKEN\" -H 'Content-Type: application/json' "
-                + "--request PUT -d '{\"kind\":\"ConfigMap\",\"apiVersion\":\"v1\",\"metadata\":"
-                + "{\"name\":\"note\"},\"data\":{\"text\":\"new\"}}' "
-                + "https://kubernetes/api/v1/namespaces/default/configmaps/note | grep '\"text\"'",
             "curl -sk -H \"Authorization: Bearer $TOKEN\" "
-                + "-H 'Content-Type: application/merge-patch+json' -X PATCH "
-                + "-d '{\"metadata\":{\"labels\":{\"by\":\"curl\"}}}' "
-                + "https://kubernetes/api/v1/namespaces/default/pods/curl | grep '\"by\"'",
-            "exit", "kubectl -n default get configmap/note -o jsonpath='{.data.text}'",
-            "kubectl get -o jsonpath='{.metadata.labels.by}' pods curl",
-            "kubectl get configmap/note -o yaml",
+                + "https://kubernetes/api/v1/namespaces/kube-system/configmaps/kubeadm-config",
+            "exit",
         ])
 
     private static let archive = "etcd-v3.5.2-linux-amd64"

@@ -129,7 +129,7 @@ struct SlowLearnerTests {
 
     @Test(
         "tokens outlast a break, and check names the way on if events have expired",
-        arguments: ["06-in-pod-api/put", "07-ambassador/call"] + detours.keys.sorted())
+        arguments: ["06-in-pod-api/pods", "07-ambassador/call"] + detours.keys.sorted())
     func stepAfterBreak(_ place: String) throws {
         let names = place.split(separator: "/").map(String.init)
         let lab = try RealLab.lab(names[0])

@@ -25,25 +25,7 @@ enum RealLab {
     static let root = ProcessInfo.processInfo.environment["LABS_ROOT"] ?? BuiltProgram.root
 
     static func lab(_ name: String, language: Language = .english) throws -> Lab {
-        let lab = try LabLibrary(root: root, language: language).lab(name)
-        return name == "02-watch" ? shortened(lab) : lab
-    }
-
-    /// Nineteen minutes rather than nineteen hours: those take a minute without optimisation.
-    private static func shortened(_ lab: Lab) -> Lab {
-        func shorten(_ lines: [String]) -> [String] {
-            lines.map { $0.replacing("19h", with: "19m") }
-        }
-        var lab = lab
-        for section in lab.transcript.sections.indices {
-            for index in lab.transcript.sections[section].commands.indices {
-                var command = lab.transcript.sections[section].commands[index]
-                command.input = shorten(command.input)
-                command.output = shorten(command.output)
-                lab.transcript.sections[section].commands[index] = command
-            }
-        }
-        return lab
+        try LabLibrary(root: root, language: language).lab(name)
     }
 
     /// A fresh cluster, a lab's files laid out.
