@@ -121,7 +121,7 @@ struct HelpEntry: Sendable {
             Phrase(
                 "Sends ten requests a second to a Service until `traffic stop`. Plain `traffic` shows which pod has answered when, and why requests have failed. `traffic reset` counts afresh.",
                 "每秒向 Service 发送十个请求，直到输入 `traffic stop`。只输入 `traffic` 显示哪个 Pod 在何时应答，以及请求失败的原因。`traffic reset` 重新计数。"
-            ), example: "traffic service/kube-dns:metrics -n kube-system"),
+            ), example: "traffic service/web"),
         HelpEntry(
             "clock [advance TIME | pace instant|real|step]", .cluster,
             in: [.lab, .drill, .exam, .freePlay], Phrase("see the time, skip ahead", "查看时间，或快进"),
