@@ -30,7 +30,7 @@ function card({ number, isPrediction, text, options, form, reply, isRight }, run
 }
 
 /** @type {(goal: import("./messages.js").Goal) => HTMLElement} */
-function goalItem({ name, isGuard, isMet, gap }) {
+function goalItem({ name, isGuard, isMet, explanation }) {
   const [shape, sign, state] = isGuard
     ? isMet
       ? ["i.tick.kept", "=", "kept"]
@@ -39,8 +39,7 @@ function goalItem({ name, isGuard, isMet, gap }) {
       ? ["i.tick.reached", "✓", "reached"]
       : ["i.tick", "", "not reached"];
   const tick = el(shape, { role: "img", ariaLabel: say(state) }, sign);
-  if (!gap) return el("li", tick, el("span", name));
-  const lines = [say("expected: {0}", gap.expected), say("found: {0}", gap.found)];
+  if (explanation.length === 0) return el("li", tick, el("span", name));
   return el(
     "li",
     tick,
@@ -48,8 +47,7 @@ function goalItem({ name, isGuard, isMet, gap }) {
       "details",
       isGuard ? { open: true } : {},
       el("summary", name),
-      lines.map((text) => el("p", text)),
-      gap.advice.map((text) => el("p", line(text))),
+      explanation.map((text) => el("p", line(text))),
     ),
   );
 }

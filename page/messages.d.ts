@@ -130,7 +130,7 @@ export type Goal = {
   name: string;
   isGuard: boolean;
   isMet: boolean;
-  gap: { expected: string; found: string; advice: string[] } | null;
+  explanation: string[];
 };
 export type Lesson = {
   lab: LabKey;

@@ -63,8 +63,6 @@ const CHINESE = {
   broken: "已被破坏",
   reached: "已达成",
   "not reached": "未达成",
-  "expected: {0}": "应为：{0}",
-  "found: {0}": "实际：{0}",
   "goals: {0} of {1}": "目标：{0}/{1}",
   good: "正常",
   bad: "异常",

@@ -77,6 +77,8 @@ final class RouteLearner {
             if word != PromptWord.answer.rawValue { stateValues() }
             host.said = ""
             typeRewritten(line)
+            // After `check`, a route can also expect a goal's box or its rule.
+            host.said += labSession.takeRulesOfCheck().map { Texts.mark + $0 + "\n" }.joined()
             return []
         }
         typeHeld()

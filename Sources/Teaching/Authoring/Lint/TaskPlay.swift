@@ -58,7 +58,7 @@ struct TaskPlay {
             return ["\(label): \(failure)"]
         }
         let marks = trial.marks(in: stage.console)
-        let lines = marks.isComplete ? [] : marks.lines(texts)
+        let lines = marks.isComplete ? [] : marks.rules(texts)
         return lines.isEmpty
             ? [] : [(["\(label) does not pass:"] + lines).joined(separator: "\n    ")]
     }

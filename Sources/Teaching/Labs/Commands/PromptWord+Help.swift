@@ -50,8 +50,8 @@ struct HelpEntry: Sendable {
             "check [hint]", .task, in: [.lab, .drill, .exam],
             Phrase("what is still missing", "还缺少什么"),
             Phrase(
-                "Says what the open step still needs. A drill is judged only when you type `check`.",
-                "说明当前步骤还缺少什么。演练只在你输入 `check` 时评判。"), example: "check"),
+                "Says what the open step needs next; `check --all` lists every goal with its rule. A drill is judged only when you type `check`.",
+                "说明当前步骤接下来还缺什么；`check --all` 列出每个目标及其规则。演练只在你输入 `check` 时评判。"), example: "check"),
         HelpEntry(
             "hint", .task, in: [.lab, .drill], Phrase("get a hint", "获得提示"),
             Phrase(

@@ -8,10 +8,28 @@ import Transcript
 package struct Checklist {
     /// Why a goal is not reached.
     package struct Gap: Equatable {
-        package let expected: String
+        /// What the goal's rule wants and what it has found, for `check --all`.
+        package var expected: String
         package let found: String
         /// What the learner can do about it.
         package var remedy: String?
+        /// What is there instead, as a plain sentence; nil if that would add nothing to the goal's name.
+        package var instead: String?
+        package var subject: Subject?
+    }
+
+    /// What a goal needs, and so where to look for a learner's slip.
+    package enum Subject: Equatable {
+        case object(NamedObject)
+        case runningPod(NamedObject)
+        case place(CommandPlace)
+
+        var object: NamedObject? {
+            switch self {
+            case .object(let object), .runningPod(let object), .place(.pod(let object, _)): object
+            case .place(.host): nil
+            }
+        }
     }
 
     /// How far a goal or guard is.
@@ -32,9 +50,19 @@ package struct Checklist {
         package var advice: [String] = []
 
         /// Plain sentences for a learner: what is there instead, and what to try. Empty if it is met.
-        package var explanation: [String] { gap == nil ? [] : advice }
+        package var explanation: [String] { [gap?.instead].compactMap(\.self) + advice }
 
-        /// What `check` says below its name.
+        /// The line that says that it is not met.
+        package func headline(_ texts: Texts) -> String {
+            isGuard ? texts.brokenRule(name) : texts.notYet(name)
+        }
+
+        /// The same with what is there instead, for a report; nil without a gap.
+        func summary(_ texts: Texts) -> String? {
+            gap.map { texts.unmet(name, instead: $0.instead) }
+        }
+
+        /// What `check --all` says below its name.
         func details(_ texts: Texts) -> [String] {
             guard let gap else { return [] }
             return ["\(texts.expected) \(gap.expected)", "\(texts.found) \(gap.found)"] + advice
@@ -57,10 +85,14 @@ package struct Checklist {
             guard case .open(let gap) = standing(goal) else {
                 return Item(name: goal.label, isGuard: goal.isGuard, isMet: true)
             }
-            return Item(
-                name: goal.label, isGuard: goal.isGuard, isMet: false, gap: gap,
-                advice: [goal.advice(found: gap?.found ?? ""), gap?.remedy].compactMap(\.self))
+            return Item(goal, gap: gap)
         }
+    }
+
+    /// What a learner should hear of first: a broken guard, or else the first open goal.
+    package var firstOpen: Item? {
+        let open = items.filter { $0.gap != nil }
+        return open.first(where: \.isGuard) ?? open.first
     }
 
     /// The names of the guards that are broken.
@@ -72,27 +104,61 @@ package struct Checklist {
     /// How many goals stand above the first one that is open.
     package var reachedInOrder: Int { items.filter { !$0.isGuard }.prefix(while: \.isMet).count }
 
-    /// One line for each item. With `details`, each unmet one is explained; a broken guard always is.
+    /// One line for each item. With `details`, each unmet one has its rule. Without, only a broken guard is explained.
     package func lines(_ texts: Texts, withDetails: Bool) -> [String] {
         items.flatMap { item in
             let box = item.isGuard ? (item.isMet ? "[=]" : "[!]") : (item.isMet ? "[x]" : "[ ]")
-            let details = withDetails || item.isGuard ? item.details(texts) : []
+            let details = withDetails ? item.details(texts) : item.isGuard ? item.explanation : []
             return ["\(box) \(item.name)"] + details.map { "  " + $0 }
         }
     }
 }
 
+extension Checklist.Item {
+    /// `goal` while it is not met.
+    init(_ goal: Goal, gap: Checklist.Gap?) {
+        self.init(name: goal.label, isGuard: goal.isGuard, isMet: false, gap: gap)
+        guard let gap else { return }
+        advice = [goal.advice(found: gap.found), gap.remedy].compactMap(\.self)
+        // The lab's own sentence says what was found.
+        if goal.advice?.hasPart("{found}") == true { self.gap?.instead = nil }
+    }
+}
+
 extension Checklist.Gap {
-    /// The same with the values that the references in its expectation have now. That takes none of the cluster's time.
-    func filled(in view: any ClusterView) -> Self {
-        let text = expected.replacing(/\$\{([^}]*)\}/) { match in
+    /// The same with what the cluster has now: the values of its references, and whether its object exists.
+    /// That takes none of the cluster's time.
+    func filled(in view: any ClusterView, _ texts: Texts) -> Self {
+        var gap = self
+        gap.expected = expected.replacing(/\$\{([^}]*)\}/) { match in
             guard let reference = FieldReference(parsing: match.1) else { return String(match.0) }
             return view.cachedValues(of: reference)?.first ?? "<\(match.1)>"
         }
-        return Self(expected: text, found: found, remedy: remedy)
+        if let object = subject?.object, object.isAbsent(in: view) {
+            gap.instead = texts.thereIsNo(object)
+        }
+        return gap
     }
 
-    init(_ state: StateCondition, of step: Lab.Step, reason: Phrase, _ texts: Texts) {
+    /// The gap of a state that does not hold for `reason`.
+    init(
+        _ state: StateCondition, of step: Lab.Step, reason: Phrase, in view: any ClusterView,
+        _ texts: Texts
+    ) {
+        self.init(state, of: step, reason: reason, texts)
+        remedy = state.isGuard ? texts.mayUndo : nil
+        // In a step that is judged on request, a command prints the results of several tests in a row.
+        if state.command.isEmpty || !step.isJudgedOnRequest {
+            instead = texts.instead(of: state, found: found, in: view)
+        }
+        let mustRun = [.isInState("Running"), .isInState("Ready")].contains(state.test)
+        subject = NamedObject(state).map {
+            mustRun && $0.kind == "Pod" ? .runningPod($0) : .object($0)
+        }
+        self = filled(in: view, texts)
+    }
+
+    private init(_ state: StateCondition, of step: Lab.Step, reason: Phrase, _ texts: Texts) {
         let (wanted, found) = state.comparison(reason, in: texts.language)
         guard case .prints = state.test else {
             self.init(expected: wanted, found: found)
@@ -109,7 +175,7 @@ extension Checklist.Gap {
 }
 
 extension Texts {
-    /// One line about a named goal that is not reached.
+    /// One line about a named goal that is not reached, with its rule.
     func unmet(_ name: String, _ gap: Checklist.Gap) -> String {
         pick(
             "not reached: \(name) (expected: \(gap.expected); found: \(gap.found))",
@@ -165,13 +231,13 @@ extension Texts {
     func spelled(_ value: String) -> String { value.isEmpty ? pick("no value", "没有值") : value }
     package var notTheValue: String {
         pick(
-            "That does not finish a goal of this step. A value counts if it is right and was in a reply to a command of this step. `check` lists what is open.",
-            "这个回答没有达成本步骤的目标。正确的值只有在本步骤某条命令的结果中出现过，才算数。`check` 会列出尚未达成的目标。")
+            "That does not finish a goal of this step. A value counts if it is right and was in a reply to a command of this step. `check` says what is open.",
+            "这个回答没有达成本步骤的目标。正确的值只有在本步骤某条命令的结果中出现过，才算数。`check` 会说明还缺什么。")
     }
     package var notTheValueEither: String {
         pick(
-            "That does not finish a goal of this step either. `check` lists what is open.",
-            "这个回答也没有达成本步骤的目标。`check` 会列出尚未达成的目标。")
+            "That does not finish a goal of this step either. `check` says what is open.",
+            "这个回答也没有达成本步骤的目标。`check` 会说明还缺什么。")
     }
     package func valueNotAskedFor(besideQuestion number: Int) -> String {
         pick(

@@ -45,7 +45,7 @@ struct GuardWatch {
             return offences[pattern].map {
                 Checklist.Gap(
                     expected: texts.noEffect(pattern), found: texts.forbidden($0),
-                    remedy: texts.mayUndo)
+                    remedy: texts.mayUndo, instead: texts.broken(by: $0))
             }
         case .unchanged(let field):
             guard let before = values[field] else { return nil }
@@ -54,7 +54,8 @@ struct GuardWatch {
                 ? nil
                 : Checklist.Gap(
                     expected: texts.field(field, being: before), found: texts.spelled(now),
-                    remedy: texts.mayUndo)
+                    remedy: texts.mayUndo, instead: texts.field(field, having: now),
+                    subject: NamedObject(field).map { .object($0) })
         }
     }
 }

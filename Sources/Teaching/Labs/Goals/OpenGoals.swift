@@ -14,13 +14,24 @@ package struct OpenGoals {
     /// Whether a state is among the goals that are not reached.
     package let hasUnmetState: Bool
     package private(set) var checklist = Checklist(nil)
+    private var rulesOfTrial: [String]?
 
     /// Whether all goals are reached, and no guard is broken.
     package var isComplete: Bool { reached == count && checklist.brokenGuards.isEmpty }
 
     /// The one goal of a step whose states are not looked at now.
-    init(waitingWith reasons: [String]) {
-        (count, reached, sentences, hasUnmetState) = (1, 0, reasons, false)
+    init(waitingWith reasons: [String], rules: [String]? = nil) {
+        count = 1
+        reached = 0
+        sentences = reasons
+        hasUnmetState = false
+        rulesOfTrial = rules
+    }
+
+    /// What `check --all` shows: every goal with its box, and the rule of each open one.
+    package func rules(_ texts: Texts) -> [String] {
+        rulesOfTrial
+            ?? (checklist.items.isEmpty ? sentences : checklist.lines(texts, withDetails: true))
     }
 
     /// `facts` are those that have not been seen yet. In a step with names, `gap` says why such a fact is
@@ -67,15 +78,13 @@ package struct OpenGoals {
                 guard !untold.contains(state),
                     let reason = unmet.first(where: { $0.state == state })?.reason
                 else { return .open(nil) }
-                return .open(Checklist.Gap(state, of: step, reason: reason, texts).filled(in: view))
+                return .open(Checklist.Gap(state, of: step, reason: reason, in: view, texts))
             case .fact(let fact):
-                return facts.contains(fact) ? .open(gap(goal, held)?.filled(in: view)) : .met
-            case .watch: return gap(goal, held).map { .open($0.filled(in: view)) } ?? .met
+                return facts.contains(fact) ? .open(gap(goal, held)?.filled(in: view, texts)) : .met
+            case .watch: return gap(goal, held).map { .open($0.filled(in: view, texts)) } ?? .met
             }
         }
-        self.sentences = checklist.items.compactMap { item in
-            item.gap.map { texts.unmet(item.name, $0) }
-        }
+        self.sentences = checklist.items.compactMap { $0.summary(texts) }
         if self.sentences.isEmpty { self.sentences = sentences }
     }
 }

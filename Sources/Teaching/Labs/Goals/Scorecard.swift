@@ -42,7 +42,7 @@ package struct Scorecard {
     /// The latest commands that have written a file, set a variable or started a watch.
     private var savings: [Turn] = []
     /// Why the open step's last trial has failed.
-    private var failedTrial: [String]?
+    private var failedTrial: Trial.Failure?
     /// The result of that trial, if the step gives partial credit.
     package private(set) var marks: Trial.Marks?
     /// Why the open step's set-up has failed. Such a step cannot be finished.
@@ -266,8 +266,9 @@ package struct Scorecard {
             if let failedSetUp { return OpenGoals(waitingWith: [texts.failedSetUp(failedSetUp)]) }
             if step.isJudgedOnRequest {
                 return OpenGoals(
-                    waitingWith: failedTrial
-                        ?? (lab.course?.kind == .scenario ? [] : [texts.typeCheck]))
+                    waitingWith: failedTrial?.lines
+                        ?? (lab.course?.kind == .scenario ? [] : [texts.typeCheck]),
+                    rules: failedTrial?.rules)
             }
             let all = commands == nil ? lab.facts(of: step).count : 0
             func gap(of goal: Goal, held: [StateCondition]) -> Checklist.Gap? {
@@ -293,9 +294,10 @@ package struct Scorecard {
             let trial = Trial(step, texts)
             if step.givesPartialCredit {
                 let marks = trial.marks(in: view)
-                (self.marks, failedTrial) = (marks, marks.isComplete ? nil : marks.lines(texts))
+                self.marks = marks
+                failedTrial = marks.failure(texts)
             } else {
-                failedTrial = trial.reasons(in: view)
+                failedTrial = trial.verdict(in: view)
             }
             if failedTrial == nil { finishStep(in: view) }
         }

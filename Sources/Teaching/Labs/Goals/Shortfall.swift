@@ -24,8 +24,29 @@ struct Shortfall {
     /// The same for the fact's first source.
     var nearSource: EffectPattern.NearMiss?
 
-    /// What the fact expects and what was found, in the words of its rule.
     func gap(_ texts: Texts) -> Checklist.Gap {
+        var gap = comparison(texts)
+        switch cause {
+        case .noValue(let field):
+            gap.subject = NamedObject(field).map {
+                $0.kind == "Pod" ? .runningPod($0) : .object($0)
+            }
+        case .lapsed(let lapse): gap.instead = texts.sentence(lapse)
+        case .otherSource: gap.instead = nearSource.flatMap(texts.sentence)
+        case .notDone:
+            let near = fact.isEffect ? nearEffect : nearSource
+            gap.instead = near.flatMap(texts.sentence)
+            // A command that differed in something else has run in the right place.
+            if near.map({ [.pod, .container, .from].contains($0.wanted.field) }) != false {
+                gap.subject = fact.place.map { .place($0) }
+            }
+        case .notDue, .notShown: break
+        }
+        return gap
+    }
+
+    /// What the fact expects and what was found, in the words of its rule.
+    private func comparison(_ texts: Texts) -> Checklist.Gap {
         let source = fact.sources.first.map {
             texts.effect($0, missing: nearSource?.wanted, isExample: fact.sources.count > 1)
         }

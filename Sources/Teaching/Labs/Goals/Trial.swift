@@ -25,13 +25,27 @@ package struct Trial {
     /// **Unit**: gaps that are named with them.
     private static let mostGaps = 5
 
+    /// Why a step has failed its trial or its checker.
+    struct Failure {
+        /// For a learner.
+        let lines: [String]
+        /// The same with the rules of the goals, for an author.
+        let rules: [String]
+    }
+
+    /// What `check` finds; nil if the step is done.
+    func verdict(in view: any ClusterView) -> Failure? {
+        guard step.checker != nil else { return failureOfTrial(in: view) }
+        return reasons(in: view).map { Failure(lines: $0, rules: $0) }
+    }
+
     /// Why the step is not done, in lines; nil if it is. A checker runs once, unless the judge `isPatient`.
     ///
     /// With `namesGaps`, the lines also tell a learner what Kubarium has lacked, and how to go on.
     package func reasons(in view: any ClusterView, isPatient: Bool = false, namesGaps: Bool = true)
         -> [String]?
     {
-        guard let checker = step.checker else { return failure(in: view).map { [$0] } }
+        guard let checker = step.checker else { return failureOfTrial(in: view)?.lines }
         guard case .script(let script) = checker else { return nil }
         var reasons = reasons(of: script, in: view, namesGaps: namesGaps)
         for pause in Self.pauses.prefix(isPatient ? 3 : 0) where reasons != nil {
@@ -63,18 +77,33 @@ package struct Trial {
             + [texts.howToMoveOn]
     }
 
-    /// The same for a step with `trial:`.
+    /// Why a step with `trial:` is not done, with the rule of its first open goal; nil if it is done.
     package func failure(in view: any ClusterView) -> String? {
-        if let unmet = unmetStateAfterWaiting(in: view) { return unmet }
-        let problem = run(step.trial.joined(separator: "\n"), in: view)
-        return (unmetState(in: view) ?? problem).map(texts.failedTrial)
+        failureOfTrial(in: view)?.rules.first
     }
 
-    /// The sentence for the first state that does not hold now.
+    private func failureOfTrial(in view: any ClusterView) -> Failure? {
+        if let unmet = unmetStateAfterWaiting(in: view) { return unmet }
+        let problem = run(step.trial.joined(separator: "\n"), in: view)
+        guard let unmet = firstUnmetState(in: view) else {
+            return problem.map {
+                Failure(
+                    lines: [texts.notYet(texts.failedTrial($0))], rules: [texts.failedTrial($0)])
+            }
+        }
+        return Failure(
+            lines: unmet.lines + [texts.failedInTrial], rules: unmet.rules.map(texts.failedTrial))
+    }
+
+    /// The sentence for the first state that does not hold now, with its rule.
     package func unmetState(in view: any ClusterView) -> String? {
+        firstUnmetState(in: view)?.rules.first
+    }
+
+    private func firstUnmetState(in view: any ClusterView) -> Failure? {
         for state in step.states {
             guard case .differs(let reason) = view.holds(state) else { continue }
-            return sentence(for: state, reason)
+            return failure(of: state, reason, in: view)
         }
         return nil
     }
@@ -83,23 +112,30 @@ package struct Trial {
         step.isLive ? view.runHiddenWithClients(script) : view.runHidden(script)
     }
 
-    private func unmetStateAfterWaiting(in view: any ClusterView) -> String? {
-        var unmet = unmetState(in: view)
+    private func unmetStateAfterWaiting(in view: any ClusterView) -> Failure? {
+        var unmet = firstUnmetState(in: view)
         for pause in step.isLive ? Self.livePauses : Self.pauses where unmet != nil {
             _ = run("sleep \(pause)", in: view)
-            unmet = unmetState(in: view)
+            unmet = firstUnmetState(in: view)
         }
         return unmet
     }
 
-    private func sentence(for state: StateCondition, _ reason: Phrase) -> String {
+    private func failure(of state: StateCondition, _ reason: Phrase, in view: any ClusterView)
+        -> Failure
+    {
         let goal = step.goal(with: .state(state))
         let missing = goal.advice(found: state.comparison(reason, in: texts.language).found)
         guard let name = goal.name else {
-            return missing ?? texts.notSo(reason)
+            let sentence = missing ?? texts.notSo(reason)
+            return Failure(lines: [missing.map(texts.notYet) ?? sentence], rules: [sentence])
         }
-        return [texts.unmet(name, .init(state, of: step, reason: reason, texts)), missing]
-            .compactMap(\.self).joined(separator: texts.pick(". ", "。"))
+        let gap = Checklist.Gap(state, of: step, reason: reason, in: view, texts)
+        let item = Checklist.Item(goal, gap: gap)
+        let rule = [texts.unmet(name, gap), missing].compactMap(\.self)
+        return Failure(
+            lines: [item.headline(texts)] + item.explanation,
+            rules: [rule.joined(separator: texts.pick(". ", "。"))])
     }
 
     // MARK: - Partial credit
@@ -117,12 +153,24 @@ package struct Trial {
 
         /// One sentence about the first goal or guard that is not met.
         package func firstGap(_ texts: Texts) -> String? {
-            checklist.items.lazy.compactMap { item in item.gap.map { texts.unmet(item.name, $0) } }
-                .first ?? notes.first
+            checklist.items.lazy.compactMap { $0.summary(texts) }.first ?? notes.first
         }
 
-        /// What `check` shows.
-        package func lines(_ texts: Texts) -> [String] {
+        /// What `check` shows: the first open goal with its advice, and the names of the others. Nil if all are reached.
+        func failure(_ texts: Texts) -> Failure? {
+            if isComplete { return nil }
+            let first = checklist.firstOpen
+            let others = checklist.items.filter { !$0.isMet && $0.name != first?.name }.map(\.name)
+            let open = first.map {
+                [$0.headline(texts)] + $0.explanation
+                    + (others.isEmpty ? [] : [texts.alsoOpen(others)])
+            }
+            return Failure(
+                lines: (open ?? []) + notes, rules: rules(texts))
+        }
+
+        /// What `check --all` shows.
+        package func rules(_ texts: Texts) -> [String] {
             checklist.lines(texts, withDetails: true) + notes
         }
 
@@ -150,10 +198,12 @@ package struct Trial {
         }
         let checklist = Checklist(step) { goal in
             guard let state = goal.state, let reason = unmet[state] else { return .met }
-            return .open(Checklist.Gap(state, of: step, reason: reason, texts).filled(in: view))
+            return .open(Checklist.Gap(state, of: step, reason: reason, in: view, texts))
         }
         let unnamed = step.goals.filter { $0.name == nil }.compactMap(\.state)
-            .compactMap { state in unmet[state].map { sentence(for: state, $0) } }
+            .compactMap { state in
+                unmet[state].flatMap { failure(of: state, $0, in: view).rules.first }
+            }
         return Marks(
             reached: isSpoilt ? 0 : goals.count - unmet.count, count: goals.count,
             checklist: checklist,

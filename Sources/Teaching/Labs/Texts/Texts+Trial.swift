@@ -11,6 +11,12 @@ extension Texts {
             "起初是正常的，但 Kubarium 改动集群来检验它之后就不正常了：") + reason
     }
 
+    var failedInTrial: String {
+        pick(
+            "Your solution worked at first, but not after Kubarium changed the cluster to test it.",
+            "你的做法起初是有效的，但 Kubarium 改动集群来检验它之后就失效了。")
+    }
+
     var lostInTrial: String {
         pick(
             "Some of this worked at first, but not when Kubarium tested whether it lasts.",
@@ -19,8 +25,8 @@ extension Texts {
 
     var brokenGuardCosts: String {
         pick(
-            "While something that must stay is broken, the task earns no points. `undo` takes back the last change, and `reset` begins the task again.",
-            "只要有必须保持的内容被破坏，本题就不得分。`undo` 撤销上一次修改，`reset` 重新开始本题。")
+            "While something that must stay is broken, the task earns no points.",
+            "只要有必须保持的内容被破坏，本题就不得分。")
     }
 
     package func earnedSoFar(_ points: Int, of most: Int) -> String {

@@ -1,40 +1,74 @@
 import Labs
 import Session
+import Simulation
 import Transcript
 
+/// What `check` says about a step that stays open.
+struct CheckAnswer {
+    /// For a learner, in about three lines: the first open goal, what is there instead, and what to try.
+    var lines: [String]
+    /// For an author: every goal with its box and its rule.
+    var rules: [String]
+}
+
 extension LabProgress {
-    /// What `check` shows: what is done, what differs, what to type next. It runs the open step's trial, if that has one.
+    /// Carries out `check`, which runs the open step's trial if that has one. `rules` is what `check --all` shows.
     ///
-    /// `hasNews` if the lab has just said something about the same command.
+    /// `hasNews` if the lab has just said something about the same command. `slip` tells why a goal of a step is open.
     func report(
-        _ texts: Texts, hasNews: Bool, files: (String) -> String?, in view: any ClusterView
-    ) -> [TutorEvent] {
+        _ texts: Texts, showsRules: Bool, hasNews: Bool, files: (String) -> String?,
+        slip: (Checklist.Gap, Lab.Step) -> Slip?, in view: any ClusterView
+    ) -> (events: [TutorEvent], rules: [String]) {
         let before = stepIndex
         let isTrial = step?.isJudgedOnRequest == true
         let settled = settle(texts, in: view, isAsked: true)
-        if isTrial, stepIndex > before { return settled }
-        guard let scorecard else { return .note(texts.noLab) }
+        if isTrial, stepIndex > before { return (settled, []) }
+        guard let scorecard else { return (.note(texts.noLab), []) }
         guard let step = scorecard.step else {
             // What has just been finished says so already.
-            return hasNews || !settled.isEmpty ? settled : [ending(of: scorecard.lab)]
+            return (hasNews || !settled.isEmpty ? settled : [ending(of: scorecard.lab)], [])
         }
-        let lines =
-            scorecard.lastDifference.map(texts.lines(of:)) ?? []
+        let difference = scorecard.lastDifference.map(texts.lines(of:)) ?? []
         if let command = scorecard.nextCommand {
-            return settled + [
-                .checked(
-                    step: step.name, lines + [texts.next(command.input.joined(separator: "\n"))])
-            ]
+            let lines = difference + [texts.next(command.input.joined(separator: "\n"))]
+            return (settled + [.checked(step: step.name, lines)], lines)
         }
-        let goals = openGoals(texts, in: view)
-        let listed = goals?.checklist.lines(texts, withDetails: true) ?? []
-        let reasons =
-            (listed.isEmpty ? goals?.sentences ?? [] : listed) + scorecard.obstacles(in: view)
+        guard let goals = openGoals(texts, in: view) else { return (settled, []) }
+        let answer = answer(to: goals, of: step, scorecard.obstacles(in: view), slip, texts)
         let credit =
             step.givesPartialCredit ? [texts.earnedSoFar(points, of: scorecard.lab.points)] : []
+        let lines = difference + (showsRules ? answer.rules : answer.lines) + credit
         let advice =
-            goals?.hasUnmetState == true
-            ? CommandAdvice.onManifests(in: scorecard, texts, files: files) : []
-        return settled + [.checked(step: step.name, lines + reasons + credit)] + advice
+            goals.hasUnmetState ? CommandAdvice.onManifests(in: scorecard, texts, files: files) : []
+        return (settled + [.checked(step: step.name, lines)] + advice, answer.rules)
     }
+
+    /// `obstacles` are the step's `blocked` lines that apply now.
+    private func answer(
+        to goals: OpenGoals, of step: Lab.Step, _ obstacles: [String],
+        _ slip: (Checklist.Gap, Lab.Step) -> Slip?, _ texts: Texts
+    ) -> CheckAnswer {
+        let rules = goals.rules(texts) + obstacles
+        guard let item = goals.checklist.firstOpen, let gap = item.gap else {
+            // A trial or a checker has its own lines, and a lab of an earlier format has no names for its goals.
+            let headline = step.checker == nil ? [] : [texts.checkerHasFailed]
+            return CheckAnswer(lines: headline + goals.sentences + obstacles, rules: rules)
+        }
+        var explanation = item.explanation
+        if item.isGuard {
+            explanation += obstacles.prefix(1)
+        } else if let obstacle = obstacles.first {
+            explanation = [obstacle]
+        } else if let slip = slip(gap, step) {
+            explanation = texts.lines(slip) + (slip.isWholeAdvice ? [] : item.advice)
+        } else if item.advice.isEmpty, !step.hints.isEmpty {
+            explanation.append(texts.mayAskForHint)
+        }
+        return CheckAnswer(lines: [item.headline(texts)] + explanation, rules: rules)
+    }
+}
+
+extension LabSession {
+    /// What `check --all` would have shown, if the learner has typed `check` since the last call.
+    package func takeRulesOfCheck() -> [String] { exchange(&state.core.rulesOfLastCheck, with: []) }
 }

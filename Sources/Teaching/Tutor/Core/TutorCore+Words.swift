@@ -30,6 +30,7 @@ extension TutorCore {
         case (.next, nil) where progress.step?.checker != nil && progress.lab?.prelude == nil,
             (.check, nil):
             return check(hasNews: hasNews)
+        case (.check, "--all"): return check(showsRules: true, hasNews: hasNews)
         case (.lab, nil), (.task, nil): return task(in: console)
         case (.task, "--all"): return allDemands()
         case (.hint, nil), (.check, "hint"): return progress.active.nextHint(texts, in: console)
@@ -80,12 +81,15 @@ extension TutorCore {
                 texts.demands(items.filter { !$0.isGuard }.map(\.name), kept: kept))
     }
 
-    private func check(hasNews: Bool) -> [TutorEvent] {
+    private func check(showsRules: Bool = false, hasNews: Bool) -> [TutorEvent] {
         let (terminal, step) = (session.terminal(session.control.terminal), progress.stepIndex)
         let (checker, mark) = (progress.step?.checker, session.simulation.gaps.mark)
-        var events = stamping(
-            progress.active.report(
-                texts, hasNews: hasNews, files: { terminal.text(ofFile: $0) }, in: console))
+        let last = lastTyped?.step == step ? lastTyped : nil
+        let report = progress.active.report(
+            texts, showsRules: showsRules, hasNews: hasNews, files: { terminal.text(ofFile: $0) },
+            slip: { slips(at: terminal).slip(behind: $0, of: $1, after: last) }, in: console)
+        rulesOfLastCheck = report.rules
+        var events = stamping(report.events)
         noteStart()
         // A checker that fails names its gaps itself, and so does the next page.
         if checker != nil { _ = takeGaps() }
@@ -98,7 +102,9 @@ extension TutorCore {
             return .of(TutorEvent.notes, doubt) + events
         }
         if progress.step?.isJudgedOnRequest == true {
-            events += stumble(.error, over: progress.standing.goals?.sentences ?? [], at: step)
+            let lines = progress.standing.goals?.sentences ?? []
+            events += stumble(
+                .error, over: checker == nil ? Array(lines.prefix(1)) : lines, at: step)
         }
         return events + (hasNews ? [] : [.duty(.repeatHandIn)])
     }

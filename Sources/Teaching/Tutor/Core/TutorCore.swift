@@ -43,6 +43,10 @@ package final class TutorCore {
     private var toldEntries = 0
     /// What each `told` found shown.
     private var outputs: [[UInt8]] = []
+    /// The learner's last command that was not one of Kubarium's words.
+    private(set) var lastTyped: EndedCommand?
+    /// What `check --all` would have shown at the last `check`.
+    var rulesOfLastCheck: [String] = []
     /// Images that no registry has, as the learner was told.
     private var missedImages: Set<String> = []
     /// The gaps that the learner knows of, and the mark of the log when it was read last.
@@ -280,7 +284,7 @@ package final class TutorCore {
         let (command, result, shown) = follower.take(at: terminal)
         outputs.append(shown)
         toldClientInputs = session.calls.inputCount
-        let ended = EndedCommand(
+        var ended = EndedCommand(
             command: command, result: result, written: takeWritten(), step: progress.stepIndex,
             hasNamedCause: session.control.hasNamedCause
                 || !session.cluster.behavior.value.whyMustNameCause)
@@ -288,6 +292,9 @@ package final class TutorCore {
         // A word of Kubarium's says itself how far the lab goes on, and so does an `exit`.
         let wish: Beats.Wish? =
             command == nil || progress.hasRequests ? nil : terminal.hasEnded ? .end : .nextBeat
+        ended.slip = slips(at: terminal).slip(
+            behind: ended, place: progress.active.scorecard?.openFacts.first?.place)
+        if command?.isOwn == false, !ended.isEmptyLine { lastTyped = ended }
         let news = progress.active.take(
             ended, wish: wish, texts, files: { terminal.text(ofFile: $0) }, in: console)
         var events = [TutorEvent.commandEnded(ended)]
@@ -312,6 +319,10 @@ package final class TutorCore {
         return events
     }
 
+    func slips(at terminal: SessionTerminal) -> SlipFinder {
+        SlipFinder(session: session, terminal: terminal, lab: progress.active.lab)
+    }
+
     /// What the command has met that Kubarium does not have.
     private func remarks(on ended: EndedCommand, at terminal: SessionTerminal) -> [String] {
         let lacksKubectl =
@@ -323,17 +334,8 @@ package final class TutorCore {
         if ended.result.output.last?.contains("kubectl: maximum function nesting") == true {
             remarks.append(texts.kubectlCallsItself)
         }
-        for name in session.cluster.images.takeMissed().map(\.familiar)
-        where missedImages.insert(name).inserted {
-            let isBuilt = session.cluster.machines.contains { $0.hasDockerImage(name) }
-            if isBuilt {
-                remarks.append(texts.unpushedImage(name))
-            } else if let near = ImageList.repository(near: name, in: session.cluster.images) {
-                remarks.append(texts.mistypedImage(name, near: near))
-            } else {
-                remarks.append(texts.noSuchImage(name))
-            }
-        }
+        remarks += session.cluster.images.takeMissed()
+            .filter { missedImages.insert($0.familiar).inserted }.compactMap(remark(onMissing:))
         let gaps = takeGaps().filter { !$0.isShown(in: ended.result.output) }
         var settings: [(owner: String, names: [String])] = []
         for case .setting(let name, let owner) in gaps.map(\.gap) {
@@ -347,6 +349,21 @@ package final class TutorCore {
         let others = progress.lab?.drill == nil ? gaps.filter { !$0.isToldElsewhere } : []
         return remarks + settings.map { texts.notSimulated($1, of: $0) }
             + others.prefix(5).map(texts.gap)
+    }
+
+    /// Why no node can pull `image`; nil if the lab has planted that fault for the learner to find.
+    private func remark(onMissing image: ImageReference) -> String? {
+        let name = image.familiar
+        let registry = session.cluster.images
+        if session.cluster.machines.contains(where: { $0.hasDockerImage(name) }) {
+            return texts.unpushedImage(name)
+        }
+        let hasRepository = registry.offers.contains { $0.repository == image.repository }
+        if progress.active.lab?.plants(image, hasRepository: hasRepository) == true { return nil }
+        return ImageList.repository(near: name, in: registry).map {
+            texts.mistypedImage(name, near: $0)
+        }
+            ?? texts.noSuchImage(name)
     }
 
     /// The gaps that have not been taken before.

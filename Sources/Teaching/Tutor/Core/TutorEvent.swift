@@ -78,6 +78,8 @@ package struct EndedCommand {
     package let step: Int
     /// False if a `why` in it has found no cause.
     let hasNamedCause: Bool
+    /// The usual mistake that has made it fail.
+    var slip: Slip?
 
     /// Whether the learner has only pressed Enter.
     var isEmptyLine: Bool { command?.input.allSatisfy(\.trimmed.isEmpty) == true }

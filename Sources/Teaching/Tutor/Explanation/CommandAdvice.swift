@@ -56,7 +56,29 @@ struct CommandAdvice {
         if isNoCommand, let line = ended.command?.input.first?.trimmed, quiz.mayBeAnswer(line) {
             reasons.append(.bareAnswer(line))
         }
-        return Self.events(of: reasons, texts)
+        return Self.events(of: withSlip(reasons), texts)
+    }
+
+    /// `reasons`, which come from the error's text alone, with the slip that is behind that error.
+    private func withSlip(_ reasons: [Reason]) -> [Reason] {
+        guard let slip = ended.slip else { return reasons }
+        if case .wrongPlace = slip {
+            // Other errors would be the same in the right place.
+            let isOfPlace = reasons.contains {
+                switch $0 {
+                case .nameOutsidePod, .noSuchFile(_, near: []): true
+                default: false
+                }
+            }
+            return isOfPlace ? reasons + [.slip(slip)] : reasons
+        }
+        return [.slip(slip)]
+            + reasons.filter {
+                switch $0 {
+                case .noSuchObject, .alreadyExists, .noSuchFile, .notInImage: false
+                default: true
+                }
+            }
     }
 
     /// Where the learner's manifests differ from the lab's, of those that the open step sends as they

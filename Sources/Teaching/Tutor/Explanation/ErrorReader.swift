@@ -168,12 +168,15 @@ struct ErrorReader {
     private var misspeltVerb: Reason? {
         let known = KubectlCommand.commandNames
         guard let verb = attempt.kubectlOperands.first, !known.contains(verb) else { return nil }
-        return .unknownVerb(verb, near: nearest(verb, known))
+        return .unknownVerb(verb, of: "kubectl", near: nearest(verb, known))
     }
 
     private func kubectl(_ line: String) -> Reason? {
         if let word = between(line, "unknown command \"", "\"") {
-            return .unknownVerb(word, near: nearest(word, KubectlCommand.commandNames))
+            // All programs that are built with Cobra word this alike.
+            let program = between(line, "\" for \"", "\"") ?? "kubectl"
+            let known = program == "kubectl" ? KubectlCommand.commandNames : []
+            return .unknownVerb(word, of: program, near: nearest(word, known))
         }
         if let word = between(line, "the server doesn't have a resource type \"", "\"") {
             let known = ResourceCatalog.shared.resources.flatMap {

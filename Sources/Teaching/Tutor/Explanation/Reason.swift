@@ -4,6 +4,7 @@ import Labs
 ///
 /// `ReasonTexts` says it in the learner's language.
 package enum Reason: Hashable, Sendable {
+    case slip(Slip)
     /// No program has this name; `near` are those that may be meant.
     case unknownCommand(String, near: [String])
     /// One of Kubarium's own words, typed inside a container.
@@ -36,8 +37,8 @@ package enum Reason: Hashable, Sendable {
     case immutablePod(String, namespace: String?)
     /// A change to a field that is fixed when its object is created.
     case immutableField(String, kind: String, name: String, namespace: String?)
-    /// No command of kubectl has this name.
-    case unknownVerb(String, near: [String])
+    /// The program has no command of this name.
+    case unknownVerb(String, of: String, near: [String])
     case unknownResource(String, near: [String])
     case unknownFlag(String)
     /// `pods "x" not found`; `kind` is singular, and `wanted` is the name in the lab's own command.

@@ -47,7 +47,9 @@ extension Texts {
         case .immutableField(let path, let kind, let name, let namespace):
             "\(path) of a \(kind) cannot change; delete it first, then create it again: "
                 + deletion(kind.lowercased(), name, namespace)
-        case .unknownVerb(let word, let near): "kubectl has no command \(word)" + meant(near)
+        case .slip(let slip): note(slip)
+        case .unknownVerb(let word, let program, let near):
+            "\(program) has no command \(word)" + meant(near)
         case .unknownResource(let word, let near):
             "the cluster has no kind of object called \(word)" + meant(near)
         case .unknownFlag(let flag): "the command has no flag \(flag); --help lists those it has"
@@ -175,7 +177,9 @@ extension Texts {
             "Pod 的这一部分不能修改；请先删除 Pod，再重新创建：" + deletion("pod", name, namespace)
         case .immutableField(let path, let kind, let name, let namespace):
             "\(kind) 的 \(path) 不能修改；请先删除，再重新创建：" + deletion(kind.lowercased(), name, namespace)
-        case .unknownVerb(let word, let near): "kubectl 没有 \(word) 这个子命令" + meant(near)
+        case .slip(let slip): note(slip)
+        case .unknownVerb(let word, let program, let near):
+            "\(program) 没有 \(word) 这个子命令" + meant(near)
         case .unknownResource(let word, let near): "集群里没有名为 \(word) 的资源类型" + meant(near)
         case .unknownFlag(let flag): "该命令没有选项 \(flag)；用 --help 查看可用选项"
         case .noSuchObject(let kind, let name, let wanted):

@@ -104,12 +104,7 @@ package struct Lesson {
     private static func value(of item: Checklist.Item) -> Value {
         [
             "name": .string(item.name), "isGuard": .bool(item.isGuard), "isMet": .bool(item.isMet),
-            "gap": item.gap.map {
-                [
-                    "expected": .string($0.expected), "found": .string($0.found),
-                    "advice": Value(texts: item.advice),
-                ]
-            } ?? .null,
+            "explanation": Value(texts: item.explanation),
         ]
     }
 

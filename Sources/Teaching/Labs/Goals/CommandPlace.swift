@@ -1,0 +1,42 @@
+import Encoding
+
+/// Where a command runs, or where a goal wants it to run.
+package enum CommandPlace: Hashable, Sendable {
+    /// Without a container, any of the pod's will do.
+    case pod(NamedObject, container: String?)
+    /// A machine or a pod with this host name.
+    case host(String)
+}
+
+extension Fact {
+    /// The place where it must be reached; nil if one of its alternatives works anywhere.
+    package var place: CommandPlace? {
+        let effects = signs.map { sign -> CommandPlace? in
+            if case .did(let pattern) = sign { pattern.place } else { nil }
+        }
+        for places in [effects, sources.map(\.place)] where !places.contains(nil) {
+            if let first = places.first { return first }
+        }
+        return nil
+    }
+}
+
+extension EffectPattern {
+    fileprivate var place: CommandPlace? {
+        if let (namespace, name) = literal(.pod)?.splitOnce("/"),
+            let pod = NamedObject(kind: "pod", name: name, namespace: namespace)
+        {
+            return .pod(pod, container: literal(.container))
+        }
+        return literal(.from).flatMap { $0 == "outside" ? nil : .host($0) }
+    }
+
+    private func literal(_ field: Field) -> String? {
+        conditions.first { $0.field == field }?.literal
+    }
+}
+
+extension EffectPattern.Condition {
+    /// The one value that it admits; nil if it admits several.
+    var literal: String? { isNegated || value.contains(where: "*|$".contains) ? nil : value }
+}

@@ -1,0 +1,66 @@
+package import API
+import Session
+import Transcript
+
+/// An object of a built-in kind that a goal or a command is about. It need not exist.
+package struct NamedObject: Hashable, Sendable {
+    /// As the API has it: `ConfigMap`.
+    package let kind: String
+    package var name: String
+    /// Empty if the kind has no namespaces.
+    package var namespace: String
+
+    /// `kind` is any name that kubectl takes. Nil if no built-in kind has that name.
+    package init?(kind: String, name: String, namespace: String) {
+        guard name != "*", let resource = ResourceCatalog.shared.resource(called: kind) else {
+            return nil
+        }
+        self.kind = resource.kind
+        self.name = name
+        self.namespace = resource.isNamespaced ? namespace : ""
+    }
+
+    init?(_ state: StateCondition) {
+        self.init(kind: state.kind, name: state.name, namespace: state.namespace)
+    }
+
+    init?(_ field: FieldReference) {
+        self.init(kind: field.kind, name: field.name, namespace: field.namespace)
+    }
+
+    package var resource: APIResource? {
+        ResourceCatalog.shared.resource(called: kind.lowercased())
+    }
+
+    /// The kind as a sentence has it: `pod`, `ConfigMap`.
+    package var noun: String {
+        ["Pod", "Node", "Namespace"].contains(kind) ? kind.lowercased() : kind
+    }
+
+    /// What kubectl needs behind the name to find it: ` -n shop`.
+    package var namespaceFlag: String {
+        ["", "default"].contains(namespace) ? "" : " -n \(namespace)"
+    }
+
+    /// What it has at `path`; nil if the view has no such object. That takes none of the cluster's time.
+    func values(at path: String, in view: any ClusterView) -> [String]? {
+        view.cachedValues(
+            of: FieldReference(
+                kind: kind.lowercased(), name: name, namespace: namespace, path: path))
+    }
+
+    /// False, too, if the view cannot list the objects of its kind.
+    func isAbsent(in view: any ClusterView) -> Bool {
+        var all = self
+        all.name = "*"
+        return values(at: ".metadata.name", in: view) == nil
+            && all.values(at: ".items[*].metadata.name", in: view) != nil
+    }
+}
+
+extension Lab {
+    /// Whether a state of one of its steps is about `object`.
+    package func hasGoal(about object: NamedObject) -> Bool {
+        steps.contains { $0.states.contains { NamedObject($0) == object } }
+    }
+}

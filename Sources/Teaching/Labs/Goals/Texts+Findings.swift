@@ -1,0 +1,205 @@
+import Encoding
+import Phrases
+import Session
+import Transcript
+
+/// Plain sentences on what is there instead of a goal. Where no sentence would help a learner, there is nil.
+///
+/// They show no rule. `Texts+Effects` and `StateCondition.comparison` do that, for `check --all`.
+extension Texts {
+    /// A longer value is left out. **Unit**: characters.
+    private static let longestFinding = 100
+
+    /// The first line of the answer to `check`.
+    package func notYet(_ what: String) -> String { pick("Not yet: ", "尚未达成：") + closed(what) }
+
+    func brokenRule(_ name: String) -> String { pick("Broken rule: ", "违反了规则：") + closed(name) }
+
+    func alsoOpen(_ names: [String]) -> String {
+        pick("Also open: ", "同样尚未达成：") + closed(names.joined(separator: pick("; ", "；")))
+    }
+
+    /// One line about a named goal that is not reached, for a report.
+    func unmet(_ name: String, instead: String?) -> String {
+        pick("not reached: ", "尚未达成：")
+            + (instead.map { closed(name) + pick(" ", "") + $0 } ?? name)
+    }
+
+    package var mayAskForHint: String {
+        pick("`task` repeats the task, and `hint` gives a hint.", "`task` 再次显示任务，`hint` 给出提示。")
+    }
+
+    package var checkerHasFailed: String {
+        notYet(pick("this step's checker has failed", "本步骤的检查脚本没有通过"))
+    }
+
+    /// `text` with a full stop, unless it has one.
+    private func closed(_ text: String) -> String {
+        text.last.map(".!?。！？".contains) == true ? text : text + pick(".", "。")
+    }
+
+    // MARK: - Objects
+
+    /// ``pod `web` ``.
+    package func named(_ object: NamedObject) -> String {
+        "\(pick(object.noun, object.kind)) `\(object.name)`"
+    }
+
+    package func thereIsNo(_ object: NamedObject) -> String {
+        object.namespace.isEmpty
+            ? pick("There is no \(named(object)).", "没有 \(named(object))。")
+            : pick(
+                "There is no \(named(object)) in the namespace `\(object.namespace)`.",
+                "命名空间 `\(object.namespace)` 中没有 \(named(object))。")
+    }
+
+    /// What is so instead of `state`, whose object exists. `found` is what its rule has found.
+    func instead(of state: StateCondition, found: String, in view: any ClusterView) -> String? {
+        switch state.test {
+        case .prints: return output(found)
+        case .mayOnly: return pick("At the moment, ", "目前，") + closed(found)
+        case .has(let path, _):
+            let field = FieldReference(
+                kind: state.kind, name: state.name, namespace: state.namespace,
+                path: String(path.dropFirst().dropLast()))
+            guard !field.path.contains("{"), let values = view.cachedValues(of: field) else {
+                return nil
+            }
+            return self.field(field, having: values.joined(separator: " "))
+        case .kept(let path, _, _):
+            guard let object = NamedObject(state) else { return nil }
+            // A count of zero is left out of an object.
+            let count = found.split(separator: " ").last.flatMap { Int($0) } ?? 0
+            let setting = "`\(Self.key(of: String(path.dropLast()))): \(count)`"
+            return pick(
+                "At one point, the \(named(object)) had \(setting).",
+                "\(named(object)) 曾经是 \(setting)。")
+        case .runs:
+            guard let object = NamedObject(state) else { return nil }
+            let spec = object.kind == "Pod" ? ".spec" : ".spec.template.spec"
+            let images = object.values(at: spec + ".containers[*].image", in: view) ?? []
+            let list = images.map { "`\($0)`" }.joined(separator: pick(" and ", " 和 "))
+            return images.isEmpty
+                ? nil : pick("The \(named(object)) runs \(list).", "\(named(object)) 运行的是 \(list)。")
+        case .isGone:
+            return NamedObject(state).map {
+                pick("The \(named($0)) still exists.", "\(named($0)) 仍然存在。")
+            }
+        case .exists, .isInState, .shows: return nil
+        }
+    }
+
+    /// What an object has at `field`.
+    func field(_ field: FieldReference, having value: String) -> String? {
+        guard Self.isQuotable(value) else { return nil }
+        guard let object = NamedObject(field) else {
+            return switch field.path {
+            case ".leader" where value != "none":
+                pick("The leader is \(value).", "当前的 leader 是 \(value)。")
+            case ".members": pick("The members are \(value).", "当前的成员是 \(value)。")
+            default: nil
+            }
+        }
+        let setting = "`\(Self.key(of: field.path)): \(value)`"
+        return pick("The \(named(object)) has \(setting).", "\(named(object)) 现在是 \(setting)。")
+    }
+
+    /// The output of a state's command. A bare yes or no, or an error of that command, adds nothing to the goal's name.
+    private func output(_ text: String) -> String? {
+        let bare = [StateCondition.nothing, "yes", "no", "没有输出", "是", "否"]
+        guard Self.isQuotable(text), !bare.contains(text), !text.lowercased().hasPart("error")
+        else { return nil }
+        return pick("Found instead: ", "实际情况：") + closed(text)
+    }
+
+    private static func isQuotable(_ text: String) -> Bool {
+        !text.isEmpty && text.count <= longestFinding && !text.contains(where: "{\n".contains)
+    }
+
+    /// The last key of a path, as YAML has it: `price` for `.data.price`.
+    private static func key(of path: String) -> String {
+        let keys = path.replacing(#"\."#, with: "\n").parts(between: ".").map { key in
+            String(key.prefix { $0 != "[" }).replacing("\n", with: ".")
+        }
+        return keys.last { Int($0) == nil } ?? path
+    }
+
+    // MARK: - Commands
+
+    /// How the learner's command differed from the one that a goal wants.
+    func sentence(_ miss: EffectPattern.NearMiss) -> String? {
+        let value = miss.found.value
+        guard Self.isQuotable(value) else { return nil }
+        switch miss.found.field {
+        case .status:
+            return pick("Your request was answered with \(value).", "你的请求得到的状态码是 \(value)。")
+        case .user:
+            return pick(
+                "The API server saw you as the user `\(value)`.", "API 服务器认定的用户是 `\(value)`。")
+        case .refusedBy where value == "authentication":
+            return pick("The API server did not accept your credentials.", "API 服务器不接受你的凭据。")
+        case .refusedBy where value == "none":
+            return pick("The API server did not refuse your request.", "API 服务器没有拒绝你的请求。")
+        case .namespace:
+            return pick("Your command used the namespace `\(value)`.", "你的命令用的是命名空间 `\(value)`。")
+        case .verified where value == "false":
+            return pick(
+                "Your command did not verify the server's certificate.", "你的命令没有验证服务器的证书。")
+        case .dryRun where value == "true": return pick("That was only a dry run.", "那只是一次试运行。")
+        case .running where value == "false":
+            return pick("Your program has ended, but it must keep running.", "你的程序已经结束，但它需要持续运行。")
+        case .via where value == "none":
+            return pick(
+                "Your request did not go through `kubectl proxy`.", "你的请求没有经过 `kubectl proxy`。")
+        case .value: return pick("Your command used the value `\(value)`.", "你的命令用的值是 `\(value)`。")
+        case .to, .endpoint, .host:
+            return pick("Your command went to `\(value)`.", "你的命令访问的是 `\(value)`。")
+        case .outcome: return outcome(value)
+        case .sends, .sets: return setting(miss.found)
+        case .pod:
+            return miss.wanted.literal?.splitOnce("/").map {
+                pick("You ran that outside the pod `\($1)`.", "你是在 Pod `\($1)` 之外运行的。")
+            }
+        case .container, .from:
+            return miss.wanted.literal.flatMap { wanted in
+                value == "none"
+                    ? nil
+                    : pick(
+                        "You ran that on `\(value)`, not on `\(wanted)`.",
+                        "你是在 `\(value)` 上运行的，而不是在 `\(wanted)` 上。")
+            }
+        default: return nil
+        }
+    }
+
+    private func outcome(_ outcome: String) -> String? {
+        switch outcome {
+        case "refused": pick("Your attempt was refused.", "你的尝试被拒绝了。")
+        case "timed-out": pick("Your attempt timed out.", "你的尝试超时了。")
+        case "not-found": pick("The name that you looked up was not found.", "你查询的名称不存在。")
+        case "unreachable", "failed": pick("Your attempt failed.", "你的尝试失败了。")
+        default: nil
+        }
+    }
+
+    /// A field that a request has carried or a write has set.
+    private func setting(_ found: EffectPattern.Condition) -> String? {
+        if found.isNegated {
+            guard !found.value.contains("*") else { return nil }
+            let key = Self.key(of: found.value)
+            return pick("Your change had no `\(key)`.", "你的修改里没有 `\(key)`。")
+        }
+        guard let (path, value) = found.value.splitOnce("="), !value.isEmpty else { return nil }
+        let setting = "`\(Self.key(of: path)): \(value)`"
+        return pick("Your change had \(setting).", "你的修改里是 \(setting)。")
+    }
+
+    func sentence(_ lapse: FactSheet.Lapse) -> String {
+        let text = lapsed(by: lapse)
+        return closed(text.prefix(1).uppercased() + text.dropFirst())
+    }
+
+    func broken(by command: String) -> String {
+        pick("You broke it with `\(command)`.", "`\(command)` 违反了这条规则。")
+    }
+}

@@ -1,0 +1,34 @@
+import ContainerRuntime
+import Encoding
+import Labs
+import Session
+import Transcript
+
+extension Lab {
+    /// Whether its text, files, set-ups or solution have `word`.
+    func mentions(_ word: String) -> Bool { writtenLines.contains { Fact.shows($0, [word]) } }
+
+    /// Whether the lab itself asks for `image`, which no registry has. The learner is then to find that out.
+    ///
+    /// If a registry `hasRepository`, the fault is the tag, which may stand alone, as in `--set image.tag=sale`.
+    func plants(_ image: ImageReference, hasRepository: Bool) -> Bool {
+        let repository = ImageReference.familiar(image.repository)
+        let fault = hasRepository ? image.familiar.parts(between: ":").last ?? "" : repository
+        return writtenLines.contains { line in
+            let words = line.split { !$0.isLetter && !$0.isNumber && !"._-/".contains($0) }
+            let behindMark = words.drop { word in
+                let word = word.lowercased()
+                return !word.hasPart("image") && !word.hasSuffix("tag")
+                    && !(hasRepository && word == repository)
+            }
+            return behindMark.dropFirst().contains(fault[...])
+        }
+    }
+
+    private var writtenLines: [String] {
+        let lessons = (0...steps.count).map(prose(before:)) + [introduction]
+        let tasks = steps.flatMap { [$0.instructions, $0.task, $0.setUp ?? ""] }
+        let solutions = steps.flatMap(Solution(self).commands).flatMap { $0.input + $0.output }
+        return (lessons + tasks + solutions + textFiles.values).flatMap { $0.parts(between: "\n") }
+    }
+}
