@@ -90,7 +90,7 @@ class CourseTests(unittest.TestCase):
             teacher.click("#moment button", "Open for all")
             cy.output("moments.02-moment")
             cy.output(PROMPT)
-            self.assertIn("not done yet", cy.run("check"))
+            self.assertIn("Not yet: ", cy.run("check"))
             cy.run("kubectl delete cm tea")
             self.assertIn("10/10", cy.run("check"))
 

@@ -24,6 +24,6 @@ class ContinueTests(InFolder):
 
     def test_chinese_replaces_no_single_words_in_a_sentence_of_kubariums_own(self):
         words = ["drill", "--task", "replace-a-bare-pod", "--seed", 1, "--lang", "zh"]
-        shown = self.kubarium(*words, typed=["check"], code=None)
+        shown = self.kubarium(*words, typed=["check --all"], code=None)
         self.assertIn("仍然存在", shown)
         self.assertNotIn("is 已不存在", shown)

@@ -63,10 +63,12 @@ struct BuildingTaskTests {
             window.type("drill --task only-the-front --seed 1").contains(
                 "[ ] portal cannot reach the console"))
         window.type("kubectl -n theatre scale deployment ledger --replicas=0")
-        #expect(window.type("check").contains(/(?s)\[!\] portal can query.*earned 0 of 10/))
+        #expect(window.type("check").contains(/(?s)Broken rule: portal can query.*earned 0 of 10/))
         window.type("reset", Self.halfPolicy)
         #expect(
-            window.type("check").contains(
+            window.type("check").contains(/(?s)Not yet: portal cannot.*earned 6 of 10/))
+        #expect(
+            window.type("check --all").contains(
                 /(?s)\[x\] Other pods.*\[ \] portal cannot.*earned 6 of 10/))
         let lab = try #require(window.labSession.progress.lab)
         #expect(desk.store.attempts(at: lab).proofs.map(\.points) == [6])

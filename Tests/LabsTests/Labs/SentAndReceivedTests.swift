@@ -33,7 +33,7 @@ struct SentAndReceivedTests {
     func sentInstead() throws {
         let open = try OpenLab(Self.price)
         open.window.type(Self.tea, #"kubectl patch cm tea -p '{"data":{"a":"b","price":"11"}}'"#)
-        let shown = open.window.type("check")
+        let shown = open.window.type("check --all")
         #expect(shown.contains("data.price=11") && !shown.contains("data.a"), "\(shown)")
     }
 
@@ -99,7 +99,7 @@ struct SentAndReceivedTests {
         let open = try OpenLab("goal: did \(effect)\nname: Do it")
         open.window.host.columns = 300
         open.window.type(Self.tea, "kubectl get configmap tea")
-        let shown = open.window.type("check")
+        let shown = open.window.type("check --all")
         #expect(shown.contains(said), "\(shown)")
     }
 
@@ -156,7 +156,7 @@ struct SentAndReceivedTests {
                 + "sends=metadata.resourceVersion=*\nname: Send the whole copy")
         let said = open.window.type(
             "kubectl create configmap a", "kubectl label configmap a b=c; kubectl get configmap a",
-            "check")
+            "check --all")
         #expect(
             said.filter { !$0.isWhitespace && $0 != "#" }.contains("request:nometadata.uid)"),
             "\(said)")
@@ -181,7 +181,8 @@ struct SentAndReceivedTests {
             "goal: did request verb=create sends=data.stock=5 sends!=data.price=*\nname: Send the stock"
         )
         let said = open.window.type(
-            "kubectl create configmap a --from-literal=stock=5 --from-literal=price=1", "check")
+            "kubectl create configmap a --from-literal=stock=5 --from-literal=price=1",
+            "check --all")
         #expect(
             said.filter { !$0.isWhitespace && $0 != "#" }.contains("data.stock=5,andnodata.price)"))
     }
@@ -203,9 +204,9 @@ struct SentAndReceivedTests {
     func source() throws {
         let open = try OpenLab(
             "goal: did http status=200\nfrom: did lookup name=teapot\nname: Visit")
-        #expect(!open.window.type("check").contains("teapot"))
+        #expect(!open.window.type("check --all").contains("teapot"))
         open.window.type("curl -k https://192.168.2.204:6443/livez")
-        #expect(open.window.type("check").contains("teapot"))
+        #expect(open.window.type("check --all").contains("teapot"))
     }
 
     @Test("check names an excluded value only after a command has had it")
@@ -215,8 +216,8 @@ struct SentAndReceivedTests {
         )
         open.window.host.columns = 200
         let wanted = "a run of a program (program: kubectl; arguments: contains tea or similar"
-        #expect(open.window.type("check").contains(wanted + ")"))
-        let shown = open.window.type("kubectl get cm tea -o name", "check")
+        #expect(open.window.type("check --all").contains(wanted + ")"))
+        let shown = open.window.type("kubectl get cm tea -o name", "check --all")
         #expect(shown.contains(wanted + ", and no -o)"), "\(shown)")
         #expect(shown.contains("differs in this point (arguments: get cm tea -o name)"))
     }
@@ -256,7 +257,7 @@ struct SentAndReceivedTests {
             head: "etcd-members: 3", "goal: did etcd method=KV/Put raft=down=etcd3\nname: Write")
         open.window.type(line)
         #expect((open.step == nil) == counts && open.points == (counts ? 1 : 0))
-        if !counts { #expect(open.window.type("check").contains("down=none")) }
+        if !counts { #expect(open.window.type("check --all").contains("down=none")) }
     }
 
     @Test(

@@ -170,7 +170,7 @@ struct ValuesAndGuardsTests {
             "goal: did change sets=data.price=\nname: Remove\ngoal: configmap/tea has {.data.a} = b\nname: Add"
         )
         open.window.type(Self.tea, #"kubectl patch cm tea -p '{"data":{"price":null,"a":"b\n"}}'"#)
-        let said = open.window.type("check")
+        let said = open.window.type("check --all")
         #expect(said.contains("[x] Remove") && said.contains(#"= b\n"#))
     }
 
@@ -178,7 +178,7 @@ struct ValuesAndGuardsTests {
     func expectedValue() throws {
         let open = try OpenLab(
             "goal: did connect to=${service/kubernetes .spec.clusterIP}:443\nname: Call")
-        #expect(open.window.type("check").contains("(address: 10.96.0.1:443)"))
+        #expect(open.window.type("check --all").contains("(address: 10.96.0.1:443)"))
     }
 
     @Test("output that an earlier step has saved keeps its source")
@@ -265,7 +265,7 @@ struct ValuesAndGuardsTests {
             "goal: configmap/tea is there\nname: Tea\ngoal: `echo no` prints *yes*\nname: Yes")
         open.window.type(Self.tea)
         #expect(open.window.type("kubectl delete configmap tea").contains("[ ] Tea"))
-        #expect(open.window.type("check").contains("contains yes"))
+        #expect(open.window.type("check --all").contains("contains yes"))
     }
 
     @Test("undo takes back a deletion of events, and not the step before it")
@@ -293,7 +293,7 @@ struct ValuesAndGuardsTests {
         #expect(
             open.window.type(Self.tea).contains("## [x] Create tea\n## [ ] Bob may list pods\n"))
         #expect(
-            open.window.type("check") == """
+            open.window.type("check --all") == """
                 ## step s1 is not done yet
                 ## [x] Create tea
                 ## [ ] Bob may list pods

@@ -21,7 +21,7 @@ struct SlowLearnerTests {
 
     /// The screen and the proof of a session in which `lines`, or else the lab's solution, are typed
     /// with pauses of `seconds` besides the time for typing. Before the step at `breakIndex`, the
-    /// learner is away for two hours.
+    /// learner is away for two hours, and that learner types `check` at the start of every step.
     private func session(
         of lab: Lab, typing lines: [String]? = nil, pausing seconds: Int = 9,
         breakBefore breakIndex: Int? = nil
@@ -60,6 +60,12 @@ struct SlowLearnerTests {
                     labSession.play(ConsoleCommand(terminal: "", input: [line]).asTyped(in: step))
                 }
             }
+            if breakIndex != nil {
+                let start = screen.text.withLock(\.count)
+                labSession.enter("check", at: labSession.session.control.terminal)
+                let answer = screen.text.withLock { String($0.dropFirst(start)) }
+                expectNoRule(in: answer, of: labSession)
+            }
             for command in Solution(lab).commands(of: step) {
                 pause(seconds: 3)
                 labSession.play(command)
@@ -68,6 +74,25 @@ struct SlowLearnerTests {
         }
         pause(seconds: 9)
         return (screen.text.withLock(\.self), labSession.proof.rendered)
+    }
+
+    /// What only the rule of a goal has, in English and in Chinese.
+    private static let ruleSyntax = [
+        "expected:", "found: ", "{.", "raft/", "or an equivalent", "or similar", "differs in this",
+        "goals above it", "a look at a", "应为：", "或等效的做法", "类似的值", "上面的目标",
+    ]
+
+    /// Expects that neither the `answer` to `check` nor the page's explanation of any open goal shows a rule.
+    private func expectNoRule(in answer: String, of labSession: LabSession) {
+        guard let step = labSession.progress.step else { return }
+        let goals = labSession.progress.openGoals(Texts(.chinese), in: labSession.peekingView)
+        // A lab's own advice may have a command with a JSONPath.
+        let own = (step.goals.compactMap(\.advice) + step.obstacles.map(\.text)).joined()
+        let text =
+            answer.replacing("\n## ", with: " ")
+            + (goals?.checklist.items.flatMap(\.explanation) ?? []).joined(separator: " ")
+        let shown = Self.ruleSyntax.filter { text.contains($0) && !own.contains($0) }
+        #expect(shown.isEmpty, "\(step.name): \(text)")
     }
 
     private func judge(_ text: String, _ lab: Lab) throws -> Finding? {
@@ -118,7 +143,9 @@ struct SlowLearnerTests {
         return screen
     }
 
-    @Test("the lab's solution passes after a break of two hours", arguments: RealLab.chosen)
+    @Test(
+        "the lab's solution passes after a break of two hours, and check shows no rule at any step",
+        arguments: RealLab.chosen)
     func solutionAfterBreak(_ name: String) throws {
         let lab = try RealLab.lab(name)
         var random = SeededGenerator(seed: Self.breakSeed, stream: name)

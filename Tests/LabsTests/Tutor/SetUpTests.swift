@@ -104,11 +104,11 @@ struct SetUpTests {
         #expect(
             !window.type("kubectl delete configmap first", "sleep 60", "clock pace step").contains(
                 "ngimx"))
-        #expect(window.type("check").contains("## No pod runs."))
+        #expect(window.type("check").contains("## Not yet: No pod runs."))
         window.type("clock pace instant", "echo ErrImagePull", "kubectl get pods")
         #expect(window.type("why deployment/web").contains("why counts as a hint"))
         window.type("kubectl set image pod -l app=web ngimx=nginx")
-        #expect(window.type("check").contains("changed the cluster to test it: No pod runs."))
+        #expect(window.type("check").contains("No pod runs.\n## Your solution worked at first"))
         #expect(
             !window.type("kubectl set image deployment web ngimx=nginx", "sleep 30").contains(
                 "done"))

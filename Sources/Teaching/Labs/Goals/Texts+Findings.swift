@@ -26,7 +26,7 @@ extension Texts {
     }
 
     package var mayAskForHint: String {
-        pick("`task` repeats the task, and `hint` gives a hint.", "`task` 再次显示任务，`hint` 给出提示。")
+        pick("For a hint, type: hint", "需要提示，请输入：hint")
     }
 
     package var checkerHasFailed: String {
@@ -57,7 +57,7 @@ extension Texts {
     func instead(of state: StateCondition, found: String, in view: any ClusterView) -> String? {
         switch state.test {
         case .prints: return output(found)
-        case .mayOnly: return pick("At the moment, ", "目前，") + closed(found)
+        case .mayOnly: return atTheMoment(found)
         case .has(let path, _):
             let field = FieldReference(
                 kind: state.kind, name: state.name, namespace: state.namespace,
@@ -96,7 +96,8 @@ extension Texts {
             return switch field.path {
             case ".leader" where value != "none":
                 pick("The leader is \(value).", "当前的 leader 是 \(value)。")
-            case ".members": pick("The members are \(value).", "当前的成员是 \(value)。")
+            case ".members":
+                pick("The members are \(value.replacing(",", with: ", ")).", "当前的成员是 \(value)。")
             default: nil
             }
         }
@@ -109,7 +110,11 @@ extension Texts {
         let bare = [StateCondition.nothing, "yes", "no", "没有输出", "是", "否"]
         guard Self.isQuotable(text), !bare.contains(text), !text.lowercased().hasPart("error")
         else { return nil }
-        return pick("Found instead: ", "实际情况：") + closed(text)
+        return atTheMoment(text)
+    }
+
+    private func atTheMoment(_ text: String) -> String {
+        pick("At the moment: ", "目前：") + closed(text)
     }
 
     private static func isQuotable(_ text: String) -> Bool {

@@ -160,7 +160,9 @@ package struct Trial {
         func failure(_ texts: Texts) -> Failure? {
             if isComplete { return nil }
             let first = checklist.firstOpen
-            let others = checklist.items.filter { !$0.isMet && $0.name != first?.name }.map(\.name)
+            let others = checklist.items.filter {
+                !$0.isMet && $0.name != first?.name && first?.isGuard == false
+            }.map(\.name)
             let open = first.map {
                 [$0.headline(texts)] + $0.explanation
                     + (others.isEmpty ? [] : [texts.alsoOpen(others)])

@@ -75,7 +75,7 @@ struct CommandAdvice {
         return [.slip(slip)]
             + reasons.filter {
                 switch $0 {
-                case .noSuchObject, .alreadyExists, .noSuchFile, .notInImage: false
+                case .noSuchObject, .alreadyExists, .noSuchFile: false
                 default: true
                 }
             }

@@ -12,6 +12,8 @@ extension Lab {
     ///
     /// If a registry `hasRepository`, the fault is the tag, which may stand alone, as in `--set image.tag=sale`.
     func plants(_ image: ImageReference, hasRepository: Bool) -> Bool {
+        // A scenario was written for the real registries, which may have the image.
+        if course?.kind == .scenario { return false }
         let repository = ImageReference.familiar(image.repository)
         let fault = hasRepository ? image.familiar.parts(between: ":").last ?? "" : repository
         return writtenLines.contains { line in

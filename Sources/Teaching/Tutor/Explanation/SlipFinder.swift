@@ -209,7 +209,7 @@ struct SlipFinder {
     private func defaultContainer(in ended: EndedCommand) -> Slip? {
         let output = ended.result.output
         guard ended.hasFailed,
-            output.contains(where: { $0.hasPart("No such file") || $0.hasPart("file not found") }),
+            output.contains(where: { $0.hasPart("No such file") }),
             let line = output.first(where: { $0.hasPrefix("Defaulted container ") }),
             let names = line.splitOnce(" out of: ")?.1.parts(between: ", "),
             let chosen = line.components(between: "\"", and: "\"").first

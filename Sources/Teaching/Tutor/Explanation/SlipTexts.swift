@@ -65,8 +65,8 @@ extension Texts {
                 "kubectl 选择了容器 `\(chosen)`，而每个容器都有自己的文件。要用别的容器，请加上 \(flags)。")
         case .emptyVariable(let name, isForPod: true):
             return pick(
-                "Your own shell replaced `$\(name)` with nothing before kubectl ran. To use the pod's variable, put the command in single quotes: sh -c 'echo $\(name)'",
-                "kubectl 运行之前，你自己的 shell 就把 `$\(name)` 替换成了空值。要用 Pod 里的变量，请把命令放进单引号：sh -c 'echo $\(name)'"
+                "Your own shell replaced `$\(name)` with nothing before kubectl ran. To use the pod's variable, put the command in single quotes, as in `sh -c 'echo $\(name)'`.",
+                "kubectl 运行之前，你自己的 shell 就把 `$\(name)` 替换成了空值。要用 Pod 里的变量，请把命令放进单引号，例如 `sh -c 'echo $\(name)'`。"
             )
         case .emptyVariable(let name, isForPod: false):
             return pick(
@@ -105,7 +105,7 @@ extension Texts {
             command = "kubectl exec -it \(pod.name)\(flags) -- sh"
         }
         return here == nil
-            ? pick("Open a shell there: ", "请在那里打开 shell：") + command
-            : pick("Type `exit`, and then: ", "请先输入 `exit`，再输入：") + command
+            ? pick("Open a shell there with `\(command)`.", "请用 `\(command)` 在那里打开 shell。")
+            : pick("Type `exit`, and then `\(command)`.", "请先输入 `exit`，再输入 `\(command)`。")
     }
 }
