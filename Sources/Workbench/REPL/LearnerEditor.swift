@@ -57,6 +57,8 @@ struct LearnerEditor: Sendable {
             }
         }
         guard case .program(let editor) = choice else { return editWithOwn(request) }
+        // The machine's ~/.vimrc could run commands in a real editor, so only Kubarium's vi reads it.
+        if request.program.hasPrefix("vi"), !request.startup.isEmpty { return editWithOwn(request) }
         // Of `-c` only a line's number goes to the learner's machine: other commands could reach its files.
         let line = request.commands.compactMap { UInt32($0) }.last.map { " +\($0)" } ?? ""
         guard request.commands.count <= (line.isEmpty ? 0 : 1), !request.isReadOnly else {
