@@ -2,6 +2,10 @@
 package enum Defaults {
     /// A line that is typed when a command has run for longer gets advice.
     static let heldPrompt: Duration = .seconds(2)
+    /// A command that has shown nothing for so long says what it waits for.
+    static let silentCommand: Duration = .seconds(3)
+    /// How far one Enter skips a wait.
+    static let longestSkip: Duration = .seconds(10 * 60)
     /// How often readline lets the cluster go on. **Unit**: real time.
     static let idlePoll: Duration = .milliseconds(100)
     /// How much a command from a pipe may show: twice the largest file. **Unit**: bytes.

@@ -126,6 +126,12 @@ final class LineEditor {
     /// How much has been typed that nobody has read yet.
     static var unreadBytes: Int32 { TerminalDevice(STDIN_FILENO).unreadBytes }
 
+    /// Takes an Enter, if it is the only complete line that has been typed while a command runs.
+    static func takeEmptyLine() -> Bool {
+        var byte: UInt8 = 0
+        return unreadBytes == 1 && Foundation.read(STDIN_FILENO, &byte, 1) == 1
+    }
+
     /// Takes what has been typed while a command ran, so that the next reader does not get it.
     static func takeUnread() -> String {
         var original = termios()

@@ -374,14 +374,18 @@ package final class PromptLoop {
         var isNew = true
         var input = inputSoFar
         var (start, hasAdvised) = (session.simulation.now, false)
+        var offer = WaitOffer(at: start, texts, appearance)
+        defer { offer.withdraw() }
         while !isDone(), change == nil {
+            offer.update(at: session.simulation.now) { skippableWait(at: terminal) }
             let isInterrupted = KeyboardSignals.takeInterrupt()
             let before = exchange(&input, with: inputSoFar)
             if before != input || isInterrupted { pacer.wake() }
             if let note = takeRestNote() { Screen.say(note, appearance) }
             if input.entries != before.entries { start = session.simulation.now }
             if input.unread > before.unread, !hasAdvised,
-                start.duration(to: session.simulation.now) > Defaults.heldPrompt
+                start.duration(to: session.simulation.now) > Defaults.heldPrompt,
+                input.unread > 1 || skippableWait(at: terminal) == nil
             {
                 hasAdvised = true
                 Screen.say(texts.promptIsHeld, appearance)
@@ -401,11 +405,31 @@ package final class PromptLoop {
             serveClients()
             // Ctrl-C is heard between any two steps of the cluster: a busy program, or a jump of the
             // clock, may need long for the stretch of time that is asked for here.
-            advance(until: {
+            let isOver = {
                 isDone() || KeyboardSignals.hasInterrupt || KeyboardSignals.hasSuspension
-            })
+            }
+            if let end = offer.skipsUntil {
+                skip(to: end) { [offer] in isOver() || offer.hasNewOutput }
+            } else {
+                advance(until: isOver)
+            }
         }
         followJump()
+    }
+
+    /// Nil unless the cluster follows the wall's clock, and nothing outside depends on that.
+    private func skippableWait(at terminal: SessionTerminal) -> Wait? {
+        guard session.control.pace == .real, session.control.skipsUntil == nil, pacer.speed > 0,
+            !labSession.isOnRealCluster, !labSession.hasClients
+        else { return nil }
+        return Wait(at: terminal, in: session.cluster)
+    }
+
+    /// Runs the cluster at full speed towards `end`, for one slice of real time.
+    private func skip(to end: SimulatedInstant, until isOver: () -> Bool) {
+        let sliceEnd = ContinuousClock.now.advanced(by: LagWatch.slice)
+        session.simulation.advance(to: end) { isOver() || .now >= sliceEnd }
+        startClock()
     }
 
     private func advance(until isOver: () -> Bool) {

@@ -51,6 +51,33 @@ struct PromptTexts: Sendable {
             "你输入的这一行在等待：上一条命令仍在运行。Ctrl-C 可结束它；末尾加 & 可让它在后台运行")
     }
 
+    // MARK: - Waits
+
+    var enterSkips: String { choose("Enter: skip the wait", "回车：跳过等待") }
+
+    /// At most 54 columns, so that it fits one row beside `enterSkips`.
+    func sentence(_ wait: Wait) -> String {
+        switch wait {
+        case .gracePeriod(let seconds):
+            choose(
+                "The container ignores SIGTERM, so it gets \(seconds) s to end.",
+                "容器忽略了 SIGTERM，它有 \(seconds) 秒的时间退出。")
+        case .deletion: choose("kubectl waits until the objects are gone.", "kubectl 在等待对象消失。")
+        case .rollout: choose("The rollout waits for its new pods to be ready.", "发布在等待新的 pod 就绪。")
+        case .condition: choose("kubectl waits until the condition is met.", "kubectl 在等待条件成立。")
+        case .quorum:
+            choose("etcd has no quorum, so the request gets no answer.", "etcd 没有法定人数，请求得不到响应。")
+        case .kubeadm: choose("kubeadm waits for the cluster's components.", "kubeadm 在等待集群的组件。")
+        case .sleep(let length, let script?):
+            choose("\(script) is running `sleep \(length)`.", "\(script) 正在执行 `sleep \(length)`。")
+        case .sleep(let length, nil):
+            choose("`sleep \(length)` lets time pass.", "`sleep \(length)` 在等待时间过去。")
+        case .answer(let program):
+            choose("\(program) is waiting for an answer.", "\(program) 在等待响应。")
+        case .unknown: choose("The command is still running.", "命令仍在运行。")
+        }
+    }
+
     // MARK: - Commands from a pipe
 
     var tookTooLong: String {

@@ -12,6 +12,13 @@ enum Screen {
     /// Whether the cursor's line is one of `showForNow`.
     private static let isPassing = Locked(false)
 
+    /// How often programs have shown something, and whether that has ended with a newline.
+    private static let output = Locked((count: 0, hasEndedLine: true))
+
+    static var outputCount: Int { output.withLock { $0.count } }
+    static var hasEndedLine: Bool { output.withLock { $0.hasEndedLine } }
+    static var hasPassingLine: Bool { isPassing.withLock { $0 } }
+
     static func show(_ bytes: [UInt8]) {
         erase()
         // A closed terminal must not crash the process while it still saves work.
@@ -45,6 +52,7 @@ enum Screen {
             return true
         }
         if isHeld { return }
+        output.withLock { $0 = ($0.count + 1, bytes.last == UInt8(ascii: "\n")) }
         StandingLine.makeRoom(for: bytes)
         show(bytes)
     }

@@ -71,6 +71,7 @@ package final class TerminalHost: SessionHost {
 
     package func edit(_ request: EditRequest) -> [UInt8]? {
         guard let prompt else { return nil }
+        Screen.erase()
         return prompt.usual.restored {
             PageLink.holding(if: prompt.isSeat) { prompt.editor.edit(request) }
         }

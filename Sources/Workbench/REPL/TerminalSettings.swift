@@ -27,6 +27,13 @@ package struct TerminalSettings: Sendable {
         tcsetattr(STDIN_FILENO, TCSANOW, &settings)
     }
 
+    /// Keeps the terminal from showing Enter, too.
+    func hideEnter() {
+        guard var settings = saved else { return }
+        settings.c_lflag &= ~tcflag_t(ECHONL)
+        tcsetattr(STDIN_FILENO, TCSANOW, &settings)
+    }
+
     /// Puts these settings back while `body` runs.
     func restored<Result>(during body: () -> Result) -> Result {
         let present = TerminalSettings()

@@ -44,5 +44,8 @@ package struct EtcdSides: Sendable {
     /// More than half of the voters.
     package var quorum: Int { voters.count / 2 + 1 }
 
+    /// Whether one of the groups can commit a write.
+    package var hasQuorum: Bool { sides.contains { $0.count >= quorum } }
+
     package var down: [String] { voters.filter { !sides.joined().contains($0) } }
 }
