@@ -15,8 +15,12 @@ package struct SceneMaker {
     /// False for the plainer pictures that some stored sessions need (`Behavior.drawsAllDetails`).
     let hasAllDetails: Bool
     let exchanges: [Exchange]
+    /// What `draw owners` shows without a namespace.
+    private let usualNamespace: String
 
-    package init(_ reader: ClusterReader, hasAllDetails: Bool = true) {
+    package init(_ reader: ClusterReader, hasAllDetails: Bool = true, namespace: String = "default")
+    {
+        usualNamespace = namespace
         self.reader = reader
         self.hasAllDetails = hasAllDetails
         exchanges = Exchange.all(in: reader.cluster.simulation)
@@ -53,7 +57,7 @@ package struct SceneMaker {
         case .owners:
             guard name.object != nil else {
                 try requireServer()
-                return .owners(namespace: name.namespace ?? "default", focus: nil)
+                return .owners(namespace: name.namespace ?? usualNamespace, focus: nil)
             }
             let focus = try item(subject(of: name) { _ in true })
             let claimed = focus.spec["claimRef"]["namespace"].string ?? "default"

@@ -9,13 +9,15 @@ extension ClusterMap {
     /// Beside the user, and below the wire to etcd.
     private static let (requestRest, storeRest) = (Point(190, 24), Point(455, 168))
 
-    func film() -> Film? {
+    func film(showsLaterRead: Bool = true) -> Film? {
         let exchanges = maker.exchanges
         // Of the requests that have written nothing, the film has the refusals and the latest other one.
         let writers = Set(
             plot.steps.filter { $0.actor == .user }.flatMap(\.entries).compactMap(\.command))
         let own = exchanges.filter { $0.command >= plot.start ?? 0 }
-        let look = own.last { $0.request != nil && !$0.isRefused && !writers.contains($0.command) }
+        let look = own.last {
+            showsLaterRead && $0.request != nil && !$0.isRefused && !writers.contains($0.command)
+        }
         var requests = (own.filter(\.isRefused).suffix(2) + (look.map { [$0] } ?? []))
             .sorted { $0.historyMark < $1.historyMark }[...]
         guard let start = plot.start ?? look?.command else { return nil }

@@ -10,31 +10,25 @@ extension ClusterMap {
     private static let (nodesMax, podsMax, hopsMax) = (9, 8, 14)
 
     func scene(withFilm: Bool) -> Scene {
+        let sides = EtcdSides(maker.cluster)
         func box(_ component: Examiner.Component, _ content: [Figure]) -> Figure.Box {
             let runs = components.runs(component)
+            let works =
+                component == .etcd ? sides?.hasQuorum != false : !components.lacksLeader(component)
             return Figure.Box(
                 id: component.id,
                 title: component.label
                     + (runs ? components.place(of: component) : Phrase(", stopped", "，已停止")),
-                tone: runs ? .plain : .bad, content: content)
+                tone: runs && works ? .plain : .bad, content: content)
         }
         let byNode = podsByNode(in: present)
         let backlog = components.runs(.controllerManager) ? [] : components.controllerBacklog
-        let members = EtcdSides(maker.cluster).map {
-            "\($0.voters.count - $0.down.count)/\($0.voters.count)"
-        }
         let plane: [Figure] = [
             .boxes([
                 box(
                     .apiServer,
                     [.text(Phrase("who? > allowed? > admit > valid?", "认证 > 授权 > 准入 > 校验"))]),
-                box(
-                    .etcd,
-                    [
-                        .text(
-                            members.map { Phrase("members that run: \($0)", "运行中的成员：\($0)") }
-                                ?? Phrase("stores every object", "保存所有对象"))
-                    ]),
+                box(.etcd, Self.lines(ofEtcd: sides)),
             ]),
             .boxes([
                 box(
@@ -75,12 +69,30 @@ extension ClusterMap {
                             ?? Phrase("no ready pod", "没有就绪的 pod")
                         : .list(Phrase.first(3, of: pods)))
             })
-        if withFilm, let film = film() {
+        if withFilm, let film = film(showsLaterRead: !startsWithFailure) {
             let hops = film.hops.enumerated().map { Figure.text("\($0 + 1). " + $1.caption) }
             figures.append(
                 .box("film", film.title, .plain, SceneMaker.first(Self.hopsMax, of: hops)))
         }
         return Scene(title: Phrase("The cluster", "集群"), figures: figures)
+    }
+
+    /// Whether the film's command has failed. The answer to a later read would seem to be that command's.
+    private var startsWithFailure: Bool {
+        maker.exchanges.last { $0.command == plot.start }?.failure != nil
+    }
+
+    private static func lines(ofEtcd sides: EtcdSides?) -> [Figure] {
+        guard let sides else { return [.text(Phrase("stores every object", "保存所有对象"))] }
+        let count = "\(sides.voters.count - sides.down.count)/\(sides.voters.count)"
+        let members = Figure.text(Phrase("members that run: \(count)", "运行中的成员：\(count)"))
+        guard sides.hasQuorum else {
+            return [members, .chip(id: "quorum", Phrase("no quorum", "不足法定人数"), .bad)]
+        }
+        let cut = sides.sides.filter { $0.count < sides.quorum }.joined().joined(separator: ", ")
+        return [members]
+            + (cut.isEmpty
+                ? [] : [.chip(id: "quorum", Phrase("cut off: \(cut)", "被隔开：\(cut)"), .bad)])
     }
 
     private func box(ofNode name: String, _ pods: [PodMark]) -> Figure.Box {

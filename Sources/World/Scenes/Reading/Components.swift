@@ -79,11 +79,28 @@ struct Components {
             let names = cluster.servingMachines.map(\.plan.name).joined(separator: ", ")
             return names.isEmpty ? "" : Phrase(" on \(names)", "：\(names)")
         }
+        return leader(of: component).map { Phrase(": \($0) leads", "：\($0) 领导") }
+            ?? Phrase(": no leader", "：无领导者")
+    }
+
+    /// Whether `component` runs on several nodes, and none of them leads.
+    func lacksLeader(_ component: Examiner.Component) -> Bool {
+        reader.cluster.controlPlanes.count > 1
+            && [.controllerManager, .scheduler].contains(component)
+            && leader(of: component) == nil
+    }
+
+    /// The holder of the component's Lease, if it can still renew it. The Lease keeps its name after it has stopped.
+    private func leader(of component: Examiner.Component) -> String? {
         let lease = reader.item(
             History.Subject(kind: Lease.kind, namespace: "kube-system", name: component.rawValue))?
             .value
         let holder = String((lease["spec"]["holderIdentity"].string ?? "").prefix { $0 != "_" })
-        return holder.isEmpty ? "" : Phrase(": \(holder) leads", "：\(holder) 领导")
+        guard let machine = reader.cluster.node(holder), machine.isOn,
+            reader.runs(component.rawValue, on: machine),
+            EtcdSides(reader.cluster)?.hasQuorum != false
+        else { return nil }
+        return holder
     }
 
     func runs(_ part: NodePart, on node: String) -> Bool { !stopped.contains(part.id(on: node)) }

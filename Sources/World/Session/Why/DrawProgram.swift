@@ -32,10 +32,10 @@ struct DrawProgram: Applet {
                 ? try SceneName(
                     options.operands.isEmpty ? ["owners"] : options.operands,
                     namespace: options["n"], hasAllScenes: behavior.drawsAllScenes) : control.scene
-            scene =
-                forms == ["list"]
-                ? nil
-                : try name.map(SceneMaker(reader, hasAllDetails: behavior.drawsAllDetails).scene)
+            let maker = SceneMaker(
+                reader, hasAllDetails: behavior.drawsAllDetails,
+                namespace: behavior.drawsAllDetails ? call.process.contextNamespace : "default")
+            scene = forms == ["list"] ? nil : try name.map(maker.scene)
         } catch {
             return try await call.fail("draw: " + error.reason.text(in: language))
         }
