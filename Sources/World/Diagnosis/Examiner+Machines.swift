@@ -191,8 +191,15 @@ extension Examiner {
         let reported = Conclusion(
             Phrase("\(node.title) reports: \(message)", "\(node.title) 报告：\(message)"),
             see: "kubectl describe \(node.argument)")
-        return (fault ?? reported).explaining(
-            Phrase("\(node.title) is not ready.", "\(node.title) 未就绪。"))
+        let cause = knowsAllCauses && isReporting(node) ? reported : fault ?? reported
+        return cause.explaining(Phrase("\(node.title) is not ready.", "\(node.title) 未就绪。"))
+    }
+
+    /// Whether the condition Ready of `node` comes from a kubelet that works, and so names the cause itself.
+    private func isReporting(_ node: Item) -> Bool {
+        guard let machine = cluster.node(node.name) else { return false }
+        return node.condition("Ready")?.text("status") == "False" && machine.isKubeletRunning
+            && machine.runtime.isServing && cutFault(machine) == nil
     }
 
     /// What is wrong with one of several control-plane nodes, although its machine works.

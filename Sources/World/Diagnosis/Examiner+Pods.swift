@@ -25,15 +25,19 @@ extension Examiner {
         let unready =
             printed == "Running"
             ? Phrase("\(pod.title) runs, but is not ready.", "\(pod.title) 在运行，但未就绪。") : state
+        let statuses =
+            pod.status.list("initContainerStatuses") + pod.status.list("containerStatuses")
         if !Pod(pod.value).isTerminal, let fault = nodeFault(of: pod) {
+            let failed = knowsAllCauses ? statuses.filter(Self.hasFailedByItself) : []
+            if let own = failed.lazy.compactMap({ containerFault($0, in: pod) }).first {
+                return own.explaining(unready)
+            }
             return fault.explaining(
                 Pod(pod.value).isReady
                     ? Phrase(
                         "\(pod.title) was ready at its last report.", "\(pod.title) 上次报告时是就绪的。")
                     : unready)
         }
-        let statuses =
-            pod.status.list("initContainerStatuses") + pod.status.list("containerStatuses")
         if Pod(pod.value).isReady {
             let ready = Phrase("\(pod.title) is ready on \(node).", "\(pod.title) 已在 \(node) 上就绪。")
             guard let restarted = statuses.first(where: { $0["restartCount"].int ?? 0 > 0 }),
@@ -144,6 +148,19 @@ extension Examiner {
                     "Nobody has set the condition of its readiness gate \($0).",
                     "就绪门控 \($0) 对应的状况还没有被设置。"))
         }
+    }
+
+    /// Whether a container would fail on any node. One that has ended on a signal may have been stopped by its node.
+    private static func hasFailedByItself(_ status: Value) -> Bool {
+        let reason = status["state"]["waiting"]?.text("reason") ?? ""
+        let end =
+            reason == "CrashLoopBackOff"
+            ? status["lastState"]["terminated"] : status["state"]["terminated"]
+        guard let end else {
+            return reason.contains("Image") || reason == "CreateContainerConfigError"
+        }
+        return (1..<128).contains(end["exitCode"].int ?? 0)
+            || ["OOMKilled", "StartError"].contains(end.text("reason"))
     }
 
     private func containerFault(_ status: Value, in pod: Item) -> Conclusion? {

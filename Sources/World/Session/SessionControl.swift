@@ -26,6 +26,7 @@ package final class SessionControl: Sendable {
         var scene: SceneName?
         var isInExam = false
         var hasNamedCause = false
+        var labExpectsStory = false
     }
 
     private let simulation: Simulation
@@ -67,6 +68,12 @@ package final class SessionControl: Sendable {
     package var hasNamedCause: Bool {
         get { state.value.hasNamedCause }
         set { state.value.hasNamedCause = newValue }
+    }
+
+    /// Whether the open lab was written for a `why` that tells its story without `--all`.
+    package var labExpectsStory: Bool {
+        get { state.value.labExpectsStory }
+        set { state.value.labExpectsStory = newValue }
     }
 
     /// The language of `why` and `draw`. It is set by an entry of the recording, since it changes their output.

@@ -24,6 +24,8 @@ package struct Lab: Sendable {
     /// goals that may name effects, and that are checked with the judge's own credentials; 4, by goals
     /// with names, values and guards.
     package var format = 1
+    /// Whether its file is a Markdown lesson, and not in one of the forms with fenced steps.
+    package var isLesson = false
     /// How many members the cluster's etcd has.
     package var etcdMembers = 1
     /// Its machines, add-ons and objects; nil for the default cluster.

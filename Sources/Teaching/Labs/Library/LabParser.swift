@@ -40,6 +40,7 @@ package struct LabParser {
         var lab = try parser.lab(
             of: head, body, name: name, transcript: transcript, isLoose: isLoose)
         lab.files = files
+        lab.isLesson = LessonFile.isLesson(source.text)
         try parser.check(lab.withOptionalSteps)
         try parser.checkPoints(lab)
         try parser.checkAdditions(lab)

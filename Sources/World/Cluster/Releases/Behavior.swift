@@ -50,6 +50,8 @@ package struct Behavior: Sendable, Hashable {
     package var whyRemembersFailures: Bool { release >= 4 }
     /// `why` names the namespace of an object whose name several namespaces have.
     package var whyTellsNamesakesApart: Bool { release >= 4 }
+    /// On a screen, `why` gives its verdict first, and its story only with `--all`.
+    package var whyPutsVerdictFirst: Bool { release >= 4 }
     /// `why` lists what Kubarium has lacked.
     package var whyListsGaps: Bool { release >= 4 }
     /// A `why` counts for a lab's goal only if it has named a cause.

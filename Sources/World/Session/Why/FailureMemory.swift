@@ -7,7 +7,9 @@ import Simulation
 /// A learner often repairs the cause first, and asks `why` afterwards.
 final class FailureMemory: Sendable {
     private struct State {
-        var last: (run: Int, conclusion: Conclusion)?
+        var last: (run: Int, conclusion: Conclusion, gaps: [GapLog.Entry])?
+        /// The marks of the `GapLog` before and after the command that has ended last.
+        var gapMarks = (before: 0, after: 0)
         /// The start of a program that has sent something last, at the previous look.
         var newestRun: Int?
         /// How many entries of the trail have been examined.
@@ -15,17 +17,32 @@ final class FailureMemory: Sendable {
     }
     private let state: Confined<State>
 
-    init(_ simulation: Simulation) { state = Confined(simulation, State()) }
+    private let gapLog: GapLog
+
+    init(_ simulation: Simulation) {
+        state = Confined(simulation, State())
+        gapLog = simulation.gaps
+    }
 
     /// Called after each command. It takes none of the cluster's time.
     func look(at reader: ClusterReader) {
         let simulation = reader.cluster.simulation
+        state.value.gapMarks = (state.value.gapMarks.after, gapLog.mark)
         let newest = simulation.trail.entries.last?.run
         guard exchange(&state.value.newestRun, with: newest) != newest,
             hasNews(in: simulation.trail),
             let failed = Exchange.lastFailed(in: simulation), failed.run != state.value.last?.run
         else { return }
-        state.value.last = Examiner(reader).conclusion(about: failed).map { (failed.run, $0) }
+        let gaps = latestGaps
+        state.value.last = Examiner(reader).conclusion(about: failed).map { (failed.run, $0, gaps) }
+    }
+
+    /// What Kubarium has lacked for the command that has ended last, and since.
+    var latestGaps: [GapLog.Entry] { gapLog.entries(since: state.value.gapMarks.before) }
+
+    /// What it has lacked for the command of `exchange`.
+    func gaps(about exchange: Exchange) -> [GapLog.Entry] {
+        state.value.last.flatMap { $0.run == exchange.run ? $0.gaps : nil } ?? []
     }
 
     /// Whether the entries since the last call can have changed which exchange has failed last.

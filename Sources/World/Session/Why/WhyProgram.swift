@@ -5,7 +5,7 @@ import Phrases
 import Simulation
 import Userland
 
-/// `why KIND/NAME`: the commands, watch events, reconciles and writes behind an object, and a verdict.
+/// `why KIND/NAME`: a verdict on an object; with `--all`, also the commands, reconciles and writes behind it.
 /// Plain `why` explains the last request or connection that has failed.
 struct WhyProgram: Applet {
     static let usage = "[KIND/NAME] [-n NAMESPACE] [--all], as in: why pod/web"
@@ -41,20 +41,33 @@ struct WhyProgram: Applet {
                     + Phrase("Check the name with: ", "请这样核对名称：").text(in: control.language)
                     + "kubectl get \(name.kind) -A")
         }
-        // A pipe is no screen: what reads it looks for a line, and must get them all.
-        let isShort =
-            !options.has("all") && call.process.streams.isOutputTerminal
-            && reader.cluster.topology.behavior.whyShortensStory
         let isElsewhere = !options.has("n") && !["", "default"].contains(subject.namespace)
         let isOneOfSeveral = behavior.whyTellsNamesakesApart && name.isAmbiguous(in: reader)
         let heading =
             isElsewhere || isOneOfSeveral ? ["\(subject) in namespace \(subject.namespace):"] : []
         let entries = CausalChain(reader.history).entries(leadingTo: subject)
-        let told =
-            heading
-            + story.lines(entries, height: isShort ? Self.storyHeight - heading.count : .max)
-            + lines(of: examiner.conclusion(about: subject))
-        return try await say(told + gaps(call) { $0.host == subject.name }, call)
+        let verdict = lines(of: examiner.conclusion(about: subject))
+        // A machine's gaps include whatever the learner has typed on it; only a setting can explain its state.
+        let related = call.simulation.gaps.entries().filter { entry in
+            if case .setting = entry.gap { return entry.host == subject.name }
+            return entry.host == subject.name && subject.kind != "Node"
+        }
+        let isOnScreen = call.process.streams.isOutputTerminal
+        guard isOnScreen, behavior.whyPutsVerdictFirst, !control.labExpectsStory else {
+            // Scripts and goals look for a line of the story, or take the verdict from the end.
+            let isShort =
+                isOnScreen && !options.has("all")
+                && reader.cluster.topology.behavior.whyShortensStory
+            let height = isShort ? Self.storyHeight - heading.count : .max
+            return try await say(
+                heading + story.lines(entries, height: height) + verdict + lines(of: related), call)
+        }
+        let offer = Phrase("more   Add --all to see what led to this.", "更多   加上 --all 可查看来龙去脉。")
+        let rest =
+            options.has("all")
+            ? story.lines(entries, height: .max) : [offer.text(in: control.language)]
+        return try await say(
+            heading + verdict + lines(of: related) + (entries.isEmpty ? [] : rest), call)
     }
 
     private func explainLastFailure(_ story: HistoryText, _ call: Call) async throws -> Int32 {
@@ -65,7 +78,8 @@ struct WhyProgram: Applet {
                 "No request or connection of yours has failed. For an object: why KIND/NAME",
                 "你的请求和连接都没有失败。要了解某个对象，请输入：why KIND/NAME")
             return try await say(
-                (examiner.outage.map(lines(of:)) ?? [none.text(in: control.language)]) + gaps(call),
+                (examiner.outage.map(lines(of:)) ?? [none.text(in: control.language)])
+                    + lines(of: control.failures.latestGaps),
                 call)
         }
         let typed =
@@ -76,16 +90,14 @@ struct WhyProgram: Applet {
             "This is how it was when the command failed. The cluster has changed since.",
             "这是命令失败时的情况，集群此后已经变化。")
         let note = then.cause == conclusion.cause ? [] : [earlier.text(in: control.language)]
-        return try await say(typed + lines(of: then) + note + gaps(call), call)
+        let gaps = control.failures.gaps(about: exchange) + control.failures.latestGaps
+        return try await say(typed + lines(of: then) + note + lines(of: gaps), call)
     }
 
-    /// The last few things that Kubarium has lacked.
-    private func gaps(_ call: Call, where fits: (GapLog.Entry) -> Bool = { _ in true }) -> [String]
-    {
+    /// The last few of the things that Kubarium has lacked.
+    private func lines(of gaps: [GapLog.Entry]) -> [String] {
         guard behavior.whyListsGaps else { return [] }
-        return call.simulation.gaps.entries().withoutRepeats.filter {
-            !$0.isToldElsewhere && fits($0)
-        }.suffix(3)
+        return gaps.withoutRepeats.filter { !$0.isToldElsewhere }.suffix(3)
             .map {
                 (Phrase("gap    ", "缺口   ") + $0.phrase).text(in: control.language)
             }
