@@ -1,5 +1,6 @@
 # The cluster that the commands of the document on the components of Kubernetes assume.
 kind: Profile
+firstCommand: kubectl get services
 machines: [server4-master, server5-node1, server6-node2]
 age: 19h10m
 ---

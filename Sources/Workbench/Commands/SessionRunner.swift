@@ -97,7 +97,10 @@ struct SessionRunner {
                     door.server, file: door.file, context: door.context))
         }
         // A seat's page greets the learner, and has a button for the first lab.
-        if isTerminal, lab == nil, !picture.seat { print(language.texts.welcome) }
+        if isTerminal, lab == nil, !picture.seat {
+            let width = ScreenSize.current.width
+            print(OwnLines.wrapped(language.texts.welcome(to: profile), to: width))
+        }
         if isTerminal, attempt != nil {
             print(Texts.mark + language.texts.wentOn(labSession.commands.count))
         }
@@ -148,6 +151,9 @@ struct SessionRunner {
             store: kept.state.store, workspace: try options.openWorkspace(),
             judge: FileJudge.ofProofs(library, language.texts), wallClock: StateOptions.now)
         environment.trash = picture.seat && !picture.alone ? nil : .standard
+        if !picture.seat {
+            environment.hasRealFile = { FileManager.default.fileExists(atPath: $0) }
+        }
         environment.proofOutput = proof.map {
             $0.isStream ? .stream : .file(SessionFile(path: $0.path, cause: "--proof"))
         }

@@ -22,13 +22,17 @@ import Simulation
 /// defaultStorageClass: local-path          # of an add-on
 /// system: ubuntu                           # /etc/os-release, /run and /var/log/syslog
 /// taintsControlPlane: false                # pods may run there
+/// firstCommand: kubectl get nodes          # what the greeting suggests
 /// ---
 /// apiVersion: v1                           # any number of objects
 /// kind: ConfigMap
 /// ```
 package struct Profile: Hashable, Sendable {
     /// The file's text. A recording keeps it, so that a replay needs no file.
+    ///
+    /// It lacks the line of `firstCommand`: stored work stays valid when only the greeting changes.
     package let text: String
+    private var ownFirstCommand: String?
     private var machines = Topology.document.nodes.map(\.name)
     private var etcdMembers = 1
     private var controlPlanes = 1
@@ -58,7 +62,10 @@ package struct Profile: Hashable, Sendable {
         guard text.utf8.count <= Self.greatestSize else {
             throw ClusterError("a profile may have 1 MiB")
         }
-        self.text = text
+        let greeting = text.firstMatch(of: /(?m)^firstCommand:[^\r\n]*\R?/)
+        self.text =
+            greeting.map { String(text[..<$0.range.lowerBound] + text[$0.range.upperBound...]) }
+            ?? text
         let documents: [Value]
         do { documents = try Manifest.documents(text) } catch { throw ClusterError("\(error)") }
         guard let head = documents.first, head.text("kind") == "Profile", let fields = head.object
@@ -66,6 +73,9 @@ package struct Profile: Hashable, Sendable {
             throw ClusterError("the first document must have `kind: Profile`")
         }
         for (name, value) in fields where name != "kind" { try take(name, value) }
+        if let ownFirstCommand, greeting?.output.contains(ownFirstCommand) == false {
+            throw ClusterError("firstCommand is a command on one line, without escapes")
+        }
         if let refusal = Topology.refusal(nodeCount: machines.count, etcdMembers: etcdMembers) {
             throw ClusterError(refusal)
         }
@@ -158,6 +168,9 @@ package struct Profile: Hashable, Sendable {
         case "system":
             guard value == "ubuntu" else { throw ClusterError("system is ubuntu, or is left out") }
             isUbuntu = true
+        case "firstCommand":
+            guard let text = value.string else { throw ClusterError("\(name) is a command") }
+            ownFirstCommand = text
         case "network": network = try ProfileNetwork(value)
         case "taintsControlPlane":
             guard let isSo = value.bool else { throw ClusterError("\(name) is true or false") }
@@ -167,7 +180,7 @@ package struct Profile: Hashable, Sendable {
             defaultStorageClass = text
         default:
             throw ClusterError(
-                "unknown field \(name); there are: machines, cpus, memory, etcdMembers, controlPlanes, loadBalancer, spare, bare, kubernetesVersion, addOns, age, network, system, taintsControlPlane, defaultStorageClass"
+                "unknown field \(name); there are: machines, cpus, memory, etcdMembers, controlPlanes, loadBalancer, spare, bare, kubernetesVersion, addOns, age, network, system, taintsControlPlane, defaultStorageClass, firstCommand"
             )
         }
     }
@@ -217,6 +230,14 @@ package struct Profile: Hashable, Sendable {
         }
         return object
     }
+
+    /// A command that works at the first prompt.
+    package var firstCommand: String { ownFirstCommand ?? (isBare ? "power" : "kubectl get nodes") }
+
+    /// Profiles are equal if they describe their cluster in the same words.
+    package static func == (first: Profile, second: Profile) -> Bool { first.text == second.text }
+
+    package func hash(into hasher: inout Hasher) { hasher.combine(text) }
 
     /// The cluster that it describes.
     package var topology: Topology {

@@ -11,11 +11,11 @@ extension LabLibrary {
 
     /// The profile that `lab` had before there were seals, if it has a built-in one that has changed since.
     package func earlierProfile(for lab: Lab) -> Profile? {
-        guard let text = lab.profile?.text else { return nil }
+        guard let profile = lab.profile else { return nil }
         let today = LabFolder(trusted: home)
         let then = LabFolder(trusted: folder(of: .lastWithoutSeals))
         let path = then.files(below: "labs/profiles/").map { "labs/profiles/" + $0 }.first {
-            (try? today.bytes($0)).map(SavedText.text) == text
+            (try? Profile(parsing: SavedText.text(today.bytes($0)))) == profile
         }
         return path.flatMap { try? Profile(parsing: then.text($0)) }
     }

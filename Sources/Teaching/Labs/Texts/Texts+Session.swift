@@ -153,7 +153,7 @@ extension Texts {
     package var stepIsOpen: String { pick("open", "未完成") }
     package var stepIsSpent: String { pick("open, solution seen", "未完成，看过解答") }
     /// The first lines of a prompt without a lab.
-    package var welcome: String {
+    var welcome: String {
         pick(
             """
             ## This is a Kubernetes cluster of your own; everything in it is simulated.

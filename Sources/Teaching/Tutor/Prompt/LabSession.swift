@@ -258,6 +258,7 @@ package final class LabSession {
             }
         }
         show(events)
+        if let ended = events.endedCommand { adviseOnRealFile(after: ended) }
         if input == .told { output.showHiddenOutput() }
         host.didCause(events)
         events.duties.forEach(perform)

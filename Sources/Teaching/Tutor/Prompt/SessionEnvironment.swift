@@ -28,6 +28,8 @@ package struct SessionEnvironment {
     package var wallClock: (() -> Int)?
     /// What the learner's seed was made from, as a sentence; nil in a class, whose word is secret.
     package var seedNote: String?
+    /// Whether the real working directory has something at a relative path; nil where it is not the learner's.
+    package var hasRealFile: ((String) -> Bool)?
 
     /// An environment without trash and seed note, unless the caller sets them.
     package init(
