@@ -215,7 +215,7 @@ struct EffectTests {
         type("kubectl exec -it curl -- sh")
         type("curl -sk https://kubernetes/api")
         #expect(type("trace").output.first?.hasPrefix("GET /api  ->  403") == true)
-        #expect(type("why pod/curl").output.contains { $0.contains("kubelet") })
+        #expect(type("why pod/curl --all").output.contains { $0.contains("kubelet") })
         let before = console.session.simulation.now
         type("clock advance 5m")
         #expect(console.session.simulation.now >= before.advanced(by: .seconds(300)))

@@ -18,6 +18,21 @@ struct ProfileTests {
             LabWorkbench(library: library, texts: Texts(.english)), recording: recording)
     }
 
+    @Test("a first command changes the greeting, and not the profile that stored work names")
+    func firstCommand() throws {
+        let plain = try Profile(parsing: "kind: Profile\nmachines: [boss, hand]\n")
+        let own = try Profile(
+            parsing: "kind: Profile\nfirstCommand: power\nmachines: [boss, hand]\n")
+        #expect(own == plain && own.text == plain.text)
+        let texts = Texts(.english)
+        #expect(texts.welcome(to: own).hasSuffix("Try: power"))
+        #expect(texts.welcome(to: plain).hasSuffix("Try: kubectl get nodes"))
+        #expect(texts.welcome(to: plain).contains("Control plane: boss. Workers: hand."))
+        #expect(throws: ClusterError.self) {
+            try Profile(parsing: "kind: Profile\nfirstCommand: >\n  power\n")
+        }
+    }
+
     @Test("the commands of the document that need earlier objects find them")
     func document() throws {
         let window = try window(

@@ -85,8 +85,8 @@ struct VerdictTests {
             let lines = console.type(line)
             let verdict = lines.drop { line in
                 !["now ", "cause ", "现状 ", "原因 "].contains(where: line.hasPrefix)
-            }
-            #expect(lines.count <= 22, "\(lines)")
+            }.prefix { !["more ", "更多 "].contains(where: $0.hasPrefix) }
+            #expect(lines.count <= 8, "\(lines)")
             #expect(
                 (1...5).contains(verdict.count)
                     && verdict.allSatisfy { TextWidth.columns($0) <= 80 }, "\(verdict)")
@@ -113,14 +113,32 @@ struct VerdictTests {
         #expect(console.type("why").contains("cause  service/web has no port 81; it has 80."))
     }
 
-    @Test("a long story fits a screen, and --all or a pipe gives the rest")
+    @Test("a screen gets the verdict first and the story with --all; a pipe gets the story first")
     func story() throws {
         let console = SessionConsole(try LearnerSession(.init(simulation: Simulation(seed: 5))))
         console.type("kubectl create deploy web --image=nginx --replicas=4; sleep 20")
         let (short, all) = (console.type("why deploy/web"), console.type("why deploy/web --all"))
-        #expect(short.count <= 18 && short.contains { $0.hasSuffix("--all shows everything") })
-        #expect(short.first == all.first && short.last == all.last && all.count > 60)
-        #expect(console.type("why deploy/web | cat") == all)
+        #expect(short.count == 2 && short[0].hasPrefix("now ") && short[1].contains("--all"))
+        #expect(all.first == short.first && all.count > 60)
+        #expect(console.type("why deploy/web | cat") == all.dropFirst() + [all[0]])
+
+        console.session.control.labExpectsStory = true
+        let told = console.type("why deploy/web")
+        #expect(told.count <= 18 && told.contains { $0.hasSuffix("--all shows everything") })
+        #expect(told.first == all[1] && told.last == all[0])
+    }
+
+    @Test("why names a gap only while it belongs to the question")
+    func gaps() throws {
+        let console = SessionConsole(try LearnerSession(.init(simulation: Simulation(seed: 5))))
+        func hasGap(_ line: String) -> Bool {
+            console.session.feed(.told, to: "")
+            return console.type(line).contains { $0.hasPrefix("gap ") }
+        }
+        console.type("touch a; ln a b")
+        #expect(hasGap("why"))
+        #expect(!hasGap("why node/server4-master"))
+        #expect(!hasGap("why"))
     }
 
     @Test("drain gives up at its --timeout while a budget keeps a pod, and evicts the others")

@@ -38,7 +38,7 @@ struct WhyTests {
         let spec =
             #"{"containers":[{"name":"c","image":"nginx","resources":{"requests":{"cpu":"64"}}}]}"#
         console.type("kubectl run big --image=nginx --overrides='{\"spec\":\(spec)}'")
-        let lines = console.type("why pod/big")
+        let lines = console.type("why pod/big | cat")
         let reasons = lines.prefix { !$0.hasPrefix("now") }.compactMap {
             $0.firstMatch(of: /server\d-\w+: (.*)/)?.1
         }

@@ -55,6 +55,23 @@ struct SceneTests {
         console.type("draw \(words) --sentences")
     }
 
+    @Test("owners shows the namespace of the context")
+    func ownersOfContext() throws {
+        let console = try console()
+        console.type("kubectl config set-context --current --namespace kube-system")
+        #expect(told("owners", console).joined().contains("coredns"))
+        #expect(!told("owners -n default", console).joined().contains("coredns"))
+    }
+
+    @Test("cluster lists no later answer under a command that has failed")
+    func failedCommand() throws {
+        let console = try console()
+        console.type("kubectl create namespace default")
+        console.type("kubectl get nodes")
+        let text = told("cluster", console).joined()
+        #expect(text.contains("409") && !text.contains("with 200"))
+    }
+
     @Test("pod shows what the process has, not what the object says")
     func pod() throws {
         let console = try console()
