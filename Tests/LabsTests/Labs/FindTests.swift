@@ -28,6 +28,15 @@ struct FindTests {
         #expect(open.points == 2)
     }
 
+    @Test("a value counts from a file that has no line end")
+    func withoutLineEnd() throws {
+        let open = try OpenLab("goal: find green\nfrom: did read path=/root/theme")
+        open.window.type(
+            "kubectl create cm a --from-literal=b=green",
+            "kubectl get cm a -o jsonpath={.data.b} > theme", "cat theme | cat")
+        #expect(open.points == 1)
+    }
+
     @Test("one saved reply serves a value and the ordered value below it")
     func savedReply() throws {
         let source = "\nfrom: did run command=explain\n"
