@@ -1,0 +1,7 @@
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: shop
+data:
+  price: "10"
+  stock: "5"
