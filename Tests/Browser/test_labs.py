@@ -14,11 +14,11 @@ from support import KUBARIUM, PROMPT, ROOT, Class, Client
 class LabTests(PageCase):
     def test_the_checklist_ticks_a_goal_and_explains_a_broken_guard(self):
         page = self.web()
-        page.open_lab(21, step=7)
-        page.type("kubectl get configmap shop -o yaml | grep price")
-        page.sees(".checklist li:has(.reached)", "Read the object again")
+        page.open_lab(21, step=8)
+        page.type("""kubectl patch configmap shop -p '{"data":{"stock":"4"}}'""")
+        page.sees(".checklist li:has(.reached)", "stock of 4 is stored")
         page.type("grep -v resourceVersion a.yaml | kubectl replace -f -")
-        page.sees(".checklist", "No copy is sent without its version.*did that")
+        page.sees(".checklist", "price stays.*has the old price")
         page.look("checklist", pane="lesson")
 
     def test_lab_0_by_lesson_time_line_and_scene_and_its_progress_after_a_restart(self):
@@ -102,11 +102,11 @@ class LabTests(PageCase):
 
     def test_lab_21_shows_the_stale_write_bounce_and_judges_the_prediction(self):
         page = self.web()
-        page.open_lab(21, step=6)
+        page.open_lab(21, step=7)
         page.click("section:last-child .question input")
         page.keys("11", Keys.ENTER)
         page.sees("#text", "Noted")
-        page.type("sed -i 's/price: .10./price: \"12\"/' a.yaml; kubectl replace -f a.yaml")
+        page.type("kubectl replace -f a.yaml; kubectl get configmap shop -o yaml")
         page.sees(".lanes .bounce", r"based on v(\d+).*etcd has v\d+, not v\1")
         page.sees(".question.right", "You predicted: 11. Right")
         page.look("versions", "scene")

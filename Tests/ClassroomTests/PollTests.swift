@@ -30,7 +30,7 @@ struct PollTests {
     func spellings() throws {
         var yesOrNo = try poll(0, right: ["no"], wrong: [["yes"]])
         #expect(try rows(&yesOrNo, after: ["No.", "n", "不会"]) == ["yes=0", "no=3"])
-        var number = try poll(2, right: ["0"])
+        var number = try poll(4, right: ["0"])
         #expect(try rows(&number, after: ["10", "2", "0", "2"]) == ["0=1", "2=2", "10=1"])
     }
 

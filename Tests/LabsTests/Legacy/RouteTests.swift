@@ -84,12 +84,13 @@ private struct Route: Sendable, CustomTestStringConvertible {
             "tar -t -z -f \(archive).tar.gz", "tar -xf \(archive).tar.gz -C /tmp",
             "mv /tmp/\(archive)/etcdctl /usr/local/bin/", "etcdctl version",
             "env -i /usr/local/bin/etcdctl get --prefix --keys-only / 2>&1 | grep Error",
-            "env -i ETCDCTL_ENDPOINTS=https://127.0.0.1:2379 /usr/local/bin/etcdctl get / 2>&1 "
-                + "| grep -o 'x509[^\\]*'",
             ". ~/.bashrc", "env | sort | grep ETCDCTL",
             "etcdctl endpoint health",
-            "etcdctl get --prefix --keys-only / | grep /namespaces/", "terminal two",
-            "printenv | grep ETCDCTL_CACERT", "etcdctl member list", "terminal",
+            "etcdctl get --prefix --keys-only / | grep /namespaces/",
+            "kubectl create secret generic door --from-literal password=sesame",
+            "etcdctl get --prefix /registry/secrets/default/ | grep -ao sesame",
+            "etcdctl watch --prefix /registry/pods/default/ > seen.txt &",
+            "kubectl run web --image nginx", "sleep 20", "grep -a ^PUT seen.txt",
         ])
 
     private static let keys = "etcdctl get --prefix --keys-only"
@@ -117,7 +118,6 @@ private struct Route: Sendable, CustomTestStringConvertible {
     private static let split = Route(
         lab: "23-brain-split",
         lines: [
-            "unset ETCDCTL_ENDPOINTS",
             "export ALL=https://etcd1:2379,https://etcd2:2379,https://etcd3:2379,"
                 + "https://etcd4:2379,https://etcd5:2379",
             "etcdctl member list \(first)",
@@ -125,16 +125,14 @@ private struct Route: Sendable, CustomTestStringConvertible {
             "etcdctl endpoint status --endpoints=$ALL | cut -d, -f1,9",
             "etcdctl put colour blue \(first)",
             "etcdctl get colour --endpoints=https://192.168.2.215:2379",
-            "partition etcd3,etcd4,etcd5", "etcdctl \(first) put colour red 2>&1 | grep Error",
+            "partition etcd3,etcd4,etcd5; etcdctl \(first) put colour red 2>&1 | grep Error",
             "etcdctl put colour green --endpoints=https://192.168.2.214:2379",
             "kubectl get configmaps -o name",
-            "kubectl create configmap shop --from-literal=colour=green", "timeline",
+            "sleep 30", "kubectl create configmap shop --from-literal=colour=green", "timeline",
             "etcdctl get --consistency=s colour \(first)",
             "etcdctl get colour \(first) 2>&1 | grep Error",
             "etcdctl get colour --endpoints=https://192.168.2.215:2379", "heal", "sleep 5",
             "etcdctl get --consistency=s colour \(first)",
-            "etcdctl endpoint status --endpoints=$ALL | cut -d, -f9 | grep -c true",
-            "etcdctl move-leader cae265d133a0024e --endpoints $ALL",
             "crash etcd5", "crash etcd4", "sleep 3", "etcdctl put colour white \(first)",
             "crash etcd3", "kubectl create configmap late --from-literal=a=b",
             "restart etcd3", "sleep 4", "kubectl create configmap late --from-literal=a=b",
@@ -148,16 +146,16 @@ private struct Route: Sendable, CustomTestStringConvertible {
         lab: "21-optimistic-locking",
         lines: [
             "kubectl create cm shop --from-literal=price=10", "kubectl get -o yaml cm/shop",
-            revisions.replacing("get -w fields", with: "-w fields get"),
+            "kubectl replace --filename=bob.yaml", "kubectl get cm/shop -o jsonpath='{.data}'",
+            "kubectl -n default replace -f alice.yaml", "kubectl describe cm shop",
             "kubectl get cm shop -o yaml > a.yaml", "cp a.yaml b.yaml",
             "grep resourceVersion a.yaml b.yaml",
-            "sed 's/price: \"10\"/price: \"11\"/' b.yaml > bob.yaml",
-            "kubectl replace --filename=bob.yaml",
-            "sed 's/price: \"10\"/price: \"12\"/' a.yaml > alice.yaml",
-            "kubectl -n default replace -f alice.yaml", "kubectl get cm shop -o yaml > a.yaml",
-            "sed -i 's/price: \"11\"/price: \"12\"/' a.yaml", "kubectl replace -f a.yaml",
+            "sed 's/price: \"10\"/price: \"11\"/' b.yaml | kubectl replace -f -",
+            "sed 's/stock: \"5\"/stock: \"4\"/' a.yaml | kubectl replace -f -",
             "kubectl get configmaps shop -o jsonpath='{.data.price}'",
-            "kubectl get cm/shop -o jsonpath='{.metadata.resourceVersion}'",
+            "kubectl get cm shop -o yaml > a.yaml",
+            "sed 's/stock: \"5\"/stock: \"4\"/' a.yaml | kubectl replace -f -",
+            "kubectl get configmaps shop -o jsonpath='{.data.price}'",
             revisions.replacing("get -w fields", with: "-w fields get"),
         ])
 }
