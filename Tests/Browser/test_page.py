@@ -82,11 +82,15 @@ class PageTests(PageCase):
         for line in ["describe pod shop", "set image pod/shop shop=nginx"]:
             ann.run("kubectl " + line)
         ann.shows("pod/shop", "good")
-        for line in ["create deployment web --image=nginx --replicas=3", "delete pods -l app=web"]:
-            ann.run("kubectl " + line)
-            ann.run("kubectl rollout status deployment web; kubectl get pods", "rolled out")
+        ann.run("kubectl create deployment web --image=nginx --replicas=3")
+        ann.run("kubectl rollout status deployment web; kubectl get pods", "rolled out")
         ann.run("kubectl expose deployment web --port=80", "exposed")
         ann.run("kubectl exec hello -- curl -s web", "Welcome")
+        ann.run("traffic service/web", "Sending")
+        for _ in ["lost", "scale"]:
+            ann.run("kubectl delete pods -l app=web")
+            ann.run("kubectl rollout status deployment web; sleep 2", "rolled out")
+            ann.run("traffic", "answered")
         ann.sees("#heading", "step 10 of 10")
         ann.run("kubectl create deployment blog --image=httpd --replicas=2", "created")
         ann.run("kubectl expose deployment blog --port=80", "exposed")
