@@ -8,7 +8,7 @@ from unittest import mock
 from browser import Browser
 from support import PROMPT, ROOT, Class
 
-COURSES = f"{ROOT}/labs/example-course\n{ROOT}/Tests/CommandLine/testdata/scenarios"
+COURSES = f"{ROOT}/Tests/CommandLine/testdata/example-course\n{ROOT}/Tests/CommandLine/testdata/scenarios"
 
 
 class CourseTests(unittest.TestCase):

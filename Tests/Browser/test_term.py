@@ -66,7 +66,8 @@ class TermTests(unittest.TestCase):
         subprocess.run([ROOT / "Scripts/package/install.sh", self.home / "usr", support.KUBARIUM], check=True)
         self.enterContext(mock.patch.object(support, "KUBARIUM", str(self.home / "usr/bin/kubarium")))
         self.enterContext(mock.patch.dict(os.environ, KUBARIUM_STATE=str(self.home / "state"), KUBARIUM_HOME=""))
-        self.kubarium("course", "new", "term")
+        shutil.copytree(ROOT / "Tests/CommandLine/testdata/example-course", self.home / "term")
+        (self.home / "term/course.yaml").write_text("name: term\ntitle: My course\n")
         for name in LABS[2:]:
             folder = self.home / "term/labs" / name.removeprefix("term.")
             folder.mkdir()

@@ -2,6 +2,7 @@
 
 import json
 import os
+import shutil
 import subprocess
 import tempfile
 import unittest
@@ -37,6 +38,11 @@ class InFolder(unittest.TestCase):
         if code is not None:
             self.assertEqual(result.returncode, code, result.stdout)
         return result.stdout
+
+    def example_course(self, name: str) -> None:
+        """A course of a lab with its steps in fences, and of a scenario."""
+        shutil.copytree(SCENARIOS.parent / "example-course", self.folder / name)
+        self.write({f"{name}/course.yaml": f"name: {name}\ntitle: My course\n"})
 
     def write(self, files):
         for name, content in files.items():

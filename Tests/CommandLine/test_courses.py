@@ -10,8 +10,8 @@ from teacher import FIRST, SECOND, InFolder
 
 
 class CourseTests(InFolder):
-    def test_a_new_course_passes_its_own_checks_in_its_folder(self):
-        self.kubarium("course", "new", "spring")
+    def test_a_course_passes_its_own_checks_in_its_folder(self):
+        self.example_course("spring")
         self.assertEqual(self.kubarium("lint", cwd="spring"), "spring.01-prices: good\nspring.02-repair: good\n")
         self.assertIn("passed (2 routes)", self.kubarium("check", "spring/routes"))
         self.assertEqual(self.kubarium("bless", "1", cwd="spring"), "")
@@ -19,7 +19,7 @@ class CourseTests(InFolder):
         self.assertIn("is there already", self.kubarium("course", "new", "spring", code=1))
 
     def test_a_folder_its_archives_and_its_repository_give_the_same_course(self):
-        self.kubarium("course", "new", "spring")
+        self.example_course("spring")
         self.write({"spring/labs/01-prices/" + "long-" * 25 + ".txt": "x", "spring/labs/01-prices/价格.txt": "y"})
         source = self.folder / "spring"
         shutil.make_archive(str(self.folder / "spring-main"), "zip", self.folder, "spring")
@@ -41,7 +41,7 @@ class CourseTests(InFolder):
 
     def test_a_course_reads_and_writes_nothing_outside_its_folder(self):
         self.write({"secret.txt": "sesame\n"})
-        self.kubarium("course", "new", "links")
+        self.example_course("links")
         (self.folder / "links/labs/01-prices/leak.txt").symlink_to(self.folder / "secret.txt")
         self.assertIn("lies outside", self.kubarium("run", "links/labs/01-prices", code=2))
         self.assertIn("left out", self.kubarium("course", "add", "links"))
@@ -58,7 +58,7 @@ class CourseTests(InFolder):
         self.assertIn("damaged", self.kubarium("course", "add", "cut.zip", code=1))
 
     def test_a_proof_names_its_course_and_lab_whatever_its_file_is_called(self):
-        self.kubarium("course", "new", "spring")
+        self.example_course("spring")
         self.kubarium("course", "add", "spring", who="ann")
         shown = self.kubarium("run", "spring/1", typed=[FIRST, "undo", FIRST, SECOND], who="ann")
         self.assertIn("next: lab spring/2", shown)
@@ -70,7 +70,7 @@ class CourseTests(InFolder):
         self.assertRegex(self.kubarium("grade", "in"), r"ann +spring.01-prices +passed +10/10")
 
     def test_a_recording_in_the_folder_of_labs_is_a_lab_of_the_course(self):
-        self.kubarium("course", "new", "spring")
+        self.example_course("spring")
         self.kubarium("record", "spring/labs/03-tea.txt", typed=["# Create tea.", "kubectl create configmap tea"])
         self.assertIn(
             "spring.03-tea is done", self.kubarium("run", "spring/3", typed=["kubectl create cm tea"], cwd="spring")
@@ -104,7 +104,7 @@ goal: gtw/g has {.status.listeners[*].conditions[?(@.type=="Conflicted")].status
         self.assertIn("is done", self.kubarium("run", "c/labs/1-g", typed=["kubectl apply -f g.yaml; sleep 20"]))
 
     def test_a_solution_that_was_seen_brings_no_points_in_a_later_attempt_unless_the_step_was_done_before(self):
-        self.kubarium("course", "new", "spring")
+        self.example_course("spring")
         lab = "spring/labs/01-prices"
         self.kubarium("run", lab, typed=[FIRST, "solution"])
         self.kubarium("run", lab, typed=["solution"])
@@ -116,7 +116,7 @@ goal: gtw/g has {.status.listeners[*].conditions[?(@.type=="Conflicted")].status
         self.assertIn("is done: 0/10", self.kubarium("run", lab, "--attempt", "2", typed=[FIRST, SECOND]))
 
     def test_a_faulty_update_is_refused_and_the_working_course_stays(self):
-        self.kubarium("course", "new", "spring")
+        self.example_course("spring")
         self.kubarium("course", "add", "spring")
         before, lab = self.files(".teacher/courses"), self.folder / "spring/labs/01-prices/lab.md"
         lab.write_text(lab.read_text().replace("format:", "formt:"))
@@ -125,7 +125,7 @@ goal: gtw/g has {.status.listeners[*].conditions[?(@.type=="Conflicted")].status
         self.assertEqual(self.files(".teacher/courses"), before)
 
     def test_an_update_names_the_progress_that_vanishes_and_the_trash_has_what_was_replaced_or_removed(self):
-        self.kubarium("course", "new", "spring")
+        self.example_course("spring")
         self.kubarium("course", "add", "spring")
         self.kubarium("run", "spring/1", typed=[FIRST, SECOND])
         before, lab = self.files(".teacher/courses"), self.folder / "spring/labs/01-prices/lab.md"

@@ -13,7 +13,7 @@ WRONG_PRICE = SECOND.replace("12", "13")
 class EditedLabTests(InFolder):
     def setUp(self):
         super().setUp()
-        self.kubarium("course", "new", "spring")
+        self.example_course("spring")
         self.kubarium("course", "add", "spring")
         (self.folder / "in").mkdir()
 

@@ -23,7 +23,7 @@ class GradebookTests(InFolder):
 
     def setUp(self):
         super().setUp()
-        self.kubarium("course", "new", "spring")
+        self.example_course("spring")
         self.kubarium("course", "add", "spring")
         ways = {"whole": [FIRST, "hint", "kubectl create cm coffee --from-literal price=12"], "part": ["ls", FIRST]}
         for name, typed in ({} if self.proofs else ways).items():

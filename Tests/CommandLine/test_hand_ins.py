@@ -31,7 +31,7 @@ RENAMED = [
 class HandInTests(InFolder):
     def setUp(self):
         super().setUp()
-        self.kubarium("course", "new", "spring")
+        self.example_course("spring")
         self.kubarium("course", "add", "spring")
 
     def rows(self, *words, folder="in"):

@@ -42,10 +42,6 @@ class RecordedLabTests(InFolder):
         start = ["# Start a pod web.", "kubectl run web --image=nginx", "kubectl wait --for=condition=Ready pod/web"]
         self.kubarium("record", "web.txt", typed=[*start, "# Find its node.", "kubectl get pod web -o wide"])
 
-    def test_lint_accepts_the_hole_that_the_recorder_has_written_for_a_node(self):
-        self.assertIn("${:node}", (self.folder / "web.txt").read_text())
-        self.kubarium("lint", "web.txt")
-
     def test_messages_name_a_recorded_lab_by_its_file(self):
         shown = self.kubarium("run", "web.txt", typed=["lab 3"], code=None)
         self.assertIn("only the lab web.txt", shown)

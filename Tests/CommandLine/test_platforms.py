@@ -43,7 +43,7 @@ class PlatformTests(InFolder):
 
     def setUp(self):
         super().setUp()
-        self.kubarium("course", "new", "spring")
+        self.example_course("spring")
         self.kubarium("course", "add", "spring")
         ways = {"whole": ["echo '<a>  &amp;'", FIRST, SECOND], "part": ["ls", FIRST]}
         for name, typed in ({} if self.made else ways).items():

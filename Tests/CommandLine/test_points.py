@@ -56,7 +56,7 @@ def free_port():
 class PointsTests(InFolder):
     def setUp(self):
         super().setUp()
-        self.kubarium("course", "new", "spring")
+        self.example_course("spring")
         (self.folder / "work").mkdir()
 
     def submitted(self, *words, who="teacher"):

@@ -71,7 +71,7 @@ class ReleaseTests(InFolder):
         self.assertEqual(points(), ["0", "0"])
 
     def test_every_format_marks_a_step_that_is_not_confirmed(self):
-        self.kubarium("course", "new", "spring")
+        self.example_course("spring")
         self.write({"in/ann.proof": self.proof("teacher", "run", "spring/labs/01-prices", typed=[FIRST, SECOND])})
         lab = self.folder / "spring/labs/01-prices/lab.md"
         lab.write_text(lab.read_text().replace("configmap/coffee", "configmap/cocoa"))
@@ -90,7 +90,7 @@ class ReleaseTests(InFolder):
         self.assertLess(int(self.rows("--confirmed-only")["ann"]["points"]), 10)
 
     def test_a_learner_keeps_the_points_of_release_3_in_a_course_that_has_changed(self):
-        self.kubarium("course", "new", "spring")
+        self.example_course("spring")
         lab = ["run", "spring/labs/01-prices"]
         self.kubarium(*lab, typed=[FIRST, SECOND])
         for path in (self.folder / ".teacher/attempts").glob("*/*"):

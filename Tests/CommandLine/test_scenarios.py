@@ -21,10 +21,27 @@ class ScenarioTests(InFolder):
             "easy/index.json: step 1: the checker passes before the solution",
             "hard/index.json: step 1: the checker fails after the solution: no luck",
             "`kubectl get nothing`: error: the server doesn't have a resource type",
-            "mute/index.json: step 1: there is no solution to type",
+            "mute/index.json: step 1: needs a person: there is no solution to type",
             "torn/index.json is no valid JSON",
         ]:
             self.assertIn(part, shown)
+
+    def test_course_add_says_what_works_what_needs_a_person_and_what_cannot_work(self) -> None:
+        def step(solution: str, checker: str = "kubectl get cm tea") -> dict[str, str]:
+            return {"step.md": f"<details><summary>Solution</summary>\n\n{solution}\n</details>", "verify.sh": checker}
+
+        self.scenario("all/a", step("```bash\n> kubectl create configmap \\\n  tea\n```"), steps=[STEP])
+        self.scenario("all/b", step("```\nls\n```\nEdit the file:\n```yaml\nname: tea\n```"), steps=[STEP])
+        files = step("```\nls\n```") | {"back.sh": "set -e\nopenssl req -config x"}
+        self.scenario("all/c", files, steps=[STEP], intro={"background": "back.sh"})
+        files = step("```\ncp /tmp/pol/a.txt b\n```", "test -f /root/b") | {"assets/pol/a.txt": "x"}
+        self.scenario("all/d", files, steps=[STEP], assets={"host01": [{"file": "assets/pol/", "target": "/tmp/pol"}]})
+        self.assertRegex(
+            self.kubarium("course", "add", "all"),
+            r"all/1 .* works\nall/2 .* needs a person: .*edit.*\nall/3 .* cannot work here: .*\nall/4 .* works\n",
+        )
+        self.assertIn("all/b: needs a person", self.kubarium("lint", "all/b"))
+        self.assertNotIn("BYTES", self.kubarium("lint", "all/c", code=1))
 
     def test_a_failed_setup_is_named_with_its_line_and_does_not_leave_the_foreground_script_waiting(self):
         files = {

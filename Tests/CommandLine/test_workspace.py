@@ -30,7 +30,7 @@ class WorkspaceTests(InFolder):
         self.assertIn("only names in UTF-8", self.kubarium("--workspace", "work", typed=["ls"]))
 
     def test_a_course_s_lab_that_goes_on_does_not_claim_to_have_changed_a_file(self):
-        self.kubarium("course", "new", "spring")
+        self.example_course("spring")
         self.write({"work/notes.txt": "mine"})
         for words in [[], ["--continue"]]:
             shown = self.kubarium("run", "spring/labs/01-prices", "--workspace", "work", *words, typed=["touch a"])

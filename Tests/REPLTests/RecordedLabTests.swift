@@ -7,7 +7,7 @@ import Testing
 struct RecordedLabTests {
     private static let prompt = "[root@server4-master ~]$ "
 
-    @Test("record says how it works, and its files can be linted, verified, run and handed in")
+    @Test("record says how it works, and its file can be linted, verified, run and handed in")
     func recordedLab() throws {
         let program = BuiltProgram.url.path
         let folder = NSTemporaryDirectory() + "kubarium-record-" + UUID().uuidString
@@ -27,19 +27,19 @@ struct RecordedLabTests {
                 terminal.send(line + "\r")
             }
         }
-        let (file, labText) = (folder + "/shop.txt", folder + "/shop.lab.md")
+        let file = folder + "/shop.txt"
         let first = "kubectl create configmap shop"
         let task = "Make a second one, which is called `stock` and keeps what is left in the shop."
 
         let recorder = try start("record", file, "--pace", "instant")
         try recorder.expect("begins with # starts a step")
-        try type(
-            ["# Make a ConfigMap.", first, "# " + task, "kubectl create configmap stock", "exit"],
-            at: recorder)
+        try type(["# Make a ConfigMap.", first], at: recorder)
+        try recorder.expect("this step demands: ConfigMap shop exists")
+        try type(["# " + task, "kubectl create configmap stock", "exit"], at: recorder)
         try recorder.expect("kubarium run " + file, within: 600)
         #expect(recorder.wait() == 0)
 
-        try start("lint", labText).expect("good", within: 600)
+        try start("lint", file).expect("good", within: 600)
         try start("verify", file).expect("shop: passed", within: 600)
 
         let run = try start("run", file, "--pace", "instant")
@@ -48,7 +48,7 @@ struct RecordedLabTests {
         try start("submit", file, folder + "/shop.proof").expect("what you hand in")
 
         // The task of a session that goes on fits the window, too.
-        let again = try start("run", labText)
+        let again = try start("run", file)
         again.resize(columns: 40)
         try again.expect("[Y/n]")
         again.send("\r")

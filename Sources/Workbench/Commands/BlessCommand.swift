@@ -13,7 +13,7 @@ struct BlessCommand: ParsableCommand {
         commandName: "bless", abstract: "Rewrite what no longer matches in lab N's transcript.",
         discussion: "Shows the changes; --write applies them. Holes that still fit stay.")
 
-    @Argument(help: "The lab's number, or a file that `record` wrote.")
+    @Argument(help: "The lab's number, its folder, or its transcript.")
     var lab: String
     @Flag(help: "Write the transcript rather than only show what would change.")
     var write = false
@@ -21,7 +21,7 @@ struct BlessCommand: ParsableCommand {
 
     func run() throws {
         let (library, lab) = try language.lab(language.authored(lab))
-        guard !lab.transcriptFile.isEmpty else {
+        guard FileManager.default.fileExists(atPath: lab.transcriptFile) else {
             throw Failure(
                 "\(lab.name) has no transcript to update; check it with: kubarium lint \(library.argument(for: lab))"
             )

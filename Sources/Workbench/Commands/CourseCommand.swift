@@ -1,3 +1,4 @@
+import Authoring
 import Session
 import ArgumentParser
 import Encoding
@@ -23,11 +24,21 @@ struct CourseCommand: ParsableCommand {
         return shelf
     }
 
-    /// Lists the labs of `course`, and names the faulty ones on standard error.
-    private static func show(_ course: Course, of library: LabLibrary) {
+    /// Lists the labs of `course`, and names the faulty ones on standard error. With `texts`, it tries each lab.
+    private static func show(_ course: Course, of library: LabLibrary, trying texts: Texts? = nil) {
         let (labs, faults) = library.readableLabs(of: course)
-        let rows = labs.map { ["\(course.name)/\($0.number)", String($0.points), $0.title] }
-        print(TextTable.text([["LAB", "POINTS", "TITLE"]] + rows), terminator: "")
+        var rows =
+            [["LAB", "POINTS", "TITLE"]]
+            + labs.map { ["\(course.name)/\($0.number)", String($0.points), $0.title] }
+        if let texts {
+            fflush(nil)
+            let bar = ProgressBar("try")
+            let results = CourseSurvey(texts).results(of: labs, onProgress: bar.show)
+            bar.clear()
+            let cells = ["STATUS"] + zip(results, labs).map { texts.cell($0, of: $1.label) }
+            rows = zip(rows, cells).map { $0 + [$1] }
+        }
+        print(TextTable.text(rows), terminator: "")
         fflush(nil)
         for fault in faults { StandardError.write("kubarium: \(fault.error)\n") }
     }
@@ -40,7 +51,7 @@ struct CourseCommand: ParsableCommand {
 
     struct New: ParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Make a folder with an example course.")
+            abstract: "Make the folder of a course, into which you record labs.")
 
         @Argument(help: "The new folder; its name is the course's.")
         var folder: String
@@ -55,33 +66,32 @@ struct CourseCommand: ParsableCommand {
             guard !FileManager.default.fileExists(atPath: folder) else {
                 throw Failure("\(folder) is there already; name a new folder", code: 1)
             }
-            let example = try language.library().home + "/labs/example-course"
             var keeper = FileKeeper(cause: "kubarium course new")
             do {
-                let files = try CourseSource(path: example).files
                 try FileManager.default.createDirectory(
-                    atPath: folder, withIntermediateDirectories: true)
+                    atPath: folder + "/labs", withIntermediateDirectories: true)
                 guard let target = SafeFolder(path: folder) else {
                     throw FileProblem.system(EACCES)
                 }
-                for file in files {
-                    let head = Array("name: \"\(name)\"\ntitle: My course\n".utf8)
-                    try keeper.write(
-                        file.path == Course.headFile ? head : file.bytes,
-                        to: target.place(file.path, creating: true))
+                for (file, text) in [
+                    (Course.headFile, "name: \"\(name)\"\ntitle: \"\(name)\"\n"),
+                    ("README.md", language.texts.courseReadme(name)),
+                ] {
+                    try keeper.write(Array(text.utf8), to: target.place(file, creating: true))
                 }
             } catch { throw Failure("\(folder) cannot be made: \(error)", code: 1) }
+            let record = "kubarium record " + LabLibrary.quoted(folder)
             print(
                 language.texts.pick(
-                    "made \(folder); its README.md says what to do next",
-                    "已创建 \(folder)；接下来的步骤见其中的 README.md"))
+                    "made \(folder); record its first lab with: \(record)",
+                    "已创建 \(folder)；录制第一个实验：\(record)"))
         }
     }
 
     struct Add: ParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Copy a course into Kubarium.",
-            discussion: "Nothing of it runs on this machine.")
+            abstract: "Copy a course into Kubarium, and say which of its labs work here.",
+            discussion: "Its solutions and scripts run only in a simulated cluster.")
 
         @Argument(help: "A folder, a .zip, .tar or .tar.gz, or the URL of a git repository.")
         var source: String
@@ -129,7 +139,7 @@ struct CourseCommand: ParsableCommand {
                 )
             }
             if let entries = added.trashed { print(CourseCommand.inTrash(entries, language.texts)) }
-            CourseCommand.show(course, of: library)
+            CourseCommand.show(course, of: library, trying: language.texts)
             let first = "\(course.name)/\(course.contents.entries[0].number)"
             print(
                 language.texts.pick(
@@ -230,5 +240,57 @@ struct CourseCommand: ParsableCommand {
             if let entries { print(CourseCommand.inTrash(entries, language.texts)) }
             print(language.texts.pick("removed \(course)", "已移除 \(course)"))
         }
+    }
+}
+
+extension Texts {
+    fileprivate func courseReadme(_ name: String) -> String {
+        pick(
+            """
+            # \(name): a course for Kubarium
+
+            Teachers, in the folder above this one:
+
+            ```sh
+            kubarium record \(name)                 # adds a lab: type "# A task", do the task, and so on; then exit
+            kubarium course add --replace \(name)   # tries all labs, and lets you run and grade them
+            kubarium grade homework                 # grades the proofs in the folder homework
+            ```
+
+            Give learners this folder, or a zip of it. They type:
+
+            ```sh
+            kubarium course add \(name)
+            kubarium run \(name)/1
+            kubarium submit \(name)/1 --name 'Ann Lee'
+            ```
+
+            Keep the name in `course.yaml` once learners have begun, because their proofs carry it.
+            The page `teach/README.md` of Kubarium's manual shows the whole way.
+
+            """,
+            """
+            # \(name)：Kubarium 课程
+
+            教师在上一级文件夹中运行：
+
+            ```sh
+            kubarium record \(name)                 # 添加实验：输入“# 任务”，把任务做一遍，如此继续；最后输入 exit
+            kubarium course add --replace \(name)   # 试做所有实验，之后即可运行和评分
+            kubarium grade homework                 # 给 homework 文件夹中的证明评分
+            ```
+
+            把这个文件夹或它的 zip 包发给学员。学员输入：
+
+            ```sh
+            kubarium course add \(name)
+            kubarium run \(name)/1
+            kubarium submit \(name)/1 --name 'Ann Lee'
+            ```
+
+            学员开始之后，请不要修改 `course.yaml` 中的名称，因为他们的证明中记有该名称。
+            完整流程见 Kubarium 手册的 `teach/README.md`。
+
+            """)
     }
 }

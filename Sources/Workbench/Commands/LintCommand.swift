@@ -107,8 +107,12 @@ struct LintCommand: ParsableCommand {
             }
         } catch { throw Failure(error.description, code: 1) }
         for finding in findings { print(finding) }
-        let count = findings.count { $0.rule != .remark }
-        print(language.texts.lintVerdict(word, findings: count))
+        let count = findings.count(where: \.needsMending)
+        let isUntested = count == 0 && findings.contains { $0.rule == .untested }
+        print(
+            isUntested
+                ? word + language.texts.pick(": needs a person", "：需要人工试做")
+                : language.texts.lintVerdict(word, findings: count))
         fflush(nil)
         return count
     }

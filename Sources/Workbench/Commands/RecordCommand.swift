@@ -1,6 +1,7 @@
 import Tutor
 import Authoring
 import ArgumentParser
+import Encoding
 import Foundation
 import Labs
 import REPL
@@ -11,27 +12,22 @@ import UserFiles
 struct RecordCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "record",
-        abstract: "Record a session as a lab and write it to FILE.",
+        abstract: "Record a session as a lab, into a course or into a file.",
         discussion: """
-            The transcript has holes wherever the simulator generates a value. Beside it stands \
-            the lab's text: labs/NAME/lab.md if FILE is transcripts/NAME.txt, else NAME.lab.md. \
-            Lines that begin with # begin a step; the last of them says what to do in it. \
-            Until the lab is written, FILE.unfinished has the session up to its last command.
+            A line that begins with # starts a step and says what to do in it; then you do it. \
+            The lab is one Markdown file. Its goals come from what you wrote and typed. \
+            Until it is written, a file that ends in .unfinished has the session up to its last command.
             """)
 
-    @Argument(help: "Where the transcript goes; it must not exist yet.")
+    @Argument(help: "A course's folder, or a new file such as tea.md.")
     var file: String
-    @Flag(name: .customLong("continue"), help: "Go on with the session in FILE.unfinished.")
+    @Flag(name: .customLong("continue"), help: "Go on with the unfinished recording.")
     var continues = false
     @OptionGroup var session: SessionOptions
     @OptionGroup var language: LanguageOptions
 
     func run() throws {
-        let paths = RecordingPaths(file)
-        for path in [paths.transcript, paths.lab]
-        where FileManager.default.fileExists(atPath: path) {
-            throw Failure("\(path) exists already")
-        }
+        let paths = try RecordingPaths(file)
         let (options, language, unfinished) = (session, self.language, try unfinished(at: paths))
         let code = try MainActor.assumeIsolated {
             try Self.record(options, language, paths, from: unfinished)
@@ -88,16 +84,18 @@ struct RecordCommand: ParsableCommand {
             recording = try LabRecorder(workbench, seed: seed, onProgress: bar.show)
                 .record(inputs, name: paths.name)
         } catch { throw Failure("\(error)", code: 1) }
-        try paths.write(recording)
+        let (path, argument) = try paths.write(recording)
         labSession.file?.discard()
         for remark in recording.remarks { StandardError.write("kubarium: \(remark)\n") }
+        for line in recording.demands { StandardError.write(line + "\n") }
         guard let finding = recording.finding else {
-            StandardError.write(language.texts.recorded(paths.transcript, paths.lab) + "\n")
-            StandardError.write(language.texts.runRecorded(paths.argument) + "\n")
+            StandardError.write(language.texts.recorded(path) + "\n")
+            StandardError.write(language.texts.runRecorded(LabLibrary.quoted(argument)) + "\n")
             return 0
         }
         StandardError.write(
-            "kubarium: \(language.texts.recordingDiffers)\n" + finding.rendered(language.texts))
+            "kubarium: \(path): \(language.texts.recordingDiffers)\n"
+                + finding.rendered(language.texts))
         return 1
     }
 
@@ -116,6 +114,10 @@ struct RecordCommand: ParsableCommand {
                 workbench, recording: start, host: isTerminal ? terminal : pipe,
                 environment: SessionEnvironment(proofOutput: .file(file)))
         } catch { throw Failure("\(error)", code: 1) }
+        var preview = RecordingPreview(workbench.texts)
+        terminal.listener = { [unowned labSession] events in
+            preview.line(after: events, in: labSession).map(labSession.say)
+        }
         if isTerminal { print(workbench.texts.recordingBegins) }
         if isTerminal, !start.entries.isEmpty {
             print(Texts.mark + workbench.texts.wentOn(labSession.commands.count))
@@ -129,48 +131,78 @@ struct RecordCommand: ParsableCommand {
     }
 }
 
-/// Where a recorded lab's files go.
+/// Where a recorded lab goes.
 private struct RecordingPaths {
-    let name: String
-    let transcript: String
-    let lab: String
-    /// Has the session until the lab is written.
-    var draft: String { transcript + ".unfinished" }
-    /// What names the lab to `kubarium run`.
-    var argument: String { lab.hasSuffix("/lab.md") ? name : transcript }
-
-    init(_ file: String) {
-        let url = URL(fileURLWithPath: file)
-        name = url.deletingPathExtension().lastPathComponent
-        transcript = url.path
-        let folder = url.deletingLastPathComponent()
-        lab =
-            folder.lastPathComponent == "transcripts"
-            ? folder.deletingLastPathComponent().path + "/labs/\(name)/lab.md"
-            : folder.path + "/" + name + LabLibrary.recordedEnding
+    private enum Target {
+        case file(String)
+        /// The course's next lab, which is named after its title.
+        case course(Course, folder: String)
+        /// `labs/NAME/lab.md`, for `transcripts/NAME.txt`.
+        case folder(String)
     }
 
-    /// Makes the transcript's folder. **Throws** unless the draft can be written there.
+    /// The lab's title if no comment gives it one.
+    let name: String
+    /// Has the session until the lab is written.
+    let draft: String
+    private let target: Target
+
+    /// **Throws** if a lab is there already.
+    init(_ word: String) throws(Failure) {
+        let url = URL(fileURLWithPath: word)
+        let folder = url.deletingLastPathComponent()
+        if FileManager.default.fileExists(atPath: word + "/" + Course.headFile) {
+            let path = word.droppingSuffix("/")
+            do { target = .course(try Course(path: path), folder: path) } catch {
+                throw Failure(error.description)
+            }
+            name = "lab"
+            draft = path + "/recording.unfinished"
+            return
+        }
+        name = url.deletingPathExtension().lastPathComponent
+        draft = url.path + ".unfinished"
+        var taken = [word, folder.path + "/" + name + LabLibrary.recordedEnding]
+        if folder.lastPathComponent == "transcripts" {
+            let place = folder.deletingLastPathComponent().path + "/labs/" + name
+            target = .folder(place)
+            taken.append(place + "/lab.md")
+        } else {
+            target = .file(word)
+        }
+        if let path = taken.first(where: FileManager.default.fileExists) {
+            throw Failure("\(path) exists already; name a new file, or the folder of a course")
+        }
+    }
+
+    /// Makes the draft's folder. **Throws** unless the draft can be written there.
     func prepare(_ texts: Texts) throws(Failure) {
-        try Self.makeFolder(of: transcript)
+        try Self.makeFolder(of: draft)
         try OutputFile(path: draft, kind: .proof, texts: texts).checkPlace()
     }
 
-    /// Writes both files, or none: one that is left would refuse the next try.
-    func write(_ recording: LabRecorder.Recording) throws(Failure) {
-        try Self.makeFolder(of: lab)
+    /// Returns the file that it has written, and what names the lab to `kubarium run`.
+    func write(_ recording: LabRecorder.Recording) throws(Failure) -> (
+        path: String, argument: String
+    ) {
+        let path: String
+        switch target {
+        case .file(let file): path = file
+        case .folder(let folder): path = folder + "/lab.md"
+        case .course(let course, let folder):
+            let number = (course.contents.entries.map(\.number).max() ?? 0) + 1
+            let slug = Course.slug(recording.title, most: 30)
+            path = "\(folder)/labs/\(number < 10 ? "0" : "")\(number)-\(slug).md"
+        }
+        try Self.makeFolder(of: path)
         var keeper = FileKeeper(cause: "kubarium record")
-        let (text, markdown) = (Array(recording.transcript.utf8), Array(recording.markdown.utf8))
-        var path = transcript
-        do {
-            let place = try FilePlace(path: transcript)
-            try keeper.write(text, to: place)
-            path = lab
-            do { try keeper.write(markdown, to: FilePlace(path: lab)) } catch {
-                try? keeper.remove(place, superseding: text)
-                throw error
-            }
-        } catch { throw Failure("\(path) cannot be written: \(error)", code: 1) }
+        do { try keeper.write(Array(recording.markdown.utf8), to: FilePlace(path: path)) } catch {
+            throw Failure("\(path) cannot be written: \(error)", code: 1)
+        }
+        if case .folder(let folder) = target {
+            return (path, Course.root(around: folder) == nil ? name : folder)
+        }
+        return (path, path)
     }
 
     private static func makeFolder(of path: String) throws(Failure) {

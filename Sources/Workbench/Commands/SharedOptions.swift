@@ -48,7 +48,7 @@ package struct LanguageOptions: ParsableArguments {
     func labs(_ word: String) throws(Failure) -> (
         library: LabLibrary, names: [String], problems: [LabError]
     ) {
-        if let file = LabLibrary.looseTranscript(for: word) {
+        if let file = LabLibrary.looseFile(for: word) {
             return (
                 LabLibrary(
                     looseFile: file, language: language,

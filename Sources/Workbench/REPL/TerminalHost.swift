@@ -79,7 +79,13 @@ package final class TerminalHost: SessionHost {
 
     package var panes: (any Panes)? { prompt?.panes }
 
-    package func didCause(_ events: [TutorEvent]) { prompt?.page?.take(events) }
+    /// Hears the events of each input, as `record` does to say what a step demands.
+    package var listener: ([TutorEvent]) -> Void = { _ in }
+
+    package func didCause(_ events: [TutorEvent]) {
+        prompt?.page?.take(events)
+        listener(events)
+    }
 
     package func didPrint(_ printed: LabSession.Printed) { prompt?.page?.take(printed) }
 

@@ -10,7 +10,7 @@ import Transcript
 @testable import Labs
 @testable import Simulation
 
-/// The worked example of `docs/write/labs.md`, laid into a folder of its own.
+/// A small lab with a transcript and a translation, laid into a folder of its own.
 private struct ExampleLab: ~Copyable {
     let root = FileManager.default.temporaryDirectory.path + "/labs-" + UUID().uuidString
 
@@ -41,23 +41,9 @@ private struct ExampleLab: ~Copyable {
             .findings(for: "90")
     }
 
-    /// The blocks that begin with four backticks and the name of a file.
     static func files() throws -> [(name: String, contents: String)] {
-        let page = try String(
-            contentsOfFile: RealLab.root + "/docs/write/labs.md", encoding: .utf8)
-        var files: [(name: String, contents: String)] = []
-        var isOpen = false
-        for line in page.split(separator: "\n", omittingEmptySubsequences: false) {
-            if line == "````" {
-                isOpen = false
-            } else if line.hasPrefix("````text ") {
-                files.append((String(line.dropFirst(9)), ""))
-                isOpen = true
-            } else if isOpen {
-                files[files.count - 1].contents += line + "\n"
-            }
-        }
-        return files
+        let folder = LabFolder(confinedTo: RealLab.root + "/Tests/LabsTests/testdata/prices")
+        return try folder.files(below: "").map { ($0, try folder.text($0)) }
     }
 }
 
@@ -91,7 +77,7 @@ struct LintTests {
         #expect(chinese.allSatisfy { $0.file.hasSuffix("/lab.zh.md") })
     }
 
-    @Test("the example of docs/write/labs.md is good")
+    @Test("the example is good")
     func example() throws {
         #expect(try ExampleLab.files().count == 4)
         #expect(try ExampleLab().findings(rehearsals: 2).map(\.description) == [])

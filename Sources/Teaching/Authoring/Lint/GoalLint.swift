@@ -71,3 +71,11 @@ struct GoalLint {
         word.hasPrefix("10.244.") && HoleType.ip.accepts(word[...])
     }
 }
+
+extension Texts {
+    fileprivate func guessed(_ goal: String, in step: String) -> String {
+        pick(
+            "the recorder had to guess a goal of step \(step): \(goal); correct it if the task asks for something else, and remove the line `guessed: yes`",
+            "步骤 \(step) 的一个目标是录制时猜的：\(goal)；如果任务要的不是它，请修改，然后删除 `guessed: yes` 这一行")
+    }
+}

@@ -13,7 +13,7 @@ import Session
 /// **Rules for authors**
 /// 1. The solution passes at every seed: what differs is a hole.
 /// 2. No check holds before its step, and no step passes by itself.
-/// 3. Every ladder has three hints or more, and each is seen in some state of its step.
+/// 3. Every ladder has three hints or more, unless the lab `isSmall`, and each is seen in some state of its step.
 /// 4. No hole is wider than what stands in it at all seeds and paces.
 /// 5. A translation, if there is one, has the same steps, with the same checks, hints, points and solutions.
 /// 6. Every file of the lab is used, valid, and the same as where the transcript types it.

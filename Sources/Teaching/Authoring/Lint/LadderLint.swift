@@ -13,7 +13,7 @@ struct LadderLint {
 
     /// Ladders that are too short.
     var countFindings: [LintFinding] {
-        lab.steps.filter { $0.hints.count < Self.leastHints }.map { step in
+        lab.steps.filter { !lab.isSmall && $0.hints.count < Self.leastHints }.map { step in
             LintFinding(
                 .hints, lab.file, step.line,
                 texts.fewHints(step.name, step.hints.count, Self.leastHints))

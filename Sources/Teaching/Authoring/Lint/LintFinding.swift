@@ -30,6 +30,8 @@ package struct LintFinding: Hashable, Sendable, CustomStringConvertible {
         case setUp
         /// A scenario needs something that Kubarium lacks.
         case gap
+        /// Lint cannot type a scenario's solution, so a person must try the step.
+        case untested
         /// It is worth knowing, and need not be mended.
         case remark
     }
@@ -43,6 +45,9 @@ package struct LintFinding: Hashable, Sendable, CustomStringConvertible {
     package init(_ rule: Rule, _ file: String, _ line: Int, _ message: String) {
         (self.rule, self.file, self.line, self.message) = (rule, file, line, message)
     }
+
+    /// Whether the author must do something about it.
+    package var needsMending: Bool { ![.remark, .untested].contains(rule) }
 
     package var description: String {
         if file.isEmpty { return message }

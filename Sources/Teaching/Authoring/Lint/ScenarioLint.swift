@@ -45,7 +45,8 @@ struct ScenarioLint {
             switch entry.gap {
             // Before the solution, a checker may look for a program that the learner is to make.
             case .package where checkers.contains(entry.place?.file ?? ""):
-                finding(.remark, texts.gap(entry))
+                finding(
+                    .remark, texts.gap(entry) + texts.pick(", or the name is mistyped", "，或者名称拼错了"))
             case .refusal, .package, .address: finding(.gap, texts.gap(entry))
             case .version, .image, .setting, .standIn: finding(.remark, texts.gap(entry))
             }
@@ -62,9 +63,9 @@ struct ScenarioLint {
                 (.start, texts.pick("the checker passes before the solution", "还没有执行解答，检查脚本就通过了")))
         } else if step.checker != .reading, step.solution.isEmpty, step.widerSolution.isEmpty {
             let text = texts.pick(
-                "there is no solution to type; put its commands into a fold called Solution",
-                "没有可以输入的解答；请把命令放进名为 Solution 的折叠块")
-            return ([(.solution, text)], false)
+                "needs a person: there is no solution to type; lint types the commands of a fold called Solution",
+                "需要人工试做：没有可以输入的解答；lint 只会输入名为 Solution 的折叠块中的命令")
+            return ([(.untested, text)], false)
         }
         let failed = step.solution.flatMap { failures(typing: $0, on: console, session) }.prefix(3)
             .map {
@@ -80,10 +81,25 @@ struct ScenarioLint {
                 "只有加上没有 {{exec}} 标记的命令，检查脚本才通过")
             return (found + [(.remark, note)], true)
         }
+        if Self.asksForEditing(step.solutionText) {
+            let text = texts.pick(
+                "needs a person: the solution asks for an edit that lint cannot type",
+                "需要人工试做：解答要求编辑文件，而 lint 无法代为输入")
+            return (found + [(.untested, text)], false)
+        }
         let text = texts.pick("the checker fails after the solution: ", "执行解答之后，检查脚本仍然失败：")
         return (
             found + [(.solution, text + reasons.suffix(3).joined(separator: "; "))] + failed, false
         )
+    }
+
+    /// Whether a solution shows only a fragment of YAML, or sends the reader to an editor.
+    private static func asksForEditing(_ solution: String) -> Bool {
+        let fragments = solution.parts(between: "```yaml").dropFirst().map {
+            $0.parts(between: "```")[0]
+        }
+        return fragments.contains { !$0.hasPart("apiVersion:") || $0.hasPart("...") }
+            || solution.lowercased().contains(/\b(edit|vi|vim|nano)\b/) || solution.hasPart("编辑")
     }
 
     /// Types the lines of a command of the solution; returns a sentence for each that fails with a message.
@@ -103,15 +119,10 @@ struct ScenarioLint {
             else { return nil }
             let message =
                 result.wasInterrupted
-                ? texts.hangs : result.exitCode ?? 0 == 0 ? nil : Self.reason(in: result.output)
+                ? texts.hangs
+                : result.exitCode ?? 0 == 0 ? nil : HostScript.reason(in: result.output)
             return message.map { "`\(start)`: \($0)" }
         }
-    }
-
-    /// The last line of a command's errors, or the one before a text that says how to use the command.
-    private static func reason(in output: [String]) -> String? {
-        let lines = output.filter { !$0.isEmpty }
-        return lines.prefix { !$0.lowercased().hasPrefix("usage:") }.last ?? lines.first
     }
 
     private func finding(_ rule: LintFinding.Rule, _ text: String) -> LintFinding {

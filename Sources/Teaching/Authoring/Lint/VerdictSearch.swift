@@ -18,7 +18,7 @@ package struct VerdictSearch {
         (self.library, self.texts) = (library, texts)
     }
 
-    /// The variants that get the wrong verdict. In a lab of an earlier format they are only remarks.
+    /// The variants that get the wrong verdict. In a small lab, or one of an earlier format, they are only remarks.
     ///
     /// **Order**: only from a single-threaded process, and for a lab whose solution passes.
     package func findings(for word: String) throws(ClusterError) -> [LintFinding] {
@@ -37,7 +37,7 @@ package struct VerdictSearch {
             let index = labSession.progress.stepIndex
             findings += messages(ofStep: index, in: lab, labSession).map {
                 LintFinding(
-                    step.hasNamedGoals && !step.goals.contains(where: \.isGuessed)
+                    step.hasNamedGoals && !lab.isSmall && !step.goals.contains(where: \.isGuessed)
                         ? .verdicts : .remark, file,
                     step.line, $0)
             }
@@ -60,7 +60,7 @@ package struct VerdictSearch {
                 && !step.harmless.contains(where: variant.name.hasPrefix)
                 && told.insert(variant.name).inserted
         }
-        return reported.map { texts.misjudged($0, in: step) }
+        return reported.map { texts.misjudged($0, in: step, isWarning: lab.isSmall) }
             + step.harmless.filter { line in !misjudged.contains { $0.hasPrefix(line) } }.map(
                 texts.needless)
     }
@@ -92,7 +92,9 @@ package struct VerdictSearch {
 }
 
 extension Texts {
-    fileprivate func misjudged(_ variant: SolutionVariant, in step: Lab.Step) -> String {
+    fileprivate func misjudged(_ variant: SolutionVariant, in step: Lab.Step, isWarning: Bool)
+        -> String
+    {
         let verdict =
             switch variant.kind {
             case .wrong: pick("passes with a wrong variant of its solution", "接受了解法的一个错误变体")
@@ -101,7 +103,7 @@ extension Texts {
                 pick(
                     "can become impossible, and `check` names no cause", "可能变得无法完成，而 `check` 说不出原因")
             }
-        guard step.hasNamedGoals else {
+        guard step.hasNamedGoals, !isWarning else {
             return pick("warning: step \(step.name) \(verdict): ", "警告：步骤 \(step.name) \(verdict)：")
                 + variant.name
         }

@@ -1,18 +1,18 @@
 package import Labs
 package import Tutor
 import Cluster
+import Encoding
 import Session
 import Simulation
 import Transcript
 
-/// Turns a session into a lab: replays it with several seeds, puts holes where the outputs differ,
-/// and verifies the lab with new seeds.
+/// Turns a session into a lesson whose goals the teacher's own commands reach on any cluster.
 ///
 /// ```
-/// what was typed ─▶ commands, steps, waits (one replay, at the session's own times)
-///                          │
-///                          ├─▶ takes: seed, other seeds, other speeds ─▶ HoleFinder
-///                          └─▶ lab.md and transcript ─▶ LabRunner from three more seeds
+/// what was typed ─▶ a replay at the session's own times ─▶ LabDraft, with the goals of GoalDrafter
+///                ─▶ the solution at two seeds: states that it does not bring about are dropped
+///                ─▶ the lesson at a third seed: so are facts that it does not reach
+///                ─▶ LessonWriter
 /// ```
 package struct LabRecorder {
     private let workbench: LabWorkbench
@@ -20,62 +20,54 @@ package struct LabRecorder {
     private var texts: Texts { workbench.texts }
     private let onProgress: (_ done: Int, _ total: Int) -> Void
 
-    /// `onProgress` hears how many replays of the current round are done.
+    /// `onProgress` hears how many replays are done.
     package init(
         _ workbench: LabWorkbench, seed: UInt64,
         onProgress: @escaping (_ done: Int, _ total: Int) -> Void = { _, _ in }
     ) {
-        (self.workbench, self.seed, self.onProgress) = (workbench, seed, onProgress)
+        self.workbench = workbench
+        self.seed = seed
+        self.onProgress = onProgress
     }
 
     /// A lab as it was recorded.
     package struct Recording: Sendable {
-        package var transcript: String
+        package var title: String
         package var markdown: String
+        /// For each step, a line that says what it demands.
+        package var demands: [String]
         /// What could not become part of the lab, a sentence each.
         package var remarks: [String]
-        /// What is not as the lab says when it is typed again from other seeds; nil if all is.
+        /// Why the lab's solution does not finish it; nil if it does.
         package var finding: Finding?
     }
 
-    /// **Throws** a sentence if nothing was typed or no cluster can be made.
-    package func record(
-        _ inputs: [TypedInput], name: String
-    ) throws(LabError) -> Recording {
-        var remarks: [String] = []
-        onProgress(0, firstTakes.count + 1)
-        let draft = try replay(inputs, &remarks)
-        guard !draft.steps.isEmpty else { throw LabError(texts.nothingRecorded) }
-        var takes = firstTakes
-        var recording = try recording(draft, takes, name)
-        for round in 1...Self.mostRounds {
-            guard let (seed, finding) = try disproof(recording, name, round) else { break }
-            recording.finding = finding
-            if round == Self.mostRounds { break }
-            // The seed that failed verification is used to find holes in the next round.
-            takes.append(Take(seed: seed, pause: .zero))
-            recording = try self.recording(draft, takes, name)
-        }
-        recording.remarks = remarks + recording.remarks
-        return recording
-    }
+    private static let replays = 5
 
-    private func recording(
-        _ draft: LabDraft, _ takes: [Take], _ name: String
-    ) throws(LabError) -> Recording {
-        var draft = draft
-        let deeds = try makeHoles(&draft, takes)
-        let leftOut = draft.chooseGoals(from: deeds, texts).compactMap(\.input.first)
-        onProgress(takes.count, takes.count + 1)
-        let guesses = draft.steps.flatMap { step in
-            step.facts.filter(\.isGuess).map { texts.guessed($0.text, in: step.name) }
+    /// **Throws** a sentence if no step has a goal, or no cluster can be made.
+    package func record(_ inputs: [TypedInput], name: String) throws(LabError) -> Recording {
+        var remarks: [String] = []
+        onProgress(0, Self.replays)
+        var draft = try replay(inputs, &remarks)
+        func removeStepsWithoutGoals() throws(LabError) {
+            remarks += draft.removeStepsWithoutGoals().compactMap(\.comments.last).map(
+                texts.hasNoGoal)
+            if draft.steps.isEmpty { throw LabError(texts.nothingRecorded) }
         }
+        for round in 1...2 {
+            onProgress(round, Self.replays)
+            try dropFalseStates(of: &draft, seed: seed &+ UInt64(round - 1))
+        }
+        onProgress(3, Self.replays)
+        repeat { try removeStepsWithoutGoals() } while try dropFalseFacts(of: &draft, name: name)
+        onProgress(4, Self.replays)
+        let (lab, markdown) = try lesson(of: draft, name: name)
+        let console = try console(seed)
+        defer { console.session.shutDown() }
         return Recording(
-            transcript: draft.transcript.rendered,
-            markdown: draft.markdown(
-                title: draft.title ?? name, seed: seed, etcdMembers: workbench.topology.etcdMembers,
-                texts: texts),
-            remarks: leftOut.map(texts.leadsToNoGoal) + guesses, finding: nil)
+            title: lab.title, markdown: markdown,
+            demands: draft.steps.enumerated().map { texts.demands(ofStep: $0 + 1, $1.goals) },
+            remarks: remarks, finding: LabRunner(lab, on: console, texts: texts).run())
     }
 
     private func console(_ seed: UInt64) throws(LabError) -> SessionConsole {
@@ -84,275 +76,134 @@ package struct LabRecorder {
         } catch { throw LabError(error.description) }
     }
 
+    /// The lesson of `draft`, and the lab as Kubarium reads it from that text.
+    private func lesson(of draft: LabDraft, name: String) throws(LabError) -> (Lab, String) {
+        let topology = workbench.topology
+        var head = ["seed: \(seed)"]
+        if topology.nodeCount != Topology.document.nodeCount {
+            head.append("nodes: \(topology.nodeCount)")
+        }
+        if topology.etcdMembers != 1 { head.append("etcd-members: \(topology.etcdMembers)") }
+        let markdown = LessonWriter(draft, name: name, texts).markdown(head: head)
+        let lab = try LabParser.parse(
+            markdown, file: name, name: name, transcript: Transcript(), isLoose: true)
+        return (lab, markdown)
+    }
+
     // MARK: - The session again, at its own times
 
-    private func replay(
-        _ inputs: [TypedInput], _ remarks: inout [String]
-    ) throws(LabError) -> LabDraft {
+    private func replay(_ inputs: [TypedInput], _ remarks: inout [String]) throws(LabError)
+        -> LabDraft
+    {
         let console = try console(seed)
         defer { console.session.shutDown() }
-        var draft = LabDraft()
-        var begun: [StateCondition] = []
-        var open: Transcript.Command?
+        var draft = LabDraft(texts)
+        var unfinished: Transcript.Command?
         for input in inputs {
             console.session.simulation.advance(to: input.instant)
-            if open == nil {
-                // What the learner has waited for, the lab waits for.
-                let reached = begun.filter { console.holds($0) == .holds }
-                draft.wait(for: reached)
-                if !reached.isEmpty { draft.begin() }
-                begun.removeAll { reached.contains($0) }
-            }
             let standing = console.prompt(of: input.terminal)
-            guard let line = line(of: input, at: standing, &remarks) else { continue }
-            if open == nil, line.hasPrefix("#") {
-                draft.begin(line.drop { $0 == "#" || $0 == " " }.description)
-                continue
-            }
-            let command = join(line, to: open, standing, input.terminal)
-            guard let command else {
-                remarks.append(texts.notRecorded(line))
-                _ = console.run(ConsoleCommand(terminal: input.terminal, input: [line]))
-                continue
+            guard let line = Self.line(of: input, at: standing) else { continue }
+            var command = unfinished.take()
+            command?.input.append(line)
+            if command == nil, let prompt = Self.prompt(standing, at: input.terminal) {
+                command = Transcript.Command(prompt: prompt, input: [line])
             }
             let result = console.run(
                 ConsoleCommand(
                     terminal: input.terminal, input: [line], editorText: input.editorText))
-            open = finish(command, result, &draft, &begun, &remarks)
+            if result.prompt == "> " {
+                unfinished = command
+            } else if let command, !result.wasInterrupted {
+                draft.take(command, result, written: input.editorText ?? [], in: console.session)
+            } else {
+                remarks.append(texts.notRecorded(line))
+            }
         }
+        draft.closeStep(in: console.session.cluster)
         return draft
     }
 
-    /// The line that stands for what was typed; nil if nothing of it can be in a transcript.
-    private func line(
-        of input: TypedInput, at prompt: String, _ remarks: inout [String]
-    ) -> String? {
+    /// Nil if a program reads the terminal without a prompt.
+    private static func prompt(_ standing: String, at terminal: String) -> Prompt? {
+        standing.isEmpty
+            ? nil : Prompt.split(standing)?.prompt ?? Prompt(terminal: terminal, text: standing)
+    }
+
+    /// The line that stands for what was typed; nil if it can be no part of a solution.
+    private static func line(of input: TypedInput, at standing: String) -> String? {
+        let prompt = prompt(standing, at: input.terminal)
         switch input.key {
         case .line(let line):
-            // Our own words are about a lesson, not a part of one.
-            let isOwn = Prompt.split(prompt).map {
-                $0.prompt.readsWord(in: line, besides: ["resume"])
+            // Kubarium's own words are about a lesson, not a part of one.
+            let isOwn = prompt?.readsWord(in: line, besides: ["resume"]) == true
+            return line.trimmed.isEmpty && standing != "> " || isOwn ? nil : line
+        case .endOfFile: return prompt?.isHost == false ? "exit" : nil
+        case .interrupt, .suspend: return nil
+        }
+    }
+
+    // MARK: - Trying the goals
+
+    /// Between two looks at the states of a step.
+    private static let pause = Duration.seconds(10)
+    /// How long a state must last. A pod that crashes is Running for a moment, too.
+    private static let endurance = Duration.seconds(45)
+
+    /// Types the solution. Keeps the states that hold after their step, unless they have held before it and need no time.
+    private func dropFalseStates(of draft: inout LabDraft, seed: UInt64) throws(LabError) {
+        let console = try console(seed)
+        defer { console.session.shutDown() }
+        func holds(_ goal: DraftGoal) -> Bool {
+            guard var state = goal.state else { return true }
+            state.isIndependent = true
+            return console.holds(state) == .holds
+        }
+        for index in draft.steps.indices {
+            let step = draft.steps[index]
+            let heldBefore = step.goals.flatMap { [$0] + $0.substitutes }
+                .filter { $0.state != nil && holds($0) }.map(\.rule)
+            for input in step.typedSolution { _ = console.run(ConsoleCommand(input: input)) }
+            let end = console.session.simulation.now.advanced(by: .seconds(DraftGoal.waitLimit))
+            while console.session.simulation.now < end,
+                !step.goals.allSatisfy({ ([$0] + $0.substitutes).contains(where: holds) })
+            {
+                console.session.advance(until: { false }, limit: Self.pause)
             }
-            return line.isEmpty || isOwn == true ? nil : line
-        case .endOfFile:
-            guard let found = Prompt.split(prompt)?.prompt else { return nil }
-            return found.isHost ? nil : "exit"
-        case .interrupt, .suspend:
-            remarks.append(texts.notRecorded(input.key == .interrupt ? "Ctrl-C" : "Ctrl-Z"))
-            return nil
-        }
-    }
-
-    /// The command that a line begins or goes on; nil for a line that some program reads.
-    private func join(
-        _ line: String, to open: Transcript.Command?, _ standing: String, _ terminal: String
-    ) -> Transcript.Command? {
-        if standing == "> ", var command = open {
-            command.input.append(line)
-            return command
-        }
-        return Prompt.split(standing).map { Transcript.Command(prompt: $0.prompt, input: [line]) }
-    }
-
-    /// The command if it goes on; else it is entered.
-    private func finish(
-        _ command: Transcript.Command, _ result: ConsoleResult, _ draft: inout LabDraft,
-        _ begun: inout [StateCondition], _ remarks: inout [String]
-    ) -> Transcript.Command? {
-        if result.prompt == "> " { return command }
-        guard !result.wasInterrupted else {
-            remarks.append(texts.notRecorded(command.input.joined(separator: " ")))
-            return nil
-        }
-        var done = command
-        done.output = result.output
-        draft.add(done)
-        begun += LabDraft.outcomes(of: result.output)
-        return nil
-    }
-
-    // MARK: - Holes
-
-    /// One run of all commands: from which seed, and how long it waits before each.
-    private struct Take {
-        var seed: UInt64
-        var pause: Duration
-    }
-
-    private var firstTakes: [Take] {
-        [
-            Take(seed: seed, pause: .zero), Take(seed: seed &+ 101, pause: .seconds(37)),
-            Take(seed: seed &+ 202, pause: .seconds(203)),
-        ]
-    }
-
-    /// How often a proof may fail and become a take.
-    private static let mostRounds = 8
-
-    /// Returns what each command has done.
-    private func makeHoles(_ draft: inout LabDraft, _ takes: [Take]) throws(LabError)
-        -> [LabDraft.Deed]
-    {
-        var deeds: [LabDraft.Deed] = []
-        var outputs: [[[String]]] = []
-        var codes: [Int?] = []
-        var nodes: [String] = []
-        for take in takes {
-            // The last part is the proof.
-            onProgress(outputs.count, takes.count + 1)
-            let console = try console(take.seed)
-            defer { console.session.shutDown() }
-            nodes = console.session.cluster.nodes.map(\.plan.name)
-            let (shown, done) = type(draft, on: console, pause: take.pause)
-            if deeds.isEmpty { deeds = done }
-            for index in deeds.indices {
-                deeds[index].states.removeAll { !done[index].states.contains($0) }
-                deeds[index].values.removeAll { !done[index].values.contains($0) }
+            console.session.advance(until: { false }, limit: Self.endurance)
+            let reached = step.goals.compactMap {
+                sequence(first: $0, next: \.substitute).first(where: holds)
             }
-            outputs.append(shown.map(\.output))
-            if codes.isEmpty { codes = shown.map(\.exitCode) }
-        }
-        let inputs = draft.transcript.commands.map { $0.input.joined(separator: "\n") }
-        var finder = HoleFinder(nodes: nodes)
-        let found = finder.outputs(outputs, inputs: inputs)
-        var position = 0
-        for step in draft.steps.indices {
-            for index in draft.steps[step].commands.indices {
-                let (command, lines) = (draft.steps[step].commands[index], found[position].lines)
-                if !command.isEditor {
-                    // The output of a word such as `clock` is not judged.
-                    draft.steps[step].commands[index].output =
-                        command.isOwn && !lines.isEmpty ? ["..."] : lines
-                }
-                draft.steps[step].commands[index].exitCode = codes[position]
-                position += 1
-            }
-        }
-        draft.split(at: found.map(\.words))
-        return deeds
-    }
-
-    /// Types a draft as a lab is typed; gives the commands as they were shown, and what they did.
-    private func type(
-        _ draft: LabDraft, on console: SessionConsole, pause: Duration
-    ) -> ([Transcript.Command], [LabDraft.Deed]) {
-        var shown: [Transcript.Command] = []
-        var deeds: [LabDraft.Deed] = []
-        var typed: [String] = []
-        let history = console.session.simulation.history
-        for step in draft.steps {
-            let first = deeds.count
-            for command in step.commands {
-                console.session.advance(until: { false }, limit: pause)
-                let (done, result) = type(command, on: console)
-                let record = result.record
-                // An earlier command's arguments say nothing about this object; a file may.
-                typed += command.isEditor ? command.output : Array(command.input.dropFirst())
-                let states = record.writes.compactMap { history[$0]?.write }.flatMap {
-                    ChangedFields.states(of: $0, typed: typed + command.input)
-                }
-                shown.append(done)
-                deeds.append(
-                    LabDraft.Deed(
-                        record: record, states: states,
-                        values: ShownValue.all(in: result, of: console.session.cluster)))
-            }
-            for wait in step.waits { _ = console.wait(until: wait, within: .seconds(120)) }
-            // What a step both creates and deletes is gone before it, too.
-            let created = deeds[first...].flatMap(\.states).filter { $0.test == .exists }
-            for index in first..<deeds.count {
-                deeds[index].states.removeAll { state in
-                    console.holds(state) != .holds
-                        || state.test == .isGone
-                            && created.contains { ($0.kind, $0.name) == (state.kind, state.name) }
+            let kept = reached.filter { goal in
+                switch goal.rule {
+                case .state(let state): state.isRestriction || !heldBefore.contains(goal.rule)
+                case .keep: heldBefore.contains(goal.rule)
+                case .wait, .fact: true
                 }
             }
+            let hasProgress = kept.contains { !heldBefore.contains($0.rule) }
+            draft.steps[index].goals = hasProgress ? kept : [step.lastResort].compactMap(\.self)
         }
-        return (shown, deeds)
     }
 
-    private func type(
-        _ command: Transcript.Command, on console: SessionConsole
-    ) -> (Transcript.Command, ConsoleResult) {
-        ConsoleAligner(console).align(to: command.prompt)
-        let result = console.run(
-            ConsoleCommand(
-                terminal: command.prompt.terminal, input: command.input,
-                editorText: command.isEditor ? command.output.droppingEmptyEnd : nil))
-        var shown = command
-        shown.output = result.output
-        // Stated where it says something: failure.
-        shown.exitCode = result.exitCode == 0 ? nil : result.exitCode
-        return (shown, result)
-    }
-
-    // MARK: - Proof
-
-    /// Reads the lab as its files will be read, and types it from its own seed and from two that
-    /// have made no hole: the first seed at which it does not hold.
-    private func disproof(
-        _ recording: Recording, _ name: String, _ round: Int
-    ) throws(LabError) -> (seed: UInt64, finding: Finding)? {
-        let transcript: Transcript
-        do { transcript = try Transcript(parsing: recording.transcript) } catch {
-            throw LabError("\(error)")
+    /// Plays the lesson slowly at another seed, and replaces the facts that it does not reach. Returns whether there were any.
+    private func dropFalseFacts(of draft: inout LabDraft, name: String) throws(LabError) -> Bool {
+        let lab = try lesson(of: draft, name: name).0
+        guard lab.steps.contains(where: { !$0.facts.isEmpty }) else { return false }
+        let console = try console(seed &+ 2)
+        defer { console.session.shutDown() }
+        var rehearser = Rehearser(lab, on: console, looks: true) {
+            console.session.advance(until: { false }, limit: Self.pause)
         }
-        let lab = try LabParser.parse(
-            recording.markdown, file: "lab.md",
-            name: name.first?.isNumber == true ? name : "0-" + name, transcript: transcript,
-            files: [:])
-        for proof in [seed, seed &+ UInt64(round) &* 7, seed &+ UInt64(round) &* 90_001] {
-            let console = try console(proof)
-            defer { console.session.shutDown() }
-            if let finding = LabRunner(lab, on: console, texts: texts).run() {
-                return (proof, finding)
-            }
+        let seen = rehearser.run().steps
+        for index in draft.steps.indices {
+            // The lesson has a step's facts in the order of the draft.
+            var facts = lab.steps[index].facts[...]
+            draft.steps[index].goals =
+                draft.steps[index].goals.compactMap { goal in
+                    guard goal.state == nil, let fact = facts.popFirst() else { return goal }
+                    return seen[index].unseen.contains(fact) ? goal.substitute : goal
+                }.tidied
         }
-        return nil
-    }
-}
-
-extension Texts {
-    var nothingRecorded: String {
-        pick("nothing was typed that could be a lab", "没有输入可以录制的命令")
-    }
-    func notRecorded(_ line: String) -> String {
-        pick(
-            "left out because a transcript cannot show it: \(line)",
-            "已略去，因为无法写入记录：\(line)")
-    }
-    func guessed(_ goal: String, in step: String) -> String {
-        pick(
-            "the recorder had to guess a goal of step \(step): \(goal); correct it if the task asks for something else, and remove the line `guessed: yes`",
-            "步骤 \(step) 的一个目标是录制时猜的：\(goal)；如果任务要的不是它，请修改，然后删除 `guessed: yes` 这一行")
-    }
-    func leadsToNoGoal(_ line: String) -> String {
-        pick("left out because it leads to no goal: \(line)", "已略去，因为它不对应任何目标：\(line)")
-    }
-    package var recordingBegins: String {
-        pick(
-            """
-            ## What you type here becomes a lab.
-            ## A line that begins with # starts a step, and says what to do in it.
-            ## exit ends the recording and writes the lab.
-            """,
-            """
-            ## 你在这里输入的内容会被录制成实验。
-            ## 以 # 开头的行开始一个新步骤，并说明这一步要做什么。
-            ## 输入 exit 结束录制并写出实验。
-            """)
-    }
-    package func runRecorded(_ lab: String) -> String {
-        pick("try it with: kubarium run \(lab)", "试运行：kubarium run \(lab)")
-    }
-    package func recorded(_ file: String, _ lab: String) -> String {
-        pick(
-            "recorded \(file) and \(lab); the lab holds at 3 seeds",
-            "已录制 \(file) 和 \(lab)；在 3 个种子下通过")
-    }
-    package var recordingDiffers: String {
-        pick(
-            "the lab does not hold at every seed; edit the transcript there",
-            "实验并非在每个种子下都通过；请修改该处")
+        return seen.contains { !$0.unseen.isEmpty }
     }
 }

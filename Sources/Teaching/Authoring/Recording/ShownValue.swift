@@ -7,15 +7,25 @@ import Simulation
 import Transcript
 
 /// A field of an object that a command has read, and whose value is in its output.
-struct ShownValue: Equatable {
-    let reference: FieldReference
+struct ShownValue {
+    let subject: History.Subject
     /// As requests name it: `pods`.
     let resource: String
+    private let field: ObjectField
+
+    var reference: FieldReference {
+        FieldReference(
+            kind: subject.kind.lowercased(), name: subject.name,
+            namespace: subject.namespace.isEmpty ? "default" : subject.namespace, path: field.path)
+    }
+
+    /// What a goal's name calls it.
+    var word: String { words.first ?? field.key }
 
     /// How many objects of one list are looked at.
     private static let mostObjects = 20
 
-    /// All such fields of the objects that `result` has asked the API server for.
+    /// All such fields of the objects that `result` has asked the API server for, unless their names are generated.
     static func all(in result: ConsoleResult, of cluster: Cluster) -> [ShownValue] {
         var values: [ShownValue] = []
         for case .request(let request) in result.record.ownEffects.map(\.action)
@@ -26,67 +36,44 @@ struct ShownValue: Equatable {
                 continue
             }
             let objects = cluster.cachedObjects(resource, namespace: request.namespace).filter {
-                request.name.isEmpty || $0["metadata"]?.text("name") == request.name
+                (request.name.isEmpty || $0.objectName == request.name)
+                    && $0["metadata"]["labels"]["pod-template-hash"] == nil
             }
             for object in objects.prefix(mostObjects) {
-                let (name, namespace) = (
-                    object["metadata"]?.text("name") ?? "", object["metadata"]["namespace"].string
-                )
-                let shown = ChangedFields.fields(of: object, at: "").filter { field in
-                    field.value != name && !field.path.hasPrefix(".metadata.managedFields")
-                        && result.output.contains {
-                            Fact.shows($0, field.value.parts(between: " ", omittingEmpty: true))
-                        }
+                let subject = History.Subject(
+                    kind: resource.kind, namespace: object.objectNamespace, name: object.objectName)
+                let shown = ObjectField.all(in: object).filter { field in
+                    let words = field.value.parts(between: " ", omittingEmpty: true)
+                    return field.fitsInGoal && field.value != subject.name && !field.isCommandLine
+                        && !field.path.contains("[?")
+                        && result.output.contains { Fact.shows($0, words) }
                 }
                 values += shown.map {
-                    ShownValue(
-                        reference: FieldReference(
-                            kind: resource.kind.lowercased(), name: name,
-                            namespace: namespace ?? "default", path: $0.path),
-                        resource: resource.name)
+                    ShownValue(subject: subject, resource: resource.name, field: $0)
                 }
             }
         }
         return values
     }
 
-    /// What a task may call the fields that learners are most often sent to find, the likeliest first.
-    private static let usualFields: [(path: String, words: Set<String>)] = [
-        (".status.podIP", ["address", "ip", "地址"]), (".spec.clusterIP", ["address", "ip", "地址"]),
-        (".spec.nodeName", ["node", "where", "节点"]),
-        (".status.phase", ["phase", "status", "state", "状态", "阶段"]),
+    /// What a comment may call the fields that learners are most often sent to find.
+    private static let usualWords = [
+        ".status.podIP": ["address", "ip", "地址"], ".spec.clusterIP": ["address", "ip", "地址"],
+        ".spec.nodeName": ["node", "where", "节点"], ".status.phase": ["phase", "阶段"],
     ]
 
-    /// The value that `task` asks for. It is a guess if the task names none of `values`, or several.
-    static func choose(among values: [ShownValue], for task: String) -> (
-        value: ShownValue, isGuess: Bool
-    )? {
-        let words = Set(
-            task.lowercased().matches(of: /[a-z0-9]+(?:-[a-z0-9]+)*/).map { String($0.output) })
-        let own = values.filter { words.contains($0.reference.name) }
-        let values = own.isEmpty ? values : own
-        let usual = usualFields.flatMap { field in
-            values.filter { $0.reference.path == field.path }.map { value in
-                (
-                    value: value,
-                    isNamed: field.words.contains {
-                        $0.allSatisfy(\.isASCII) ? words.contains($0) : task.contains($0)
-                    }
-                )
-            }
-        }
-        let byKey = values.filter { value in
-            let key = value.reference.path.split(separator: ".").last?.lowercased() ?? ""
-            // Most tasks have these words without asking for them.
-            return words.contains(key) && !["name", "namespace", "kind", "type"].contains(key)
-                && !usual.contains { $0.isNamed && $0.value == value }
-        }
-        let named = usual.filter(\.isNamed).map(\.value) + byKey
-        if let first = named.first {
-            return (first, named.contains { $0.reference.name != first.reference.name })
-        }
-        return (values.first { $0.reference.path.hasPrefix(".data.") } ?? usual.first?.value).map {
-            ($0, true)
-        }
+    private var words: [String] {
+        // Most comments have these words without asking for them.
+        let isCommon = ["name", "namespace", "kind", "type", "run", "app"].contains(field.key)
+        return Self.usualWords[field.path] ?? (isCommon ? [] : [field.key])
+    }
+
+    /// The value that `comment` asks for; nil if it names none, or leaves the object open.
+    static func named(in comment: Wording, among values: [ShownValue]) -> ShownValue? {
+        let asked = values.filter { comment.hasAny(of: $0.words) }
+        let own = asked.filter { comment.has($0.subject.name) }
+        let candidates = own.isEmpty ? asked : own
+        return candidates.allSatisfy { $0.subject == candidates[0].subject }
+            ? candidates.first : nil
     }
 }

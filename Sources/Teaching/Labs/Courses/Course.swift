@@ -9,7 +9,8 @@ import Foundation
 /// ```
 /// course.yaml                  name: storage          optional for a folder of scenarios
 /// labs/01-claims/lab.md        as one of ours, with transcripts/01-claims.txt
-/// labs/02-tea.lab.md           as `record` writes it, with labs/02-tea.txt
+/// labs/02-tea.md               a lesson, as `record` writes it
+/// labs/02-tea.lab.md           the same with its transcript labs/02-tea.txt
 /// anywhere/pods/index.json     a scenario; a structure.json gives the order
 /// labs/03-moment/moment.json   a `Moment` of a class
 /// ```
@@ -17,13 +18,13 @@ import Foundation
 package struct Course: Sendable {
     /// One of its labs, which is not read yet.
     package struct Entry: Sendable {
-        package enum Kind: Sendable { case lab, recorded, scenario, moment }
+        package enum Kind: Sendable { case lab, lesson, recorded, scenario, moment }
 
         package let number: Int
         /// Its name behind the course's.
         let slug: String
         package let kind: Kind
-        /// Its folder in the course's.
+        /// Its folder or file in the course's.
         let path: String
         /// What a `structure.json` calls it.
         var title: String?
@@ -131,12 +132,16 @@ package struct Course: Sendable {
                 ? .scenario : folder.has("labs/\(name)/\(Moment.file)") ? .moment : .lab
             add("labs/" + name, kind, called: name, number: number)
         }
-        for file in folder.files(below: "labs")
-        where file.hasSuffix(LabLibrary.recordedEnding) && !file.contains("/") {
-            let name = String(file.dropLast(LabLibrary.recordedEnding.count))
-            add(
-                "labs/" + name, .recorded, called: name,
-                number: Int(name.prefix(6).prefix(while: \.isNumber)))
+        for file in folder.files(below: "labs") where !file.contains("/") {
+            let number = Int(file.prefix(6).prefix(while: \.isNumber))
+            if file.hasSuffix(LabLibrary.recordedEnding) {
+                let name = String(file.dropLast(LabLibrary.recordedEnding.count))
+                add("labs/" + name, .recorded, called: name, number: number)
+            } else if [".md", ".txt"].contains(where: file.hasSuffix),
+                folder.isLesson("labs/" + file)
+            {
+                add("labs/" + file, .lesson, called: LabLibrary.name(ofFile: file), number: number)
+            }
         }
         let list = ScenarioList(folder)
         for item in list.items where !entries.contains(where: { $0.path == item.path }) {

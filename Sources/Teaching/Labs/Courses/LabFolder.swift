@@ -65,6 +65,12 @@ package struct LabFolder: Sendable {
         SavedText.lines(SavedText.text(try bytes(name))).map { $0 + "\n" }.joined()
     }
 
+    /// Whether the file `name` is a whole lab: a lesson with its goals beside its tasks.
+    func isLesson(_ name: String) -> Bool {
+        guard let text = try? text(name) else { return false }
+        return LessonFile.isLesson(text) && text.hasPart("\n```goals")
+    }
+
     /// The names of the folders in `name`, without links and hidden ones. **Order**: sorted.
     func folders(in name: String) -> [String] {
         entries(below: name) { _ in false }.filter { $0.isFolder && !$0.name.hasPrefix(".") }.map(

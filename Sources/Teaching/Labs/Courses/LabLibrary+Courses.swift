@@ -143,6 +143,7 @@ extension LabLibrary {
             switch entry.kind {
             case .lab:
                 try lab(named: String(entry.path.dropFirst("labs/".count)), in: course.folder)
+            case .lesson: try lab(lessonAt: entry.path, in: course.folder)
             case .recorded:
                 try lab(recordedAs: entry.path, transcript: entry.path + ".txt", in: course.folder)
             case .scenario:

@@ -66,8 +66,8 @@ package struct Lab: Sendable {
     /// Where the lab was read from, for what is said about it.
     package var file = ""
     package var transcriptFile = ""
-    /// Whether it is a recorded lab outside any course, which only the path of its transcript names.
-    var isLoose = false
+    /// The path that names it, if it is a recorded lab outside any course.
+    var loosePath: String?
     package var pictures = Pictures()
     /// What a scenario runs when its last step is done.
     package var lastPage = PageScripts()
@@ -198,7 +198,7 @@ package struct Lab: Sendable {
 
     /// What names it behind `lab`, `run` and `submit`.
     package var label: String {
-        isLoose ? transcriptFile : course?.label ?? (drill == nil ? String(number) : name)
+        loosePath ?? course?.label ?? (drill == nil ? String(number) : name)
     }
 
     /// Whether its seed is a part of it, so that no learner gets another.

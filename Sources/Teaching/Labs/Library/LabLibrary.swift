@@ -18,7 +18,7 @@ package struct LabLibrary: Sendable {
     /// The folder that the command line has named, as it was written, if only that makes its course known.
     var namedFolder: String?
     package var language: Language
-    /// A lab that lies elsewhere, as `record` has written it: the path of its transcript.
+    /// A lab that lies elsewhere, as `record` has written it: the path of its lesson, or of its transcript.
     private var looseFile: String?
     /// The folder of a teacher's own faults: `$KUBARIUM_FAULTS`.
     package var ownFaults: String?
@@ -29,7 +29,7 @@ package struct LabLibrary: Sendable {
         (self.root, home, self.language) = (root, root, language)
     }
 
-    /// Only the lab whose transcript is the file at `looseFile`.
+    /// Only the lab whose lesson or transcript is the file at `looseFile`.
     package init(looseFile: String, language: Language, environment: [String: String] = [:]) {
         self.init(
             root: URL(fileURLWithPath: looseFile).deletingLastPathComponent().path,
@@ -165,21 +165,35 @@ package struct LabLibrary: Sendable {
 
     private func lab(looseAt path: String) throws(LabError) -> Lab {
         let (folder, name) = (LabFolder(trusted: root), Self.name(ofFile: path))
-        guard folder.has(name + Self.recordedEnding) else {
+        let file = URL(fileURLWithPath: path).lastPathComponent
+        var lab: Lab
+        if folder.isLesson(file) {
+            lab = try self.lab(lessonAt: file, in: folder)
+        } else if folder.has(name + Self.recordedEnding) {
+            lab = try self.lab(recordedAs: name, transcript: file, in: folder)
+            lab.transcriptFile = path
+        } else {
             throw LabError(Texts(language).notRecorded(path, text: name + Self.recordedEnding))
         }
-        var lab = try lab(
-            recordedAs: name, transcript: URL(fileURLWithPath: path).lastPathComponent, in: folder)
-        (lab.transcriptFile, lab.isLoose) = (path, true)
+        lab.loosePath = path
         return withKnownVersions(lab)
     }
 
-    /// How the name of a recorded lab's text ends.
+    /// A lab of one file.
+    func lab(lessonAt file: String, in folder: LabFolder) throws(LabError) -> Lab {
+        let head = String(file.reversed().drop { $0 != "/" }.reversed())
+        return try LabParser.parse(
+            LabSource(try folder.text(file), path: folder.path(of: file), language: language),
+            name: Self.name(ofFile: file), transcript: Transcript(), files: [:], isLoose: true,
+            profiles: { profile($0, beside: head, in: folder) })
+    }
+
+    /// How the name of a lab's text ends if its transcript lies beside it.
     package static let recordedEnding = ".lab.md"
 
-    /// The transcript of the recorded lab that `word` names: one of its two files. Nil if `word` is
+    /// The lesson that `word` names, or the transcript of the lab of two files that it names. Nil if `word` is
     /// a lab's number, or no file.
-    package static func looseTranscript(for word: String) -> String? {
+    package static func looseFile(for word: String) -> String? {
         var isFolder: ObjCBool = false
         guard Int(word) == nil,
             FileManager.default.fileExists(atPath: word, isDirectory: &isFolder),
@@ -187,10 +201,10 @@ package struct LabLibrary: Sendable {
         else { return nil }
         guard word.hasSuffix(recordedEnding) else { return word }
         let stem = String(word.dropLast(recordedEnding.count))
-        return FileManager.default.fileExists(atPath: stem) ? stem : stem + ".txt"
+        return [stem, stem + ".txt"].first(where: FileManager.default.fileExists) ?? word
     }
 
-    /// The name of a lab whose transcript is the file at `path`.
+    /// The name of a lab whose lesson or transcript is the file at `path`.
     package static func name(ofFile path: String) -> String {
         URL(fileURLWithPath: path).deletingPathExtension().lastPathComponent
     }
@@ -249,7 +263,8 @@ package struct LabLibrary: Sendable {
         {
             files[name] = try folder.bytes(head + name)
         }
-        let hasTranscript = folder.has(transcriptFile) || folder.path == root
+        let hasTranscript =
+            folder.has(transcriptFile) || folder.path == root && !folder.isLesson(head + "lab.md")
         let transcript = hasTranscript ? try transcript(transcriptFile, in: folder) : Transcript()
         var lab = try Self.lab(of: source, translatedBy: shown) { source throws(LabError) in
             try LabParser.parse(

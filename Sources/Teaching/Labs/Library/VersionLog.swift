@@ -54,7 +54,7 @@ extension LabLibrary {
     /// `lab` with its `knownVersions`. **Order**: the lab has its final name.
     func withKnownVersions(_ lab: Lab) -> Lab {
         var lab = lab
-        let isInstalled = root == home && lab.course == nil && !lab.isLoose
+        let isInstalled = root == home && lab.course == nil && lab.loosePath == nil
         let released = try? LabFolder(trusted: home).bytes("labs/" + VersionLog.releasedFile)
         lab.knownVersions = VersionLog.totals(of: lab, in: released ?? [])
         if !isInstalled, let entered = versionLog?.enter(lab) {

@@ -36,9 +36,12 @@ struct ScenarioAssets {
                 if found.isEmpty, case let name = pattern.joined(separator: "/"),
                     !name.contains("*")
                 {
-                    // Some authors keep an asset beside the index.
+                    // Some authors name a file or a folder from where the index is.
                     if !pattern.contains(".."), folder.has(head + name) {
-                        found = [(name, head + name)]
+                        let inside = folder.files(below: head + name)
+                        found =
+                            inside.isEmpty
+                            ? [(name, head + name)] : inside.map { ($0, head + name + "/" + $0) }
                     } else {
                         missing.append(entry.text("file"))
                     }

@@ -25,7 +25,15 @@ struct ScenarioText {
                 else { return nil }
                 return rest
             }
-            return lines.first.flatMap(command) == nil ? lines : lines.compactMap(command)
+            guard lines.first.flatMap(command) != nil else { return lines }
+            var typed: [String] = []
+            for line in lines {
+                let goesOn = typed.last?.hasSuffix("\\") == true
+                if let next = goesOn ? String(line.trimmingPrefix("> ")) : command(line) {
+                    typed.append(next)
+                }
+            }
+            return typed
         }
 
         /// Whether it is a whole object of Kubernetes, whatever its fence says.

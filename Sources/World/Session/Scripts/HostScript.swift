@@ -93,3 +93,12 @@ package struct PageScripts: Hashable, Sendable {
         package init() {}
     }
 }
+
+extension HostScript {
+    /// The last line of a command's errors, or the one before a text that says how to use the command.
+    /// The lines of `set -x` do not count.
+    package static func reason(in errors: [String]) -> String? {
+        let lines = errors.filter { !$0.hasPrefix("+") && !$0.isEmpty }
+        return lines.prefix { !$0.lowercased().hasPrefix("usage:") }.last ?? lines.first
+    }
+}

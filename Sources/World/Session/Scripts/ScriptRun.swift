@@ -48,7 +48,7 @@ final class ScriptRun: Program, Sendable {
             let errors = Self.lines(exchange(&state.value.errors, with: []))
             guard hasFailed, !state.value.isStopped else { return state.value.lastMessage = "" }
             // `set -x` writes its lines there, too.
-            let message = errors.last { !$0.hasPrefix("+") && !$0.isEmpty } ?? ""
+            let message = HostScript.reason(in: errors) ?? ""
             state.value.lastMessage = message
             if !message.isEmpty, state.value.failures.count < Self.mostFailures {
                 state.value.failures.append(
@@ -99,7 +99,7 @@ final class ScriptRun: Program, Sendable {
     }
 
     private func failure(_ kind: HostScript.Failure.Kind) -> HostScript.Failure {
-        let pending = Self.lines(state.value.errors).last { !$0.hasPrefix("+") && !$0.isEmpty }
+        let pending = HostScript.reason(in: Self.lines(state.value.errors))
         let last = if case .ended = kind { state.value.lastMessage } else { "" }
         return HostScript.Failure(
             file: script.file, line: state.value.shell?.line ?? 1, kind: kind,

@@ -1,0 +1,119 @@
+package import Labs
+import Cluster
+import Foundation
+import Grading
+import Phrases
+import Session
+import Transcript
+import Tutor
+
+/// Plays each lab of a course once, to tell a teacher what they have. It takes a bounded time.
+package struct CourseSurvey {
+    /// What a lab's own solution has shown.
+    package struct Result: Codable, Sendable {
+        package enum Verdict: String, Codable, Sendable {
+            case works, needsPerson, cannotWork, untried
+        }
+
+        package let verdict: Verdict
+        package var reason = ""
+    }
+
+    private let texts: Texts
+
+    /// No lab is started after this time.
+    private static let limit = Duration.seconds(30)
+    /// What one lab may take of the processor. **Unit**: seconds.
+    private static let limitPerLab = 15
+
+    package init(_ texts: Texts) { self.texts = texts }
+
+    /// One result for each of `labs`. `onProgress` hears how many are done.
+    package func results(of labs: [Lab], onProgress: (_ done: Int, _ total: Int) -> Void)
+        -> [Result]
+    {
+        var results = labs.map { _ in Result(verdict: .untried) }
+        let end = ContinuousClock.now + Self.limit
+        guard ForkPool.canFork else {
+            for index in labs.indices where ContinuousClock.now < end {
+                onProgress(index, labs.count)
+                results[index] = result(of: labs[index])
+            }
+            return results
+        }
+        var done = 0
+        let pool = ForkPool(
+            limits: ForkPool.Limits(seconds: Self.limitPerLab),
+            width: ProcessInfo.processInfo.activeProcessorCount)
+        pool.run(labs.count) { job in
+            guard ContinuousClock.now < end else { return [] }
+            return (try? Array(JSONEncoder().encode(result(of: labs[job])))) ?? []
+        } finished: { job, answer in
+            done += 1
+            onProgress(done, labs.count)
+            guard case .bytes(let bytes) = answer,
+                let result = try? JSONDecoder().decode(Result.self, from: Data(bytes))
+            else { return }
+            results[job] = result
+        }
+        return results
+    }
+
+    private func result(of lab: Lab) -> Result {
+        do {
+            return lab.course?.kind == .scenario
+                ? try result(ofScenario: lab) : try result(ofLab: lab)
+        } catch { return Result(verdict: .cannotWork, reason: error.description) }
+    }
+
+    private func result(ofScenario lab: Lab) throws(ClusterError) -> Result {
+        let findings = try ScenarioLint(lab, texts).findings()
+        func first(_ rules: [LintFinding.Rule]) -> LintFinding? {
+            rules.lazy.compactMap { rule in findings.first { $0.rule == rule } }.first
+        }
+        // A gap is the cause of what fails behind it. By itself it may be harmless.
+        if first([.setUp, .solution]) != nil, let cause = first([.gap, .setUp, .solution]) {
+            return Result(verdict: .cannotWork, reason: cause.message)
+        }
+        return first([.gap, .start, .untested]).map {
+            Result(verdict: .needsPerson, reason: $0.message)
+        }
+            ?? Result(verdict: .works)
+    }
+
+    private func result(ofLab lab: Lab) throws(ClusterError) -> Result {
+        guard lab.prelude == nil else { return Result(verdict: .needsPerson) }
+        if let step = lab.steps.first(where: { Solution(lab).commands(of: $0).isEmpty }) {
+            return Result(verdict: .needsPerson, reason: texts.noSolution(step.name))
+        }
+        let console = try LabWorkbench(library: nil, texts: texts).console(for: lab)
+        defer { console.session.shutDown() }
+        guard let finding = LabRunner(lab, on: console, texts: texts).run() else {
+            return Result(verdict: .works)
+        }
+        // A transcript that is out of date does not keep a learner from the goals.
+        let isStale = finding.difference != nil && lab.format > 1
+        return Result(verdict: isStale ? .needsPerson : .cannotWork, reason: finding.message)
+    }
+}
+
+extension Texts {
+    /// How many characters of a reason a table shows.
+    private static let longestReason = 100
+
+    /// The cell of a course's table for the lab `label`.
+    package func cell(_ result: CourseSurvey.Result, of label: String) -> String {
+        let word =
+            switch result.verdict {
+            case .works: pick("works", "可用")
+            case .needsPerson: pick("needs a person", "需要人工试做")
+            case .cannotWork: pick("cannot work here", "在这里无法完成")
+            case .untried:
+                pick("not tried; run: kubarium lint \(label)", "未试做；请运行：kubarium lint \(label)")
+            }
+        let colon = pick(": ", "：")
+        let reason = result.reason.replacing(word + colon, with: "")
+        let rest = reason.count > Self.longestReason ? "…" : ""
+        return reason.isEmpty ? word : word + colon + reason.prefix(Self.longestReason) + rest
+    }
+}

@@ -1,0 +1,108 @@
+import API
+import Cluster
+import Encoding
+import Labs
+import Simulation
+import Transcript
+
+/// The names and addresses that a cluster has chosen itself, and that a learner's cluster chooses differently.
+struct Addresses {
+    private let pods: [Value]
+    private let services: [Value]
+
+    /// `writes` adds the pods that a command has just deleted.
+    init(in cluster: Cluster, besides writes: [History.Write]) {
+        pods =
+            cluster.cachedObjects(called: "pods")
+            + writes.filter { $0.subject.kind == "Pod" }.compactMap { $0.old as? Value }
+        services = cluster.cachedObjects(called: "services")
+    }
+
+    /// The name of a pod as a goal has it: `web-*` for `web-677c59fbfb-xh2zp`.
+    func pattern(ofPod name: String) -> String {
+        pods.first { $0.objectName == name }.flatMap(Self.prefix).map { $0 + "*" } ?? name
+    }
+
+    /// The Service that has `host` as its name or address.
+    func service(at host: String) -> Value? {
+        services.first {
+            let (name, namespace) = ($0.objectName, $0.objectNamespace)
+            return [name, "\(name).\(namespace)", $0["spec"]["clusterIP"].string].contains(host)
+                || host.hasPrefix("\(name).\(namespace).svc")
+        }
+    }
+
+    /// `address` as a goal has it: a reference if it belongs to a Service or to a pod with a fixed name, and else `*`.
+    func pattern(ofAddress address: String) -> String {
+        if let service = service(at: address) {
+            return Self.reference(".spec.clusterIP", of: service, kind: "service")
+        }
+        guard let pod = pod(at: address), Self.prefix(of: pod) == nil else { return "*" }
+        return Self.reference(".status.podIP", of: pod, kind: "pod")
+    }
+
+    /// A command that looks generated names and addresses up, in place of spelling them out.
+    func portable(_ input: [String]) -> [String] {
+        let first = input[0].replacing(/[a-z0-9][a-z0-9-]*(?:\.\d+)*/) { word in
+            lookUp(String(word.output)).map { "$(\($0))" } ?? String(word.output)
+        }
+        .replacing(/:(3\d{4})\b/) { port in
+            Int(port.1).flatMap(lookUp(nodePort:)).map { ":$(\($0))" } ?? String(port.0)
+        }
+        return [first] + input.dropFirst()
+    }
+
+    /// The command that prints `word`; nil unless the cluster has chosen it.
+    private func lookUp(_ word: String) -> String? {
+        func get(_ kind: String, _ name: String, of object: Value, _ path: String) -> String {
+            "kubectl get \(kind) \(name)\(namespaceFlag(object.objectNamespace)) -o jsonpath={\(path)}"
+        }
+        if let pod = pods.first(where: { $0.objectName == word }), let prefix = Self.prefix(of: pod)
+        {
+            return "kubectl get pods\(namespaceFlag(pod.objectNamespace)) -o name"
+                + " | grep -m1 /\(prefix) | cut -d/ -f2"
+        }
+        if let pod = pod(at: word) {
+            let name = lookUp(pod.objectName).map { "$(\($0))" } ?? pod.objectName
+            return get("pod", name, of: pod, ".status.podIP")
+        }
+        return services.first { $0["spec"]["clusterIP"].string == word }.map {
+            get("service", $0.objectName, of: $0, ".spec.clusterIP")
+        }
+    }
+
+    /// The command that prints the node port `port`, if a Service has it.
+    private func lookUp(nodePort port: Int) -> String? {
+        for service in services {
+            let ports = service["spec"]["ports"].array ?? []
+            guard let index = ports.firstIndex(where: { $0["nodePort"].int == port }) else {
+                continue
+            }
+            return
+                "kubectl get service \(service.objectName)\(namespaceFlag(service.objectNamespace))"
+                + " -o jsonpath='{.spec.ports[\(index)].nodePort}'"
+        }
+        return nil
+    }
+
+    private func pod(at address: String) -> Value? {
+        pods.first { $0["status"]["podIP"].string == address && $0["spec"]["hostNetwork"] != true }
+    }
+
+    /// The part of a generated name that is the same in every cluster; nil if the name is fixed.
+    private static func prefix(of pod: Value) -> String? {
+        let labels = pod["metadata"]["labels"]
+        guard let prefix = pod["metadata"]["generateName"].string,
+            labels["statefulset.kubernetes.io/pod-name"] == nil
+        else { return nil }
+        // A Deployment adds the hash of its template, and a CronJob the minute.
+        return labels["pod-template-hash"].string.map { prefix.droppingSuffix($0 + "-") }
+            ?? prefix.replacing(/\d{6,}-$/, with: "")
+    }
+
+    private static func reference(_ path: String, of object: Value, kind: String) -> String {
+        let reference = FieldReference(
+            kind: kind, name: object.objectName, namespace: object.objectNamespace, path: path)
+        return "${\(reference.source)}"
+    }
+}

@@ -1,0 +1,105 @@
+import Labs
+import Session
+
+/// A goal that the recorder proposes. `LabRecorder` keeps it if the teacher's own solution reaches it.
+struct DraftGoal: Equatable {
+    enum Rule: Equatable {
+        /// It holds as soon as the solution has been typed.
+        case state(StateCondition)
+        /// The cluster needs some time for it.
+        case wait(StateCondition)
+        /// It holds before the step, and must go on holding.
+        case keep(StateCondition)
+        /// `find VALUE` or `did EFFECT`, and the effects of its `from:` lines.
+        case fact(String, sources: [String] = [])
+    }
+
+    /// Something that a learner must be told in order to reach the goal.
+    struct Detail: Equatable {
+        /// What it is: `image`. May be empty.
+        let label: String
+        let text: String
+        /// A text has told it if it has all these words.
+        let words: [String]
+
+        init(_ label: String, _ text: String, words: [String]? = nil) {
+            self.label = label
+            self.text = text
+            self.words = words ?? [text]
+        }
+    }
+
+    let rule: Rule
+    let name: String
+    var details: [Detail] = []
+    /// The goals that take its place, one after the other, if the solution does not reach it.
+    var substitutes: [DraftGoal] = []
+
+    var state: StateCondition? {
+        switch rule {
+        case .state(let state), .wait(let state), .keep(let state): state
+        case .fact: nil
+        }
+    }
+
+    /// The next of the `substitutes`.
+    var substitute: DraftGoal? {
+        var next = substitutes.first
+        next?.substitutes = Array(substitutes.dropFirst())
+        return next
+    }
+
+    /// How long a recorded lab waits for a state. **Unit**: seconds.
+    static let waitLimit = 120
+
+    /// Its lines in a `goals` fence.
+    var lines: [String] {
+        let rules =
+            switch rule {
+            case .state(let state): ["goal: \(state)"]
+            case .wait(let state): ["wait until \(state) within \(Self.waitLimit)s"]
+            case .keep(let state): ["keep: \(state)"]
+            case .fact(let text, let sources): ["goal: " + text] + sources.map { "from: did " + $0 }
+            }
+        return rules + ["name: " + name]
+    }
+}
+
+extension [DraftGoal] {
+    /// Each goal once, and without "it exists" for an object about which another goal says more.
+    var tidied: [DraftGoal] {
+        var kept: [DraftGoal] = []
+        for goal in self where !kept.contains(where: { $0.rule == goal.rule }) {
+            let isImplied =
+                goal.state?.test == .exists
+                && contains { other in
+                    guard var state = other.state, state.test != .exists else { return false }
+                    state.test = .exists
+                    return state == goal.state
+                }
+            if !isImplied { kept.append(goal) }
+        }
+        return kept
+    }
+}
+
+/// What a teacher has written or typed, to be searched for words.
+struct Wording {
+    private let text: String
+    private let ignoresCase: Bool
+
+    init(_ lines: [String], ignoresCase: Bool = true) {
+        let text = lines.joined(separator: " ")
+        self.text = ignoresCase ? text.lowercased() : text
+        self.ignoresCase = ignoresCase
+    }
+
+    /// Whether each word of `value` stands in it as a word of its own.
+    func has(_ value: String) -> Bool {
+        (ignoresCase ? value.lowercased() : value).split(separator: " ").allSatisfy {
+            Fact.shows(text, [String($0)])
+        }
+    }
+
+    func hasAny(of values: [String]) -> Bool { values.contains(where: has) }
+}

@@ -1,0 +1,52 @@
+import Encoding
+import Simulation
+
+/// A command's attempt to get an answer from a server other than the API server or etcd.
+struct Exchange {
+    enum Kind {
+        case http(Effect.WebRequest)
+        /// A connection that has carried no request of HTTP.
+        case connection(port: String, Effect.Outcome)
+        /// A question to DNS that no connection has followed.
+        case lookup
+    }
+
+    let kind: Kind
+    /// The name or address that was asked, without a port.
+    let host: String
+    /// `NAMESPACE/NAME` of the pod that has asked; nil for a machine.
+    let pod: String?
+
+    var isLocal: Bool { ["localhost", "127.0.0.1"].contains(host) }
+
+    var hasSucceeded: Bool {
+        switch kind {
+        case .http(let request): request.status < 400
+        case .connection(_, let outcome): outcome == .ok
+        case .lookup: true
+        }
+    }
+}
+
+extension RecordedCommand {
+    /// Its requests of HTTP; without any, its connections; without any, the names that it has found.
+    var exchanges: [Exchange] {
+        var (requests, connections, lookups) = ([Exchange](), [Exchange](), [Exchange]())
+        for effect in record.ownEffects
+        where !["kubectl", "etcdctl", "helm", "ssh"].contains(effect.program) {
+            let pod = effect.container?.pod
+            switch effect.action {
+            case .http(let request):
+                requests.append(Exchange(kind: .http(request), host: request.host, pod: pod))
+            case .connection(let target, let outcome):
+                guard let (host, port) = target.splitOnce(":") else { continue }
+                connections.append(
+                    Exchange(kind: .connection(port: port, outcome), host: host, pod: pod))
+            case .lookup(let name, .ok):
+                lookups.append(Exchange(kind: .lookup, host: name, pod: pod))
+            default: continue
+            }
+        }
+        return [requests, connections, lookups].first { !$0.isEmpty } ?? []
+    }
+}

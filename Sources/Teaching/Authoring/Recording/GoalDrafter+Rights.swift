@@ -1,0 +1,165 @@
+import API
+import Cluster
+import Encoding
+import Labs
+import Session
+import Simulation
+
+/// The goals of a step that grants or withdraws rights: what `kubectl auth can-i` says, and not how roles are written.
+extension GoalDrafter {
+    /// A binding that the step has written, or whose role it has written.
+    struct Grant {
+        let binding: Value
+        let rules: [Value]
+        /// The binding and its role.
+        let objects: [History.Subject]
+        let isWithdrawn: Bool
+    }
+
+    /// One question to `kubectl auth can-i`.
+    private struct Right: Equatable {
+        let verb: String
+        let resource: String
+        var name: String?
+    }
+
+    /// A role with more rights than this, such as `view`, is judged by the `samples`.
+    private static let mostRights = 12
+    private static let samples = [
+        Right(verb: "list", resource: "pods"), Right(verb: "create", resource: "deployments"),
+        Right(verb: "create", resource: "rolebindings"), everything,
+    ]
+    private static let everything = Right(verb: "*", resource: "*")
+    /// A learner who grants one verb of a group may grant the others, too.
+    private static let verbGroups = [["get", "list", "watch"], ["update", "patch"]]
+
+    var grants: [Grant] {
+        let histories = histories.filter { $0[0].subject.kind.hasPart("Role") }
+        guard !histories.isEmpty else { return [] }
+        let deleted = histories.filter {
+            $0[0].subject.kind.hasSuffix("Binding") && $0[$0.count - 1].stored == nil
+        }.compactMap { $0[0].old as? Value }
+        let all = bindings.map { grant($0) } + deleted.map { grant($0, isWithdrawn: true) }
+        return all.filter { grant in histories.contains { grant.objects.contains($0[0].subject) } }
+    }
+
+    private var bindings: [Value] {
+        ["rolebindings", "clusterrolebindings"].flatMap { cluster.cachedObjects(called: $0) }
+    }
+
+    private func grant(_ binding: Value, isWithdrawn: Bool = false) -> Grant {
+        let (namespace, kind) = (binding.objectNamespace, binding["roleRef"]["kind"].string ?? "")
+        let role = History.Subject(
+            kind: kind, namespace: kind == "Role" ? namespace : "",
+            name: binding["roleRef"]["name"].string ?? "")
+        let own = History.Subject(
+            kind: namespace.isEmpty ? "ClusterRoleBinding" : "RoleBinding", namespace: namespace,
+            name: binding.objectName)
+        let rules = cluster.cachedObjects(called: kind.lowercased() + "s", in: role.namespace)
+            .first { $0.objectName == role.name }?.list("rules")
+        return Grant(
+            binding: binding, rules: rules ?? [], objects: [own, role], isWithdrawn: isWithdrawn)
+    }
+
+    var rightsGoals: [DraftGoal] {
+        grants.flatMap { grant in
+            grant.binding.list("subjects").flatMap { goals(of: grant, for: $0) }
+        }
+    }
+
+    private func goals(of grant: Grant, for holder: Value) -> [DraftGoal] {
+        let (namespace, all) = (grant.binding.objectNamespace, Self.rights(in: grant.rules))
+        let isSampled = all.count > Self.mostRights
+        let wanted = isSampled ? Self.samples.filter { Self.allows(all, $0) } : all
+        let told =
+            [DraftGoal.Detail(holder.text("kind"), holder.text("name"))]
+            + (namespaceFlag(namespace).isEmpty ? [] : [.init("Namespace", namespace)])
+        let goals = wanted.map { right in
+            let own: [DraftGoal.Detail] =
+                isSampled
+                ? details(of: grant.objects[1])
+                : [.init(texts.rightWord, "\(right.verb) \(right.resource)")]
+                    + (right.name.map { [.init("resourceName", $0)] } ?? [])
+            return DraftGoal(
+                rule: .state(question(right, holder, namespace, isAllowed: !grant.isWithdrawn)),
+                name: name(of: right, holder, namespace, isAllowed: !grant.isWithdrawn),
+                details: told + (grant.isWithdrawn ? [] : own))
+        }
+        guard !grant.isWithdrawn, !goals.isEmpty else { return goals }
+        let denied = isSampled ? Self.samples.first { !Self.allows(all, $0) } : Self.everything
+        let limit = denied.map { right in
+            DraftGoal(
+                rule: .keep(question(right, holder, namespace, isAllowed: false)),
+                name: name(of: right, holder, namespace, isAllowed: false))
+        }
+        guard !isSampled, !namespace.isEmpty, holder.text("kind") != "Group" else {
+            return goals + [limit].compactMap(\.self)
+        }
+        var only = onlyGoal(for: holder, in: namespace)
+        only.substitutes = [limit].compactMap(\.self)
+        return goals + [only]
+    }
+
+    /// That `holder` may do little more than all its bindings in `namespace` allow.
+    private func onlyGoal(for holder: Value, in namespace: String) -> DraftGoal {
+        let rights = bindings.filter {
+            $0.objectNamespace == namespace
+                && $0.list("subjects").contains { Self.user($0) == Self.user(holder) }
+        }.flatMap { Self.rights(in: grant($0).rules) }
+        let verbs = rights.flatMap { right in
+            Self.verbGroups.first { $0.contains(right.verb) } ?? [right.verb]
+        }
+        let state = StateCondition(
+            kind: "user", name: Self.user(holder), namespace: namespace,
+            test: .mayOnly(
+                verbs: Set(verbs).sorted(), resources: Set(rights.map(\.resource)).sorted()))
+        return DraftGoal(rule: .state(state), name: texts.noMoreName(holder.text("name")))
+    }
+
+    private static func rights(in rules: [Value]) -> [Right] {
+        rules.flatMap { rule in
+            rule.texts("resources").flatMap { resource in
+                rule.texts("verbs").map {
+                    Right(verb: $0, resource: resource, name: rule.texts("resourceNames").first)
+                }
+            }
+        }
+    }
+
+    private static func allows(_ rights: [Right], _ right: Right) -> Bool {
+        rights.contains {
+            ["*", right.verb].contains($0.verb) && ["*", right.resource].contains($0.resource)
+        }
+    }
+
+    private static func user(_ holder: Value) -> String {
+        holder.text("kind") == "ServiceAccount"
+            ? "system:serviceaccount:\(holder.text("namespace")):\(holder.text("name"))"
+            : holder.text("name")
+    }
+
+    private func question(_ right: Right, _ holder: Value, _ namespace: String, isAllowed: Bool)
+        -> StateCondition
+    {
+        let parts = right.resource.parts(between: "/")
+        let words =
+            [right.verb, parts[0] + (right.name.map { "/" + $0 } ?? "")].map {
+                $0.contains("*") ? "'\($0)'" : $0
+            } + parts.dropFirst().map { "--subresource=" + $0 }
+        let asker = holder.text("kind") == "Group" ? "--as=somebody --as-group=" : "--as="
+        return StateCondition(
+            command:
+                "kubectl auth can-i \(words.joined(separator: " ")) \(asker)\(Self.user(holder))"
+                + (namespace.isEmpty ? " -A" : namespaceFlag(namespace)) + " 2>/dev/null",
+            // kubectl may add a reason to its no.
+            test: .prints(isAllowed ? "yes" : "no*"))
+    }
+
+    private func name(of right: Right, _ holder: Value, _ namespace: String, isAllowed: Bool)
+        -> String
+    {
+        texts.rightName(
+            holder.text("name"), isAllowed: isAllowed,
+            right == Self.everything ? nil : "\(right.verb) \(right.resource)", in: namespace)
+    }
+}

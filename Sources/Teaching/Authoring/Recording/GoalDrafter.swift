@@ -1,0 +1,102 @@
+import API
+import Cluster
+import Labs
+import Session
+import Simulation
+
+/// Proposes the goals of one step from the teacher's comment and commands.
+///
+/// | the step | its goals | file |
+/// | --- | --- | --- |
+/// | writes objects | their typed fields; that pods run; that a Service reaches them | `+Objects` |
+/// | grants rights | who may do what, and not much more | `+Rights` |
+/// | sends a request, or is refused | that answer, if it is all that the step does, or the comment asks for a test | `+Looks` |
+/// | only looks | the value that the comment names, or else a look at the same object | `+Looks` |
+struct GoalDrafter {
+    let commands: [RecordedCommand]
+    let comment: Wording
+    /// All that the teacher has typed up to the end of the step.
+    let typed: Wording
+    /// As it is when the step ends.
+    let cluster: Cluster
+    let texts: Texts
+    /// The test pods of this step and of the earlier ones. No goal names them.
+    private(set) var testPods: [History.Subject]
+
+    init(
+        _ commands: [RecordedCommand], comments: [String], after earlier: [LabDraft.Step],
+        in cluster: Cluster, _ texts: Texts
+    ) {
+        self.commands = commands
+        self.cluster = cluster
+        self.texts = texts
+        comment = Wording(comments)
+        typed = Wording((earlier.flatMap(\.commands) + commands).flatMap(\.typed))
+        testPods = earlier.flatMap(\.testPods)
+        let senders = commands.flatMap(\.exchanges).filter { !$0.isLocal }.map(\.pod)
+        testPods += commands.flatMap(\.writes).filter { $0.old == nil }.map(\.subject).filter {
+            $0.kind == "Pod" && senders.contains("\($0.namespace)/\($0.name)")
+        }
+    }
+
+    /// A goal, and the place of the command that reaches it.
+    typealias Placed = (goal: DraftGoal, command: Int)
+
+    /// Gives `step` its goals, and the commands that reach them.
+    func complete(_ step: inout LabDraft.Step) {
+        let states = objectGoals + rightsGoals
+        let hasWritten = !states.isEmpty || lastWrite != nil
+        var facts = !hasWritten || comment.hasAny(of: Self.testWords) ? answers : []
+        // A file or a port-forward beside a request is only a means.
+        let change = lastWrite ?? (facts.isEmpty ? lastHostChange : nil)
+        if states.isEmpty, change == nil, facts.isEmpty, let look { facts = [look] }
+        step.goals = (states.isEmpty ? [change].compactMap(\.self) : states) + facts.map(\.goal)
+        step.goals = step.goals.tidied
+        step.lastResort = change
+        step.testPods = testPods
+        step.solution = commands.indices.filter { place in
+            facts.contains { $0.command == place }
+                || !commands[place].changesShell
+                    && (commands[place].hasChanged || commands[place].onlyWaits)
+        }.map { commands[$0] }
+    }
+
+    /// Words with which a comment asks the learner to try something out.
+    private static let testWords = [
+        "test", "try", "check", "verify", "confirm", "fetch", "request", "call", "curl", "wget",
+        "测试", "试", "验证", "检查", "确认", "访问", "请求",
+    ]
+
+    private var changing: [RecordedCommand] {
+        commands.filter { $0.hasChanged && !$0.changesShell }
+    }
+
+    /// The step's last write to an object as an effect: the goal of a step that leaves no state to be judged.
+    private var lastWrite: DraftGoal? {
+        changing.reversed().lazy.compactMap { command in
+            command.writes.last { !testPods.contains($0.subject) }
+                .map { changeGoal($0, command.addresses) }
+        }.first
+    }
+
+    /// The same for a change on a machine, in a container or in etcd.
+    private var lastHostChange: DraftGoal? {
+        changing.last { $0.writes.isEmpty && $0.record.mayHaveChangedCluster }.flatMap(hostGoal)
+    }
+
+    func changeGoal(_ write: History.Write, _ addresses: Addresses) -> DraftGoal {
+        let verb: History.Write.Verb = write.stored == nil ? .deleted : write.verb
+        let name = addresses.pattern(ofPod: write.subject.name)
+        return DraftGoal(
+            rule: .fact("did change verb=\(verb.rawValue) kind=\(write.subject.kind) name=\(name)"),
+            name: texts.changeName(verb, kind: write.subject.kind, name: name),
+            details: name.hasSuffix("*") ? [] : details(of: write.subject))
+    }
+
+    /// What a learner must be told to find the object.
+    func details(of subject: History.Subject) -> [DraftGoal.Detail] {
+        [DraftGoal.Detail(subject.kind, subject.name)]
+            + (namespaceFlag(subject.namespace).isEmpty
+                ? [] : [DraftGoal.Detail("Namespace", subject.namespace)])
+    }
+}

@@ -1,0 +1,110 @@
+import Encoding
+import Labs
+
+/// Writes a draft as a Markdown lesson, with each step's goals and solution beside its task.
+struct LessonWriter {
+    let title: String
+    private let steps: [LabDraft.Step]
+    private let summary: [String]
+    private let texts: Texts
+
+    private static let pointsPerStep = 5
+    /// **Unit**: characters.
+    private static let (longestTitle, longestHeading) = (60, 40)
+
+    /// `name` is the title if the first comment cannot be one. **Order**: each step of `draft` has a goal.
+    init(_ draft: LabDraft, name: String, _ texts: Texts) {
+        var steps = draft.steps
+        let first = steps.first?.comments.first.flatMap { $0.count <= Self.longestTitle ? $0 : nil }
+        if first != nil, steps[0].comments.count > 1 { steps[0].comments.removeFirst() }
+        title = first?.droppingSuffix(".").droppingSuffix("。") ?? name
+        self.steps = steps
+        self.texts = texts
+        summary = draft.open.comments
+    }
+
+    /// `head` has the `key: value` lines besides the points.
+    func markdown(head: [String]) -> String {
+        let points = "points: \(steps.count * Self.pointsPerStep)"
+        var blocks = [(["---", points] + head + ["---"]).joined(separator: "\n"), "# " + title]
+        var (told, names) = ([title], [String]())
+        for step in steps {
+            told += step.comments
+            let untold = Self.details(of: step.goals, missingIn: &told)
+            let task = step.comments.last ?? texts.taskOfGoals(step.goals.map(\.name))
+            let name = Self.name(of: task, besides: names)
+            names.append(name)
+            blocks.append(
+                "## \(Self.heading(of: step.comments.last ?? step.goals[0].name)) <!-- \(name) -->")
+            blocks += step.comments.dropLast()
+            blocks.append(
+                texts.taskLabel + (untold.isEmpty ? task : texts.task(task, using: untold)))
+            blocks.append(
+                hints(for: step.typedSolution).map { "- " + texts.hintLabel + $0 }.joined(
+                    separator: "\n"))
+            blocks.append(Self.fence("goals", step.goals.flatMap(\.lines)))
+            blocks.append(
+                Self.fence(
+                    "solution",
+                    step.typedSolution.flatMap { [$0[0]] + $0.dropFirst().map { "> " + $0 } }))
+        }
+        if !summary.isEmpty { blocks += ["## " + texts.pick("Summary", "小结")] + summary }
+        return blocks.joined(separator: "\n\n") + "\n"
+    }
+
+    /// What `goals` demand and no text has told. It adds that to `told`.
+    private static func details(of goals: [DraftGoal], missingIn told: inout [String])
+        -> [DraftGoal.Detail]
+    {
+        // "Deny all traffic" does not tell the name `deny`.
+        let earlier = Wording(told, ignoresCase: false)
+        var missing: [DraftGoal.Detail] = []
+        for detail in goals.flatMap(\.details)
+        where !detail.words.allSatisfy(earlier.has) && !missing.contains(detail) {
+            missing.append(detail)
+        }
+        told += missing.flatMap(\.words)
+        return missing
+    }
+
+    private static func fence(_ kind: String, _ lines: [String]) -> String {
+        (["```" + kind] + lines + ["```"]).joined(separator: "\n")
+    }
+
+    /// The first clause of `task`, as far as it fits.
+    private static func heading(of task: String) -> String {
+        let clause = task.split(separator: /[,;:.](?:\s|$)|[，；：。]|<!--/).first ?? ""
+        var heading = String(clause.prefix(longestHeading))
+        if heading.count < clause.count {
+            heading = (heading.lastIndex(of: " ").map { String(heading[..<$0]) } ?? heading) + " …"
+        }
+        return heading.isEmpty ? "…" : heading
+    }
+
+    /// Words that a step's name leaves out.
+    private static let fillers = Set(
+        "a an the it its of to in on at out and which what is called".split(separator: " "))
+
+    private static func name(of task: String, besides taken: [String]) -> String {
+        let name = task.lowercased().split { !($0.isASCII && ($0.isLetter || $0.isNumber)) }
+            .filter { !fillers.contains($0) }.prefix(3).joined(separator: "-")
+        return name.isEmpty || taken.contains(name) ? "part-\(taken.count + 1)" : name
+    }
+
+    /// From the programs that the solution uses to its commands.
+    private func hints(for solution: [[String]]) -> [String] {
+        let commands = solution.filter { !$0[0].hasPrefix("sleep ") }
+        var programs: [String] = []
+        for command in commands {
+            let words = command[0].withoutNamespaceFlag.split(separator: " ")
+            let isKubectl = ["kubectl", "k"].contains(words.first)
+            let program = words.prefix(isKubectl ? 2 : 1).joined(separator: " ")
+            if !programs.contains(program) { programs.append(program) }
+        }
+        let lines = commands.filter { $0.count == 1 }.map { command in
+            command[0].contains("`") ? "`` \(command[0]) ``" : "`\(command[0])`"
+        }
+        return [texts.usePrograms(programs)] + lines
+            + (lines.count < commands.count ? [texts.askSolution] : [])
+    }
+}

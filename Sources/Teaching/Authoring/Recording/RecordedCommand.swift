@@ -1,0 +1,143 @@
+import API
+import Cluster
+import Encoding
+import Labs
+import Session
+import Simulation
+import Transcript
+
+/// A command of the teacher's, with all that the recorder must know about it later.
+struct RecordedCommand {
+    /// The lines that do the same in a solution: without an editor, and on a cluster with any seed.
+    let solution: [String]
+    /// The command's lines, and the text that it has left in an editor.
+    let typed: [String]
+    let output: [String]
+    let record: CommandRecord
+    let hasFailed: Bool
+    let writes: [History.Write]
+    let shownValues: [ShownValue]
+    let addresses: Addresses
+    /// The commands that have opened the shells in which it was typed, the outermost first.
+    var shells: [[String]] = []
+    /// Whether it has opened or left a shell, as `ssh` and `exit` do.
+    var changesShell = false
+
+    /// `written` is the text that an editor has saved. **Order**: before the cluster goes on.
+    init(
+        _ command: Transcript.Command, _ result: ConsoleResult, written: [String],
+        in session: LearnerSession
+    ) {
+        let writes = result.record.writes.compactMap { session.simulation.history[$0]?.write }
+        let addresses = Addresses(in: session.cluster, besides: writes)
+        self.writes = writes
+        self.addresses = addresses
+        typed = command.input + written
+        output = result.output
+        record = result.record
+        hasFailed =
+            command.prompt.isHost ? result.exitCode ?? 0 != 0 : !result.record.failedRuns.isEmpty
+        shownValues = ShownValue.all(in: result, of: session.cluster)
+        if command.isEditor,
+            let file = command.input[0].split(separator: " ").last(where: { !$0.hasPrefix("-") })
+        {
+            solution =
+                ["cat > \(file) <<'END_OF_FILE'"] + written.droppingEmptyEnd + ["END_OF_FILE"]
+        } else if result.record.ownEffects.contains(where: { $0.subcommand == "edit" }),
+            !writes.isEmpty
+        {
+            solution = [writes.compactMap(\.patchCommand).joined(separator: "; ")]
+        } else {
+            solution = command.prompt.isHost ? addresses.portable(command.input) : command.input
+        }
+    }
+
+    /// Its requests to the API server for objects.
+    var requests: [Effect.Request] {
+        record.ownEffects.compactMap {
+            guard case .request(let request) = $0.action, !request.resource.isEmpty else {
+                return nil
+            }
+            return request
+        }
+    }
+
+    /// Whether it leaves something behind. The pod of `kubectl run --rm` does not count.
+    var hasChanged: Bool {
+        guard !writes.isEmpty else { return !hasFailed && record.mayHaveChanged && !onlyWaits }
+        return writes.contains { write in
+            let own = writes.filter { $0.subject == write.subject }
+            return own.first?.old != nil || own.last?.stored != nil
+        }
+    }
+
+    /// Whether it only lets the cluster go on, as `sleep` and `kubectl wait` do.
+    var onlyWaits: Bool {
+        !hasFailed && !record.hasStored
+            && (record.runs.contains { $0.kind == .waits } || typed[0].hasPrefix("clock ")
+                || record.ownEffects.contains {
+                    ["wait", "rollout/status"].contains($0.subcommand)
+                })
+    }
+
+    /// Whether it works only once pods run.
+    var needsPods: Bool {
+        !shells.isEmpty || requests.contains { ["pods/exec", "pods/log"].contains($0.resource) }
+            || record.ownEffects.contains { if case .http = $0.action { true } else { false } }
+    }
+}
+
+extension History.Write {
+    /// The object after the write; nil if it is gone, or its deletion has begun.
+    var stored: Value? {
+        (new as? Value).flatMap { $0["metadata"]["deletionTimestamp"] == nil ? $0 : nil }
+    }
+
+    /// A command that makes the same change without an editor.
+    fileprivate var patchCommand: String? {
+        func content(_ object: Value?) -> Object? {
+            guard var content = object?.object else { return nil }
+            content["status"] = nil
+            content["metadata"] = [
+                "labels": object["metadata"]["labels"] ?? [:],
+                "annotations": object["metadata"]["annotations"] ?? [:],
+            ]
+            return content
+        }
+        guard let old = content(old as? Value), let new = content(stored) else { return nil }
+        let patch = JSONWriter.compact(.object(MergePatch.create(from: old, to: new)))
+        let text = String(decoding: patch, as: UTF8.self).replacing("'", with: #"'\''"#)
+        return "kubectl patch \(subject.kubectlWords) --type=merge -p '\(text)'"
+    }
+}
+
+extension History.Subject {
+    /// How kubectl names the object: `pod web -n shop`.
+    var kubectlWords: String { "\(kind.lowercased()) \(name)" + namespaceFlag(namespace) }
+
+    /// The state that `test` holds for the object.
+    func state(_ test: StateCondition.Test) -> StateCondition {
+        StateCondition(
+            kind: kind.lowercased(), name: name,
+            namespace: namespace.isEmpty ? "default" : namespace, test: test)
+    }
+}
+
+/// What a kubectl command needs behind it for `namespace`.
+func namespaceFlag(_ namespace: String) -> String {
+    ["", "default"].contains(namespace) ? "" : " -n " + namespace
+}
+
+extension Cluster {
+    /// The objects of a built-in `resource`, in one namespace or in all.
+    func cachedObjects(called resource: String, in namespace: String = "") -> [Value] {
+        ResourceCatalog.shared.resource(called: resource).map {
+            cachedObjects($0, namespace: namespace)
+        } ?? []
+    }
+}
+
+extension Value {
+    var objectName: String { self["metadata"]["name"].string ?? "" }
+    var objectNamespace: String { self["metadata"]["namespace"].string ?? "" }
+}

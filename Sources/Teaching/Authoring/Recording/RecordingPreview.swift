@@ -1,0 +1,31 @@
+package import Labs
+package import Tutor
+import Cluster
+import Session
+import Transcript
+
+/// Tells a teacher who records what the open step demands, whenever a command changes that.
+package struct RecordingPreview {
+    /// The draft after each command, with the number of commands that the session had then. `undo` returns to one.
+    private var drafts: [(commands: Int, draft: LabDraft)] = []
+    private var lastLine = ""
+    private let texts: Texts
+
+    package init(_ texts: Texts) { self.texts = texts }
+
+    /// Takes what an input has caused in `labSession`; returns the line to show, if there is news.
+    package mutating func line(after events: [TutorEvent], in labSession: LabSession) -> String? {
+        guard let ended = events.endedCommand, let command = ended.command, !command.isOwn else {
+            return nil
+        }
+        let count = labSession.commands.count
+        drafts.removeAll { $0.commands >= count }
+        var draft = drafts.last?.draft ?? LabDraft(texts)
+        draft.take(command, ended.result, written: ended.written, in: labSession.session)
+        drafts.append((count, draft))
+        let goals = draft.openStep(in: labSession.session.cluster).goals
+        let line = goals.isEmpty ? "" : texts.demands(ofStep: nil, goals)
+        defer { lastLine = line }
+        return line.isEmpty || line == lastLine ? nil : line
+    }
+}

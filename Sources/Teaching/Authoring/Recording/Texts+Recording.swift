@@ -1,0 +1,185 @@
+import Encoding
+import Labs
+import Simulation
+
+/// What `record` says to the teacher.
+extension Texts {
+    package var recordingBegins: String {
+        pick(
+            """
+            ## What you type here becomes a lab.
+            ## A line that begins with # starts a step, and says what to do in it. Then do it.
+            ## undo takes a command back. exit ends the recording and writes the lab.
+            """,
+            """
+            ## 你在这里输入的内容会被录制成实验。
+            ## 以 # 开头的行开始一个新步骤，并说明这一步要做什么。然后请把它做一遍。
+            ## undo 撤销一条命令。输入 exit 结束录制并写出实验。
+            """)
+    }
+    /// Without a `number`, the line is about the open step.
+    func demands(ofStep number: Int?, _ goals: [DraftGoal]) -> String {
+        let step = number.map { pick("step \($0)", "第 \($0) 步") } ?? pick("this step", "这一步")
+        return pick("\(step) demands: ", "\(step)要求：")
+            + goals.map(\.name).joined(separator: pick("; ", "；"))
+    }
+    var nothingRecorded: String {
+        pick("nothing was typed that could be a lab", "没有输入可以录制的命令")
+    }
+    func notRecorded(_ line: String) -> String {
+        pick(
+            "left out, because it did not end by itself, or a program has read it: \(line)",
+            "已略去，因为它没有自行结束，或者是被某个程序读取的：\(line)")
+    }
+    func hasNoGoal(_ task: String) -> String {
+        pick(
+            "left out, because none of its commands did something that can be judged: \(task)",
+            "已略去，因为其中的命令都没有可以评判的结果：\(task)")
+    }
+    package func recorded(_ file: String) -> String { pick("recorded \(file)", "已录制 \(file)") }
+    package func runRecorded(_ lab: String) -> String {
+        pick("try it with: kubarium run \(lab)", "试运行：kubarium run \(lab)")
+    }
+    package var recordingDiffers: String {
+        pick(
+            "the lab is written, but its solution does not finish it; record it again, or edit it there",
+            "实验已写出，但它的解答无法完成它；请重新录制，或修改该处")
+    }
+}
+
+/// The texts of a recorded lesson.
+extension Texts {
+    var taskLabel: String { pick("**Do:** ", "**任务：** ") }
+    var hintLabel: String { pick("**Hint:** ", "**提示：** ") }
+    var imageWord: String { pick("image", "镜像") }
+    var commandWord: String { pick("command", "命令") }
+    var keyWord: String { pick("key", "键") }
+    var fileWord: String { pick("file", "文件") }
+    var rightWord: String { pick("the right to", "权限") }
+
+    func task(_ task: String, using details: [DraftGoal.Detail]) -> String {
+        let list = details.map { "\($0.label) `\($0.text)`".trimmed }.joined(
+            separator: pick(", ", "、"))
+        let hasEnd = task.last.map(".!?。！？".contains) == true
+        return task + (hasEnd ? "" : pick(".", "。")) + pick(" Use \(list).", "请使用：\(list)。")
+    }
+    func taskOfGoals(_ names: [String]) -> String {
+        names.map { $0 + pick(".", "。") }.joined(separator: pick(" ", ""))
+    }
+    func usePrograms(_ programs: [String]) -> String {
+        let list = programs.map { "`\($0)`" }.joined(separator: pick(", ", "、"))
+        return pick("One way uses \(list).", "一种做法是使用 \(list)。")
+    }
+    var askSolution: String {
+        pick("`solution` also shows the text to write.", "`solution` 还会显示要写的文本。")
+    }
+}
+
+/// The names of recorded goals.
+extension Texts {
+    private func about(_ subject: History.Subject, _ english: String, _ chinese: String) -> String {
+        pick(
+            "\(subject.kind) \(subject.name) \(english)",
+            "\(subject.kind) \(subject.name) \(chinese)")
+    }
+    func existsName(_ subject: History.Subject) -> String { about(subject, "exists", "存在") }
+    func goneName(_ subject: History.Subject) -> String { about(subject, "is gone", "已删除") }
+    func runningName(_ subject: History.Subject) -> String { about(subject, "is running", "正在运行") }
+    func finishedName(_ subject: History.Subject) -> String {
+        about(subject, "has finished", "已成功结束")
+    }
+    func readyName(_ subject: History.Subject) -> String {
+        about(subject, "has all its pods ready", "的 Pod 全部就绪")
+    }
+    func runsName(_ subject: History.Subject, image: String) -> String {
+        about(subject, "has the image \(image)", "使用镜像 \(image)")
+    }
+    func hasName(_ subject: History.Subject, _ thing: String) -> String {
+        about(subject, "has \(thing)", "具有 \(thing)")
+    }
+    func lacksName(_ subject: History.Subject, _ thing: String) -> String {
+        about(subject, "no longer has \(thing)", "不再有 \(thing)")
+    }
+    func theCommand(_ words: String) -> String { pick("the command \(words)", "命令 \(words)") }
+    func theKey(_ key: String) -> String { pick("the key \(key)", "键 \(key)") }
+    func variablesName(_ subject: History.Subject, from source: String) -> String {
+        about(subject, "gets variables from \(source)", "从 \(source) 获得环境变量")
+    }
+    func reachName(_ subject: History.Subject, _ workload: String) -> String {
+        about(subject, "leads to ready pods of \(workload)", "指向 \(workload) 的就绪 Pod")
+    }
+
+    /// `right` is nil for all rights, and `namespace` is empty for the whole cluster.
+    func rightName(_ holder: String, isAllowed: Bool, _ right: String?, in namespace: String)
+        -> String
+    {
+        let place = namespace.isEmpty ? pick("all namespaces", "所有命名空间") : namespace
+        return pick(
+            "\(holder) may\(isAllowed ? "" : " not") \(right ?? "do everything") in \(place)",
+            "\(holder) \(isAllowed ? "可以" : "不能")在 \(place) 中 \(right ?? "做任何事")")
+    }
+    func noMoreName(_ holder: String) -> String {
+        pick("\(holder) may not do much more", "\(holder) 没有多余的权限")
+    }
+
+    /// `the pod web`, or for a pattern `a pod of web`.
+    private func object(_ kind: String, _ name: String) -> String {
+        if name == "*" { return pick("a \(kind)", "一个 \(kind)") }
+        guard name.hasSuffix("-*") else { return "\(kind) \(name)" }
+        return pick("a \(kind) of \(name.dropLast(2))", "\(name.dropLast(2)) 的一个 \(kind)")
+    }
+    func changeName(_ verb: History.Write.Verb, kind: String, name: String) -> String {
+        let word =
+            switch verb {
+            case .created: pick("Create", "创建")
+            case .updated: pick("Change", "修改")
+            case .deleted: pick("Delete", "删除")
+            }
+        return word + " " + object(kind, name)
+    }
+    func refusedName(_ request: Effect.Request) -> String {
+        pick(
+            "The server refuses to \(request.verb) \(request.resource)",
+            "服务器拒绝 \(request.verb) \(request.resource)")
+    }
+    func answerName(_ server: String?, status: Int) -> String {
+        let server = server ?? pick("the server", "服务器")
+        return status == 200
+            ? pick("Get an answer from \(server)", "从 \(server) 得到应答")
+            : pick("Get the status \(status) from \(server)", "从 \(server) 得到状态码 \(status)")
+    }
+    func connectionName(_ server: String?, port: String, works: Bool) -> String {
+        let target = server.map { "\($0):\(port)" } ?? pick("port \(port)", "端口 \(port)")
+        return works
+            ? pick("Connect to \(target)", "连接 \(target)")
+            : pick("See a connection to \(target) fail", "看到与 \(target) 的连接失败")
+    }
+    func lookupName(_ host: String) -> String { pick("Resolve the name \(host)", "解析名称 \(host)") }
+    func fromPod(_ name: String) -> String { pick("\(name), inside a pod", "在 Pod 内\(name)") }
+    func findName(_ word: String, of subject: History.Subject) -> String {
+        pick(
+            "Find the \(word) of \(subject.kind) \(subject.name)",
+            "找到 \(subject.kind) \(subject.name) 的 \(word)")
+    }
+    func lookName(_ resource: String, name: String) -> String {
+        if resource.hasSuffix("reviews") { return pick("Ask the server about rights", "向服务器询问权限") }
+        if resource == "pods/log" {
+            let pod = object("Pod", name.isEmpty ? "*" : name)
+            return pick("Read the log of \(pod)", "读取 \(pod) 的日志")
+        }
+        let target = name.isEmpty ? resource : "\(resource)/\(name)"
+        return pick("Look at \(target)", "查看 \(target)")
+    }
+    func insideName(_ pod: String) -> String {
+        pick("Run a command in \(object("Pod", pod))", "在 \(object("Pod", pod)) 中执行命令")
+    }
+    func valueInsideName(_ pod: String) -> String {
+        pick("Show the value in \(object("Pod", pod))", "在 \(object("Pod", pod)) 中显示该值")
+    }
+    func etcdName(_ method: String, key: String) -> String {
+        pick("Send \(method) for \(key) to etcd", "向 etcd 发送 \(key) 的 \(method)")
+    }
+    func writeName(_ path: String) -> String { pick("Write \(path)", "写入 \(path)") }
+    func readName(_ path: String) -> String { pick("Read \(path)", "读取 \(path)") }
+    func runName(_ command: String) -> String { pick("Run \(command)", "执行 \(command)") }
+}

@@ -1,0 +1,222 @@
+"""`kubarium record`: an unedited recording passes lint, accepts other correct work, and refuses lazy work."""
+
+import os
+import re
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass, field
+
+from teacher import InFolder
+
+
+@dataclass
+class Case:
+    """Each text has a command on each line."""
+
+    name: str
+    recorded: str
+    other: str
+    lazy: list[str]
+    has: list[str] = field(default_factory=list)
+    lacks: list[str] = field(default_factory=list)
+
+
+def apply(manifest: str) -> str:
+    return f"kubectl apply -f - <<'EOF'\n{manifest}\nEOF"
+
+
+def pod(name: str, spec: str) -> str:
+    return apply(f"{{apiVersion: v1, kind: Pod, metadata: {{name: {name}}}, spec: {{{spec}}}}}")
+
+
+WEB = "kubectl create deployment web --image=nginx:1.27 --replicas=2"
+OTHER_WEB = apply(
+    "{apiVersion: apps/v1, kind: Deployment, metadata: {name: web}, spec: {replicas: 2, selector: {matchLabels: "
+    "{tier: a}}, template: {metadata: {labels: {tier: a}}, spec: {containers: [{name: c, image: 'nginx:1.27'}]}}}}"
+)
+ROBOT = "kubectl create sa robot\n"
+BIND = "\nkubectl create rolebinding b --role=r --serviceaccount=default:robot"
+HELLO = "kubectl run hello --image=nginx\nsleep 20\n"
+SITE = "kubectl create configmap site --from-literal=color=blue\n"
+
+CASES = [
+    Case(
+        "look",
+        "# Three steps\n# Start a pod called hello from the image nginx.\nkubectl run hello --image=nginx\n"
+        "kubectl get pods\n# Give it the label tier=front.\nkubectl label pod hello tier=front\n"
+        "kubectl get pods --show-labels\n# Delete the pod.\nkubectl delete pod hello\nkubectl get pods",
+        pod("hello", "containers: [{name: c, image: docker.io/library/nginx}]")
+        + '\nsleep 20\nkubectl patch pod hello -p \'{"metadata":{"labels":{"tier":"front"}}}\''
+        + "\nkubectl delete pods --all",
+        [HELLO + "kubectl label pod hello tier=back\nkubectl delete pod hello"],
+        has=["# Three steps\n", "points: 15"],
+        lacks=["kubectl get pods", "Use "],
+    ),
+    Case(
+        "role",
+        "# Create a ServiceAccount robot.\n" + ROBOT + "# Allow robot to list pods.\n"
+        "kubectl create role reader --verb=list --resource=pods\n"
+        "kubectl create rolebinding robot-reads --role=reader --serviceaccount=default:robot",
+        ROBOT + "kubectl create role r --verb=get,list --resource=pods" + BIND,
+        [
+            ROBOT + "kubectl create role r --verb='*' --resource=pods" + BIND,
+            ROBOT + "kubectl create role r --verb=list --resource=pods",
+        ],
+    ),
+    Case(
+        "service",
+        "# Create a Deployment web with 2 replicas of nginx:1.27.\nkubectl create deploymnet web\n"
+        + WEB
+        + "\nkubectl get pods\nsleep 20\n# Give it a Service called web on port 80, and test it from a pod.\n"
+        "kubectl expose deployment web --port=80\n"
+        "kubectl run test --rm -it --image=busybox --restart=Never -- wget -qO- web",
+        OTHER_WEB + "\nsleep 20\nkubectl expose deploy web --port=80\n"
+        "kubectl run tmp --image=nginx\nsleep 20\nkubectl exec tmp -- curl -s web.default.svc",
+        [WEB + "\nsleep 20\nkubectl expose deploy web --port=80"],
+        lacks=["deploymnet", "pod/test"],
+    ),
+    Case(
+        "manifest",
+        "# Create a ConfigMap site with the key color=blue.\n"
+        + SITE
+        + "# Start a pod app that has this ConfigMap as environment variables.\n"
+        + pod(
+            "app",
+            "containers: [{name: app, image: nginx, ports: [{containerPort: 80}], "
+            "envFrom: [{configMapRef: {name: site}}]}]",
+        )
+        + "\nkubectl wait --for=condition=Ready pod/app\n# Show the variable color inside the pod.\n"
+        "kubectl exec app -- printenv color",
+        SITE
+        + pod(
+            "app",
+            "volumes: [{name: v, emptyDir: {}}], containers: [{name: c, image: nginx, "
+            "env: [{name: color, valueFrom: {configMapKeyRef: {name: site, key: color}}}]}]",
+        )
+        + "\nsleep 20\nkubectl exec -it app -- sh\nenv\nexit",
+        [SITE + "kubectl run app --image=nginx --env=color=blue\nsleep 20\nkubectl exec app -- printenv color"],
+        has=["environment variables. Use image `nginx`.\n"],
+    ),
+    Case(
+        "lists",
+        "# Start a pod db with its settings.\n"
+        + pod(
+            "db",
+            "containers: [{name: db, image: nginx, env: [{name: A, value: one}, {name: B, value: two}], "
+            "resources: {limits: {memory: 128Mi}}}]",
+        ),
+        pod(
+            "db",
+            "containers: [{name: c, image: nginx, env: [{name: B, value: two}, {name: A, value: one}], "
+            "resources: {limits: {cpu: 1, memory: 128Mi}}}]",
+        ),
+        ["kubectl run db --image=nginx --env=A=one --env=B=two"],
+        has=["`B=two`", "`128Mi`"],
+    ),
+    Case(
+        "find",
+        "# Start the pod hello with nginx.\n" + HELLO + "# Find the node of the pod.\nkubectl get pods\n"
+        "kubectl get pod hello -o wide\n# List the namespaces.\nkubectl get namespaces",
+        HELLO + "kubectl describe pod hello\nkubectl get ns -o name",
+        [HELLO + "kubectl get pods\nkubectl get ns", HELLO + "kubectl get pods -o wide\necho default"],
+    ),
+    Case(
+        "refused",
+        "# Try to list the Secrets as the user bob.\nkubectl get secrts --as=bob\nkubectl get secrets --as=bob",
+        "kubectl --as bob get secret -o yaml",
+        ["kubectl get secrets"],
+        lacks=["secrts"],
+    ),
+    Case(
+        "rollout",
+        "# Create web with 2 replicas of nginx:1.27.\n"
+        + WEB
+        + "\n# Update it to nginx:1.28.\nkubectl set image deploy/web nginx=ngimx\n"
+        "kubectl set image deploy/web nginx=nginx:1.28\nsleep 40\n# Delete one of its pods.\n"
+        "kubectl delete $(kubectl get pods -o name | head -1)\n# Roll it back.\nkubectl rollout undo deploy/web --to-revision=1",
+        OTHER_WEB + "\nsleep 20\nkubectl set image deploy/web c=nginx:1.28\nsleep 40\nkubectl delete pods -l tier=a\n"
+        "kubectl set image deploy/web c=nginx:1.27",
+        [WEB + "\nsleep 20\nkubectl set image deploy/web nginx=nginx:1.28\nsleep 40\nkubectl rollout undo deploy/web"],
+    ),
+    Case(
+        "secret",
+        "# 创建命名空间 shop，并在其中保存密码。\nkubectl create ns shop\n"
+        "kubectl -n shop create secret generic db --from-literal=password=sesame",
+        "kubectl create namespace shop\n"
+        + apply("{apiVersion: v1, kind: Secret, metadata: {name: db, namespace: shop}, stringData: {password: sesame}}"),
+        ["kubectl create ns shop\nkubectl create secret generic db --from-literal=password=sesame"],
+        has=["Secret `db`, `password=sesame`"],
+    ),
+    Case(
+        "node",
+        "# Keep new pods off server5-node1.\nkubectl cordon server5-node1\n"
+        "# Allow them again.\nkubectl uncordon server5-node1",
+        'kubectl patch node server5-node1 -p \'{"spec":{"unschedulable":true}}\'\nkubectl uncordon server5-node1',
+        ["kubectl cordon server5-node1"],
+    ),
+    Case(
+        "shell",
+        "# Start the pod hello with nginx.\n" + HELLO + "# Fetch its page from inside the pod.\n"
+        "kubectl exec -it hello -- sh\nls\ncurl -s localhost\nexit",
+        HELLO + "kubectl exec hello -- curl -s 127.0.0.1",
+        [HELLO + "kubectl exec hello -- ls"],
+        has=["-- sh\n> curl -s localhost\n> exit\n"],
+    ),
+]
+
+
+class RecordingTests(InFolder):
+    def is_done(self, case: Case, work: str, who: str) -> tuple[bool, str]:
+        lines = [*work.split("\n"), "sleep 40", "check"]
+        shown = self.kubarium("run", case.name + ".md", typed=lines, who=case.name + who, code=None)
+        return re.search(rf"lab {case.name} is done: (\d+)/\1 points", shown) is not None, shown
+
+    def check(self, case: Case) -> None:
+        file = case.name + ".md"
+        self.kubarium("record", file, typed=case.recorded.split("\n"), who=case.name)
+        lesson = (self.folder / file).read_text()
+        for text in case.has:
+            self.assertIn(text, lesson)
+        for text in case.lacks:
+            self.assertNotIn(text, lesson)
+        self.assertIn(f"{file}: good\n", self.kubarium("lint", file, who=case.name))
+        self.assertTrue(*self.is_done(case, case.other, "other"))
+        for place, work in enumerate(case.lazy):
+            self.assertFalse(*self.is_done(case, work, str(place)))
+
+    def test_a_recording_passes_lint_accepts_other_correct_work_and_refuses_lazy_work(self) -> None:
+        with ThreadPoolExecutor(os.cpu_count()) as pool:
+            for case, future in [(case, pool.submit(self.check, case)) for case in CASES]:
+                with self.subTest(case.name):
+                    future.result()
+
+    def test_a_solution_looks_up_the_names_and_addresses_that_the_cluster_has_chosen(self) -> None:
+        start = ["# Create web.", WEB, "sleep 20"]
+        shown = self.kubarium("--seed", 1, typed=[*start, "kubectl get pods -o wide"])
+        name, address = re.search(r"(web-\w+-\w+) .* (10\.244\.\d+\.\d+)", shown).groups()
+        steps = ["# Fetch a page.", f"curl -s {address}", "# Read a log.", f"kubectl logs {name}"]
+        self.kubarium("record", "web.md", "--seed", 1, typed=start + steps)
+        lesson = (self.folder / "web.md").read_text()
+        self.assertIn("points: 15", lesson)
+        self.assertNotRegex(lesson, f"{name}|{address}")
+
+    def test_a_teacher_records_into_a_new_course_gives_it_out_and_grades_other_work(self) -> None:
+        self.assertIn("kubarium record spring", self.kubarium("course", "new", "spring"))
+        for name in ["tea", "coffee"]:
+            said = self.kubarium("record", "spring", typed=[f"# Create {name}.", f"kubectl create cm {name}"])
+            self.assertIn(f"step 1 demands: ConfigMap {name} exists", said)
+        self.assertRegex(self.kubarium("course", "add", "spring"), r"spring/2 +5 +Create coffee +works\n")
+        self.kubarium("course", "add", "spring", who="ann")
+        work = apply("{apiVersion: v1, kind: ConfigMap, metadata: {name: coffee}}")
+        self.kubarium("run", "spring/2", typed=work.split("\n"), who="ann")
+        (self.folder / "in").mkdir()
+        self.kubarium("submit", "spring/2", "--name", "Ann Lee", who="ann", cwd="in")
+        self.assertRegex(self.kubarium("grade", "in"), r"Ann Lee +spring.02-create-coffee +passed +5/5")
+
+    def test_the_name_of_a_transcript_gives_a_lab_in_the_folder_of_labs(self) -> None:
+        self.kubarium("record", "transcripts/50-tea.txt", typed=["# Create tea.", "kubectl create cm tea"])
+        self.assertIn("lab 50-tea is done", self.kubarium("run", 50, typed=["kubectl create configmap tea"]))
+
+    def test_a_step_whose_commands_all_fail_is_left_out_with_a_remark(self) -> None:
+        typed = ["# Create tea.", "kubectl create cm tea", "# Find the cup.", "kubectl get pod cup"]
+        self.assertRegex(self.kubarium("record", "tea.txt", typed=typed), "left out.*: Find the cup")
+        self.assertIn("tea: passed", self.kubarium("verify", "tea.txt"))
