@@ -132,7 +132,8 @@ CASES = [
         + WEB
         + "\n# Update it to nginx:1.28.\nkubectl set image deploy/web nginx=ngimx\n"
         "kubectl set image deploy/web nginx=nginx:1.28\nsleep 40\n# Delete one of its pods.\n"
-        "kubectl delete $(kubectl get pods -o name | head -1)\n# Roll it back.\nkubectl rollout undo deploy/web --to-revision=1",
+        "kubectl delete $(kubectl get pods -o name | head -1)\n"
+        "# Roll it back.\nkubectl rollout undo deploy/web --to-revision=1",
         OTHER_WEB + "\nsleep 20\nkubectl set image deploy/web c=nginx:1.28\nsleep 40\nkubectl delete pods -l tier=a\n"
         "kubectl set image deploy/web c=nginx:1.27",
         [WEB + "\nsleep 20\nkubectl set image deploy/web nginx=nginx:1.28\nsleep 40\nkubectl rollout undo deploy/web"],
@@ -141,8 +142,8 @@ CASES = [
         "secret",
         "# 创建命名空间 shop，并在其中保存密码。\nkubectl create ns shop\n"
         "kubectl -n shop create secret generic db --from-literal=password=sesame",
-        "kubectl create namespace shop\n"
-        + apply("{apiVersion: v1, kind: Secret, metadata: {name: db, namespace: shop}, stringData: {password: sesame}}"),
+        "kubectl create namespace shop\nkubectl config set-context --current --namespace=shop\n"
+        + apply("{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {password: sesame}}"),
         ["kubectl create ns shop\nkubectl create secret generic db --from-literal=password=sesame"],
         has=["Secret `db`, `password=sesame`"],
     ),
