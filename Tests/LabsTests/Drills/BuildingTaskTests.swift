@@ -63,7 +63,7 @@ struct BuildingTaskTests {
             window.type("drill --task only-the-front --seed 1").contains(
                 "[ ] portal cannot reach the console"))
         window.type("kubectl -n theatre scale deployment ledger --replicas=0")
-        #expect(window.type("check").contains(/(?s)Broken rule: portal can query.*earned 0 of 10/))
+        #expect(window.type("check").contains(/(?s)and does not: portal can query.*earned 0 of 10/))
         window.type("reset", Self.halfPolicy)
         #expect(
             window.type("check").contains(/(?s)Not yet: portal cannot.*earned 6 of 10/))

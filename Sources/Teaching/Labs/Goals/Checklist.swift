@@ -54,7 +54,7 @@ package struct Checklist {
 
         /// The line that says that it is not met.
         package func headline(_ texts: Texts) -> String {
-            isGuard ? texts.brokenRule(name) : texts.notYet(name)
+            isGuard ? texts.broken(name) : texts.notYet(name)
         }
 
         /// The same with what is there instead, for a report; nil without a gap.
@@ -104,12 +104,11 @@ package struct Checklist {
     /// How many goals stand above the first one that is open.
     package var reachedInOrder: Int { items.filter { !$0.isGuard }.prefix(while: \.isMet).count }
 
-    /// One line for each item. With `details`, each unmet one has its rule. Without, only a broken guard is explained.
-    package func lines(_ texts: Texts, withDetails: Bool) -> [String] {
+    /// What `check --all` shows: each item with its box, and the rule of each one that is not met.
+    package func rules(_ texts: Texts) -> [String] {
         items.flatMap { item in
             let box = item.isGuard ? (item.isMet ? "[=]" : "[!]") : (item.isMet ? "[x]" : "[ ]")
-            let details = withDetails ? item.details(texts) : item.isGuard ? item.explanation : []
-            return ["\(box) \(item.name)"] + details.map { "  " + $0 }
+            return ["\(box) \(item.name)"] + item.details(texts).map { "  " + $0 }
         }
     }
 }

@@ -31,7 +31,7 @@ package struct OpenGoals {
     /// What `check --all` shows: every goal with its box, and the rule of each open one.
     package func rules(_ texts: Texts) -> [String] {
         rulesOfTrial
-            ?? (checklist.items.isEmpty ? sentences : checklist.lines(texts, withDetails: true))
+            ?? (checklist.items.isEmpty ? sentences : checklist.rules(texts))
     }
 
     /// `facts` are those that have not been seen yet. In a step with names, `gap` says why such a fact is

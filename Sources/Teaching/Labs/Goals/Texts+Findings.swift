@@ -13,8 +13,6 @@ extension Texts {
     /// The first line of the answer to `check`.
     package func notYet(_ what: String) -> String { pick("Not yet: ", "尚未达成：") + closed(what) }
 
-    func brokenRule(_ name: String) -> String { pick("Broken rule: ", "违反了规则：") + closed(name) }
-
     func alsoOpen(_ names: [String]) -> String {
         pick("Also open: ", "同样尚未达成：") + closed(names.joined(separator: pick("; ", "；")))
     }
@@ -205,6 +203,6 @@ extension Texts {
     }
 
     func broken(by command: String) -> String {
-        pick("You broke it with `\(command)`.", "`\(command)` 违反了这条规则。")
+        pick("You broke it with `\(command)`.", "是 `\(command)` 破坏了它。")
     }
 }

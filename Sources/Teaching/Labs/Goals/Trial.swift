@@ -173,7 +173,7 @@ package struct Trial {
 
         /// What `check --all` shows.
         package func rules(_ texts: Texts) -> [String] {
-            checklist.lines(texts, withDetails: true) + notes
+            checklist.rules(texts) + notes
         }
 
         /// Their share of `points`, rounded down.
