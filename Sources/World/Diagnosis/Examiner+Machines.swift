@@ -181,17 +181,19 @@ extension Examiner {
                     "\(pod.title) names the node \(name), which does not exist.",
                     "\(pod.title) 指定的节点 \(name) 不存在。"), see: "kubectl get nodes")
         }
-        return readinessFault(of: node)
+        // A node that lacks a pod network still runs the pods of its own network.
+        return readinessFault(of: node, prefersReport: pod.spec["hostNetwork"] != true)
     }
 
-    private func readinessFault(of node: Item) -> Conclusion? {
+    private func readinessFault(of node: Item, prefersReport: Bool = true) -> Conclusion? {
         let fault = cluster.node(node.name).flatMap { machineFault($0) ?? cutFault($0) }
         if node.holds("Ready") { return fault }
         let message = node.condition("Ready")?.text("message") ?? ""
         let reported = Conclusion(
             Phrase("\(node.title) reports: \(message)", "\(node.title) 报告：\(message)"),
             see: "kubectl describe \(node.argument)")
-        let cause = knowsAllCauses && isReporting(node) ? reported : fault ?? reported
+        let cause =
+            prefersReport && knowsAllCauses && isReporting(node) ? reported : fault ?? reported
         return cause.explaining(Phrase("\(node.title) is not ready.", "\(node.title) 未就绪。"))
     }
 
