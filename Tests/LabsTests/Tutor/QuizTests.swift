@@ -30,65 +30,37 @@ struct QuizTests {
     }
 
     @Test(
-        "an answer counts in any usual spelling, and one that hedges is not judged",
+        "an answer is a value, a letter, a yes or a no, or a sentence with one of them and no doubt",
         arguments: [
             (
-                "answer: 3\nwrong 2: x",
-                [
-                    "3", "three", "3 pods", "３", "三个", "It will be 3.", "3 (it was 2)", "1+2=3",
-                    "1 + 2 = 3", "一共三个", "a new one, 3", "1加2等于3个",
-                ],
-                ["2", "two pods", "两个"],
-                ["many", "2 or 3", "a", "一共", "一样", "not all three", "more than 3", "不到三个"]
+                "answer: 3\nwrong 2: x", ["3", "three", "3 pods", "３", "三", "3个", "It will be 3."],
+                ["2", "2 pods"], ["many", "2 or 3", "a", "一样", "not 3", "more than 3", "no"]
             ),
             (
-                "answer: 0\nwrong 1: x", ["0", "none", "no pods", "一个也没有", "zero"],
-                ["one", "1 line"],
-                [
-                    "0 1 2", "no", "yes", "no new pods, still 1", "0 more", "no change",
-                    "it does not create a new one", "一个都不少", "还是原来那一个",
-                ]
+                "answer: 0 | none | no more\nwrong 1: x", ["0", "none", "No more.", "zero"],
+                ["one", "1 line"], ["0 1 2", "yes", "no new pods, still 1", "the new one"]
             ),
             (
-                "answer: 300s\nwrong 50s: x", ["300", "5m", "5 minutes", "五分钟", "300 秒"],
+                "answer: 300s\nwrong 50s: x", ["300", "5m", "5 minutes", "300 秒"],
                 ["50", "50 seconds"], ["soon"]
-            ),
-            (
-                "option: about 40 seconds\noption: about 300 seconds\nanswer: b\nwrong a: x",
-                ["300s", "roughly 5m"], ["40s"], ["50s"]
             ),
             ("answer: 8\nwrong 8388608: x", ["8"], ["8Mi"], ["big"]),
             ("answer: 5Gi\nwrong 2Gi: x", ["5Gi", "5 GB", "5120Mi", "5"], ["2gi"], ["big"]),
             (
-                "answer: no\nwrong yes: x",
-                [
-                    "no", "N", "No, it stays.", "不会", "否", "it will not", "it can't",
-                    "I think it doesn't", "I don't think so", "no it stays",
-                ],
-                ["yes", "Y", "会", "是的", "I think it does", "it would, as before", "需要", "可以，没问题"],
-                ["maybe", "3", "no problem", "no effect", "会被拒绝", "不会失败", "没问题"]
+                "answer: no\nwrong yes: x", ["no", "N", "No, it stays.", "不", "不会", "否"],
+                ["yes", "Y", "会", "是的", "可以，没问题"],
+                ["maybe", "3", "no problem", "it will not", "会被拒绝", "没问题"]
             ),
             (
                 "answer: server6-node2\nwrong server5-node1: x",
-                [
-                    "server6-node2", "node2", "on node/server6-node2", "\"SERVER6-NODE2\"",
-                    "在 node2 上",
-                ],
+                ["node2", "on node/server6-node2", "\"SERVER6-NODE2\"", "在 node2 上"],
                 ["node1", "the node server5-node1"],
                 ["node1 node2", "not node2", "second worker", "node2 or the master"]
             ),
             (
-                "answer: blue | 蓝\nwrong red | 红: x",
-                [
-                    "still blue", "the blue one", "blue since red came later",
-                    "blue instead of red", "blue, because red came later", "蓝色，因为红色没有写入",
-                    "蓝色", "还是蓝色的。", "not red but blue", "不是红色，而是蓝色", "不是红色，是蓝色",
-                ],
-                ["it is red now", "红色"],
-                [
-                    "blue, as well as red", "blue or red", "blue red", "it isn't blue", "不是蓝色",
-                    "绿色", "蓝红",
-                ]
+                "answer: blue | same | 蓝\nwrong red | same as the label | 红: x",
+                ["still blue", "the same", "还是蓝色的。"], ["it is red now", "the same as the label"],
+                ["blue or red", "blue red", "it isn't blue", "不是蓝色", "绿色", "yes"]
             ),
             (
                 "answer: 192.168.2.206\nwrong 10.244.1.3: x",
@@ -96,40 +68,22 @@ struct QuizTests {
                 ["10.244.1.3"], ["192.168.2.206 192.168.2.205"]
             ),
             (
-                "answer: /api/v1/pods\nwrong /api/v1: x", ["/api/v1/pods", "GET /api/v1/pods/"],
-                ["/api/v1"],
-                ["/api/v1/pods/web"]
+                "answer: /api/v1/pods\nwrong /api/v1: x",
+                ["GET /api/v1/pods/", "http://localhost:8001/api/v1/pods"], ["/api/v1"], []
             ),
             (
                 "answer: 403 | forbidden\nwrong 401 | unauthorized: x",
-                ["403 Forbidden", "it is forbidden", "403 Forbidden, not 401"],
-                ["Unauthorized"], ["forbidden or unauthorized", "an error"]
-            ),
-            (
-                "option: a new shell\noption: restarting the container\nanswer: b | restarting\nwrong a: x",
-                ["restarting it", "it hurts but restarting helps", "by restarting the container"],
-                ["a new shell"],
-                ["restarting the shell", "anything but restarting", "no"]
-            ),
-            (
-                "answer: 0\nwrong 1: x", ["neither", "都不能", "一行也不会有"], ["one side"],
-                ["不知道", "我也不知道"]
-            ),
-            (
-                "option: you\noption: a user without a name\nanswer: b | anonymous | 匿名\nwrong a: x",
-                ["b", "匿名用户", "an anonymous user"], ["you"], ["not anonymous"]
+                ["403 Forbidden", "it is forbidden"], ["Unauthorized"],
+                ["forbidden or unauthorized", "an error"]
             ),
             (
                 "answer: v1.36.2\nwrong v1.36.4: x", ["1.36.2", "V1.36.2"], ["1.36.4"],
                 ["v1.36.2 v1.36.4"]
             ),
             (
-                "option: the file\noption: only the variable\noption: both\nanswer: b\nwrong a: x",
-                [
-                    "b", "B)", "option b", "the variable", "b. the variable", "b, it stays",
-                    "b, a 404", "选 b", "just the variable", "only the variable, set at start",
-                ],
-                ["a", "file"], ["the file, and the variable", "d", "a b", "a, b", "the", "2"]
+                "option: a file\noption: only the variable\noption: both\nanswer: b | env\nwrong a: x",
+                ["b", "B)", "option b", "选 b", "b. the variable", "Only the variable!", "the env"],
+                ["a", "a file"], ["a file and the env", "a guess", "d", "a b", "a, b", "2", "no"]
             ),
         ])
     func spellings(_ lines: String, right: [String], mistaken: [String], unclear: [String]) throws {
@@ -144,37 +98,31 @@ struct QuizTests {
     }
 
     @Test(
-        "a sentence that repeats the question's verb is a yes or a no",
+        "a sentence that is not understood brings the choices, and costs nothing",
         arguments: [
-            (
-                "You remove it. Does the pod keep its network?", ["it keeps its network"],
-                ["the pod won't keep it"], ["it keeps failing", "the node keeps it"]
-            ),
-            (
-                "If it stops, will they stay Pending?", ["They remain Pending forever, sadly."],
-                ["they do not stay Pending"], ["it stops", "they stay Running"]
-            ),
-            (
-                "Is it restarted while the server is down?", ["it is restarted"],
-                ["it isn't restarted"], ["it is down"]
-            ),
-            (
-                "Does that prevent a pod from starting?", ["it prevents it"], [],
-                ["it will still start", "it is starting"]
-            ),
-            (
-                "Will the running containers stop?", ["they stop"], ["they never stop"],
-                ["they are still running"]
-            ),
-            ("它能看到这个文件吗？", ["看得到"], ["看不到"], ["找不到", "我不知道"]),
-        ] as [(String, [String], [String], [String])])
-    func statements(_ question: String, yes: [String], no: [String], neither: [String]) {
-        for (answers, meaning) in [(yes, true), (no, false), (neither, nil)] as [([String], Bool?)]
-        {
-            for answer in answers {
-                #expect(AnswerWords(answer).isYes(to: question) == meaning, "\(answer)")
-            }
-        }
+            ("option: red\noption: blue\nanswer: b\nwrong a: x", ["  a) red", "  b) blue"]),
+            ("answer: red\nwrong blue: x", ["  blue", "  red"]),
+        ])
+    func choices(_ lines: String, _ shown: [String]) throws {
+        var quiz = Quiz(
+            try Self.lab("```question q\nask: A?\n\(lines)\nbecause: So.\n```\n").questions)
+        quiz.ask(before: 0, in: NoCluster())
+        let reply = quiz.take("blue rather than red", Texts(.english), in: NoCluster())
+        #expect(Array(reply.dropFirst()) == shown && quiz.results.isEmpty)
+    }
+
+    @Test(
+        "the value of an open goal is a wrong answer to the question, unless the lab has asked for it"
+    )
+    func valueOfGoal() throws {
+        let open = try OpenLab(
+            head: "\n```question q\nask: Which?\nanswer: Bound\nbecause: So.\n```",
+            "goal: find Active\nfrom: did request resource=namespaces")
+        #expect(open.window.type("answer Active").contains("once more"))
+        open.window.type("kubectl get ns -o yaml")
+        #expect(open.window.type("answer Passive").contains("does not finish a goal"))
+        open.window.type("answer Active")
+        #expect(open.points == 1)
     }
 
     @Test("a yes or no goes to the one open question that takes it, if the newest one does not")

@@ -96,17 +96,6 @@ struct WorkAheadTests {
         #expect(open.step == nil && open.points == 2)
     }
 
-    @Test("a goal's value that is stated too early is not taken as a wrong answer to a question")
-    func valueBesideQuestion() throws {
-        let open = try OpenLab(
-            head:
-                "\n```question count\nask: How many?\nanswer: 3\nwrong 2: No.\nbecause: It is.\n```",
-            "goal: find 8192")
-        #expect(open.window.type("answer 8192").contains("answer #1 VALUE"))
-        open.window.type("answer 3")
-        #expect(open.step == "s1" && open.window.labSession.progress.understanding?.understood == 1)
-    }
-
     @Test(
         "an image without a tag in a goal stands for all its tags",
         arguments: [

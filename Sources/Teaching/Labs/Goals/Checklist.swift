@@ -238,11 +238,6 @@ extension Texts {
             "That does not finish a goal of this step either. `check` says what is open.",
             "这个回答也没有达成本步骤的目标。`check` 会说明还缺什么。")
     }
-    package func valueNotAskedFor(besideQuestion number: Int) -> String {
-        pick(
-            "That does not finish a goal now, and `check` says what does. If you meant question \(number), type: answer #\(number) VALUE",
-            "这个回答现在不能达成目标，`check` 会说明该怎么做。如果你要回答第 \(number) 个问题，请输入：answer #\(number) 值")
-    }
     package var predictionTakenBack: String {
         pick(
             "Your prediction is taken back, too. To see the question again, type: answer",

@@ -154,7 +154,7 @@ struct FactSheet {
         -> Bool
     {
         values.compactMap { Fact.words(of: $0, in: view)?.joined(separator: " ") }.contains {
-            $0 == answer || AnswerWords(answer).states($0)
+            $0 == answer || TypedAnswer(answer).states($0)
         }
     }
 

@@ -1,16 +1,15 @@
 package import Session
 
-/// The answers of one question on one cluster, which judges what a learner types in any usual spelling.
+/// The answers of one question on one cluster, which judges what a learner types.
 ///
 /// ```
-/// 300s           300, 5m, 5 minutes, 五分钟
-/// server6-node2  node2, on node/server6-node2, "SERVER6-NODE2"
-/// no             n, No. It stays, 不会
-/// b              B, b), or words that only this option has
-/// blue | 蓝      still blue, 还是蓝色
+/// 300s              300, 5m, 5 minutes
+/// server6-node2     node2, "SERVER6-NODE2"
+/// no                n, No., 不
+/// b                 B, b), or the option's text
 /// 403 | forbidden   403, it is forbidden
 /// ```
-/// What names no answer of the right sort, or several, is `unclear` and costs nothing.
+/// A sentence counts if it has exactly one of the answers, and no negation. Anything else is `unclear` and costs nothing.
 package struct AnswerKey: Sendable {
     /// What an answer is worth.
     package enum Judgement: Hashable, Sendable {
@@ -62,8 +61,7 @@ package struct AnswerKey: Sendable {
 
     /// What `given` is worth.
     package func judge(_ given: String) -> Judgement {
-        let words = AnswerWords(given)
-        guard let fits = reading(of: words) else { return .unclear }
+        guard let fits = reading(of: TypedAnswer(given)) else { return .unclear }
         let meant = Set(groups.indices.filter { groups[$0].contains(where: fits) })
         // The cluster may give the right answer and a mistake one value.
         if meant.contains(0) { return .right }
@@ -78,7 +76,7 @@ package struct AnswerKey: Sendable {
 
     /// The one spelling of what `given` means; nil if the question does not foresee that answer.
     package func spelling(of given: String) -> String? {
-        guard let fits = reading(of: AnswerWords(given)) else { return nil }
+        guard let fits = reading(of: TypedAnswer(given)) else { return nil }
         return choices.first(where: fits) ?? groups.first { $0.contains(where: fits) }?.first
     }
 
@@ -94,66 +92,56 @@ package struct AnswerKey: Sendable {
     /// The values of the right answer, and then those of each mistake.
     private var groups: [[String]] { [right] + wrong }
 
-    /// Tells which values `words` mean; nil if they are no clear answer.
-    private func reading(of words: AnswerWords) -> ((String) -> Bool)? {
-        // It may be meant for an earlier question.
-        if form != .yesOrNo, words.isOnlyYesOrNo,
-            !(groups.joined() + question.options).contains(where: {
-                AnswerWords($0).contains(words)
-            })
-        {
-            return nil
-        }
-        switch form {
-        case .option: if let letter = option(named: words) { return { $0 == letter } }
-        case .yesOrNo:
-            if let isYes = words.isYes(to: question.text) {
-                return { $0 == (isYes ? "yes" : "no") }
-            }
-        case .number:
-            if let amount = words.amount(for: question.text) {
-                return { Amount($0).map(amount.equals) ?? false }
-            }
-        case .words: break
-        }
-        // In the other forms only synonyms are left, such as `forbidden` beside 403.
-        let known = groups.joined().filter { form == .words || !isOfForm($0) }
-        let mentioned = known.filter { words.contains(AnswerWords($0)) }
-        guard !mentioned.isEmpty else {
-            return form == .words && words.isOneValue ? { _ in false } : nil
-        }
-        let named = mentioned.filter { value in
-            let synonyms = groups.filter { $0.contains(value) }.joined()
-            let rivals = mentioned.filter { !synonyms.contains($0) }.map(AnswerWords.init)
-            let options = zip(LabQuestion.letters, question.options)
-            let own = options.filter { synonyms.contains($0.0) }.map(\.1) + synonyms
-            return words.means(AnswerWords(value), among: rivals)
-                && !words.mixes(
-                    own.map(AnswerWords.init), with: question.options.map(AnswerWords.init))
-        }
-        if named.isEmpty { return nil }
-        return { named.contains($0) }
+    /// The words between which the question chooses. **Order**: alphabetical, so that the right one does not stand out.
+    ///
+    /// There are none if the learner is to look the value up.
+    var listedWords: [String] {
+        let firsts = ([question.answers] + question.mistakes.map(\.values)).compactMap(\.first)
+        guard form == .words, firsts.count > 1, firsts.allSatisfy(\.isLiteral) else { return [] }
+        return Set(groups.compactMap(\.first)).sorted()
     }
 
-    private func isOfForm(_ value: String) -> Bool {
-        (LabQuestion.letters + ["yes", "no"]).contains(value) || Amount(value) != nil
+    /// Each way to spell an answer, with the value that it stands for.
+    private var spellings: [(typed: TypedAnswer, value: String)] {
+        groups.joined().map { (TypedAnswer($0), $0) }
+            + zip(question.options, LabQuestion.letters).map { (TypedAnswer($0), $1) }
     }
 
-    private func option(named words: AnswerWords) -> String? {
-        let letters = LabQuestion.letters.prefix(question.options.count)
-        if let letter = words.letter { return letters.contains(letter) ? letter : nil }
-        let options = Array(zip(letters, question.options.map(AnswerWords.init)))
-        let same = options.filter { $1.isSame(as: words) }
-        let fitting = same.isEmpty ? options.filter { $1.hasAll(of: words) } : same
-        if fitting.count == 1 { return fitting[0].0 }
-        if words.isOneValue, let amount = words.amount(), amount.hasUnit {
-            let equal = options.filter { $1.amount().map(amount.equals) == true }
-            if equal.count == 1 { return equal[0].0 }
+    /// Tells which values `given` means; nil if it is no clear answer.
+    private func reading(of given: TypedAnswer) -> ((String) -> Bool)? {
+        if given.words.isEmpty { return nil }
+        if form == .option, let letter = given.letter {
+            return choices.contains(letter) ? { $0 == letter } : nil
         }
-        // A remark can turn "everything" into "everything but Secrets", so no other option may have these words.
-        guard let start = words.beforeRemark, options.count(where: { $1.hasAll(of: start) }) == 1,
-            options.count(where: { words.hasAll(of: $1) }) == 1
+        if form == .yesOrNo, let isYes = given.isYes { return { $0 == (isYes ? "yes" : "no") } }
+        if form == .number, let amount = given.amount {
+            return {
+                Amount($0).map(amount.equals) ?? (TypedAnswer($0).words == given.words)
+            }
+        }
+        let same = spellings.filter { $0.typed.words == given.words }.map(\.value)
+        if let meant = same.isEmpty ? values(inSentence: given) : same {
+            return { meant.contains($0) }
+        }
+        return form == .words && given.isOneValue ? { _ in false } : nil
+    }
+
+    /// The values that `sentence` has, if they are all words for one answer and it does not doubt them.
+    private func values(inSentence sentence: TypedAnswer) -> [String]? {
+        let found = spellings.compactMap { typed, value -> (range: Range<Int>, value: String)? in
+            // In a sentence, `a` is no letter, and `no` is no answer.
+            guard typed.words.count > 1 || typed.letter == nil, typed.isYes == nil,
+                let range = sentence.range(of: typed)
+            else { return nil }
+            return (range, value)
+        }
+        // `same as the label` may be another answer than `same`.
+        let values = found.filter { one in
+            !found.contains { $0.range.overlaps(one.range) && $0.range.count > one.range.count }
+        }.map(\.value)
+        guard !values.isEmpty, sentence.isPlain(beside: found.map(\.range)),
+            (groups + choices.map { [$0] }).contains(where: { values.allSatisfy($0.contains) })
         else { return nil }
-        return options.first { $1.isSame(as: start) }?.0
+        return values
     }
 }

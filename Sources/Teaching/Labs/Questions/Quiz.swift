@@ -69,12 +69,9 @@ package struct Quiz {
     /// Whether a plain `answer` is about a question: one is current, or a prediction waits for its step.
     package var expectsAnswer: Bool { current != nil || hasPrediction }
 
-    /// The number of the current question, if `value` would be taken as a wrong answer to it at once.
-    package func question(missedBy value: String, in view: any ClusterView) -> Int? {
-        guard let current, questions[current].kind != .prediction,
-            case .wrong = judgement(of: value, in: view)
-        else { return nil }
-        return current + 1
+    /// Whether `value` is one of the right or wrong answers that the current question lists.
+    package func foresees(_ value: String, in view: any ClusterView) -> Bool {
+        current.flatMap { AnswerKey(questions[$0], in: view).spelling(of: value) } != nil
     }
 
     /// What `value` would be worth as an answer to the current question; nil if it would go to no question or to another.
@@ -163,7 +160,7 @@ package struct Quiz {
         guard let current, keys[current]?.judge(value) == .unclear
         else { return nil }
         let fitting = open.filter { keys[$0]?.form == .yesOrNo }
-        guard fitting.count == 1, AnswerWords(value).isYes(to: questions[fitting[0]].text) != nil,
+        guard fitting.count == 1, TypedAnswer(value).isYes != nil,
             keys[current]?.form != .number || !value.contains(where: \.isNumber)
         else { return nil }
         return fitting[0]
@@ -178,11 +175,12 @@ package struct Quiz {
         let judgement = key.judge(value)
         if judgement != .right, value.contains(/\$[A-Za-z_({]/) { return [texts.notExpanded] }
         if judgement == .unclear {
-            return [
-                texts.unclear
-                    + texts.howToAnswer(
-                        question, key.form, number: index == current ? nil : index + 1)
-            ] + others(than: index, texts)
+            let how = texts.howToAnswer(
+                question, key.form, number: index == current ? nil : index + 1)
+            let choices =
+                zip(LabQuestion.letters, question.options).map { "  \($0)) \($1)" }
+                + key.listedWords.map { "  " + $0 }
+            return [texts.unclear + how] + choices + others(than: index, texts)
         }
         if question.kind == .prediction {
             // The messages that quote it have their own full stop.

@@ -177,14 +177,12 @@ package final class LabProgress: Sendable {
                 active.state.value.scorecard = scorecard
                 return active.settle(texts, in: view)
             }
-            if scorecard.takesAnswer, !quiz.questions.expectsAnswer {
-                return .note(texts.notTheValue)
-            }
-            if scorecard.isValueOfGoal(typed, in: view),
-                let number = quiz.questions.question(missedBy: typed, in: view)
-            {
-                return .note(texts.valueNotAskedFor(besideQuestion: number))
-            }
+            // After a long output, Kubarium has asked for the goal's value, and not for the question's.
+            let isForGoal =
+                !quiz.questions.expectsAnswer
+                || !scorecard.valuesInLongOutput(in: view).isEmpty
+                    && !quiz.questions.foresees(typed, in: view)
+            if scorecard.takesAnswer, isForGoal { return .note(texts.notTheValue) }
             if scorecard.offersAnswer, quiz.questions.current == nil {
                 remarks = [texts.notTheValue]
             } else if scorecard.offersAnswer || scorecard.isValueOfGoal(typed, in: view),

@@ -185,7 +185,7 @@ package final class TutorCore {
 
     /// Gives the open lab's questions their wording in `language`.
     ///
-    /// An answer may repeat the words of its question, so a replay must judge it by the question that the learner read.
+    /// A translation has its own options and words for the answers, so a replay must judge by the one that the learner read.
     private func wordQuestions(in language: Language?) {
         guard let lab = progress.lab, !lab.questions.isEmpty, let language,
             var library = workbench.library
