@@ -19,6 +19,8 @@ package final class Connection: ByteSource, ByteSink, PassageCarrier {
     package let passage: Passage?
     /// At the server's end, the turn of a `Routine` that has opened the connection.
     let turn: Routine.Turn?
+    /// The check that has opened the connection, if servers are not to log its requests.
+    let quietPeek = Peek.isQuiet ? Peek.current : nil
     let inbound: Wire
     let outbound: Wire
     private let onClose: @Sendable () -> Void

@@ -5,6 +5,7 @@ import ContainerRuntime
 import Encoding
 import Machine
 import Phrases
+import PodNetwork
 import Simulation
 import Transcript
 import Userland
@@ -229,10 +230,13 @@ struct ConditionChecker: Sendable {
         let streams = Process.Streams(
             input: FixedSource(simulation), output: sink, error: sink)
         let next = machine.processes.nextID
-        let process = machine.processes.start(
-            ShellProgram(.bash), arguments: ["bash", "-c", condition.functions + command],
-            environment: environment, workingDirectory: "/root", streams: streams,
-            on: machine)
+        let isQuiet = condition.isIndependent && cluster.behavior.value.checksLeaveNoLogs
+        let process = Peek.$isQuiet.withValue(isQuiet) {
+            machine.processes.start(
+                ShellProgram(.bash), arguments: ["bash", "-c", condition.functions + command],
+                environment: environment, workingDirectory: "/root", streams: streams,
+                on: machine)
+        }
         _ = try? await process.wait()
         machine.processes.reuse(from: next)
         guard case .shows(let text) = test else { return judge(sink.text, of: condition, test) }

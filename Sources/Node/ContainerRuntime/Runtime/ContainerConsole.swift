@@ -1,4 +1,5 @@
 import Machine
+import PodNetwork
 package import Simulation
 package import Userland
 
@@ -61,6 +62,7 @@ package final class ContainerConsole: Sendable {
     package func detach(_ token: Int) { state.value.listeners.removeAll { $0.token == token } }
 
     func write(_ bytes: [UInt8], to stream: ContainerLog.Stream) async throws(WriteError) {
+        if Peek.isQuiet { return }
         log.append(bytes, to: stream)
         for listener in state.value.listeners {
             let sink = stream == .standardOutput ? listener.output : listener.error

@@ -9,6 +9,8 @@ package struct Behavior: Sendable, Hashable {
     package let boot: Boot
     /// A value in more than a screen of output needs `answer`. It follows the release in which the session began.
     package let asksForValuesInLongOutput: Bool
+    /// Servers do not log the requests of a lab's states. It follows that release, too.
+    package let checksLeaveNoLogs: Bool
     private let release: Int
     private var isJudgingUnsealedWork = false
 
@@ -17,6 +19,7 @@ package struct Behavior: Sendable, Hashable {
         self.release = release
         boot = (firstRelease ?? release) >= 3 ? .current : .earlier
         asksForValuesInLongOutput = (firstRelease ?? release) >= 5
+        checksLeaveNoLogs = (firstRelease ?? release) >= 5
     }
 
     /// That of a new session.

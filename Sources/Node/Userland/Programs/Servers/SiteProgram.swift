@@ -130,7 +130,7 @@ package struct SiteProgram: Applet {
         let log = site["access_log"]?.first ?? "/dev/stdout"
         if (try? process.files.readLink(log)) ?? log == "/dev/stdout" {
             try? await process.output.write(line)
-        } else if log != "off" {
+        } else if log != "off", !Peek.isQuiet {
             try? process.files.append(log, line.bytes)
         }
         return response
