@@ -19,4 +19,17 @@ spec:
     spec:
       containers:
       - name: main
-        image: nginx:1.27
+        image: nginx:1.26
+        readinessProbe:
+          httpGet: {path: /, port: 80}
+          periodSeconds: 2
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: web
+spec:
+  selector:
+    app: web
+  ports:
+  - port: 80
