@@ -27,7 +27,8 @@ class CopyTests(InFolder):
         self.variables["KUBARIUM_HOME"] = str(self.folder)
 
     def recorded(self):
-        prompt = self.prompt("-qf", "copy", "-c", shlex.join([KUBARIUM, "run", "3"]), program="script", columns=80)
+        command = shlex.join([KUBARIUM, "run", "3", "--stamps"])
+        prompt = self.prompt("-qf", "copy", "-c", command, program="script", columns=80)
         prompt.expect(PROMPT)
         return prompt
 
@@ -107,7 +108,7 @@ class CopyTests(InFolder):
         (self.folder / "editor").write_text('#!/bin/sh\necho tea > "$(dirname "$1")/second"\n')
         (self.folder / "editor").chmod(0o755)
         self.variables["EDITOR"] = str(self.folder / "editor")
-        prompt = self.prompt("run", "3")
+        prompt = self.prompt("run", "3", "--stamps")
         prompt.expect(PROMPT)
         prompt.type("vi first")
         shown = prompt.type("kubectl create configmap tea --from-file=second")

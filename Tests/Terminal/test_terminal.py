@@ -154,7 +154,8 @@ class TerminalTests(InFolder):
         prompt.type("touch done")
         prompt.type("check", until="")
         self.assertIn("front.sh", self.interrupt(prompt))
-        self.assertIn("teacher will see: 10/10", prompt.type("check"))
+        self.assertIn("To hand in", prompt.type("check"))
+        self.assertIn("teacher will see: 10/10", prompt.type("submit"))
 
     def test_ctrl_c_ends_a_lab_s_set_up_which_earns_nothing_and_undo_runs_it_again(self):
         lab = "title: T\nformat: 3\n\n```step a\ndo: A.\ngoal: configmap/a is there\n```\n\n"
@@ -168,7 +169,8 @@ class TerminalTests(InFolder):
         self.assertNotIn("is done:", self.interrupt(prompt) + prompt.type("check"))
         prompt.type("undo")
         prompt.type("kubectl create configmap calm")
-        prompt.type("kubectl create configmap a", until="teacher will see: 10/10")
+        prompt.type("kubectl create configmap a", until="To hand in")
+        prompt.type("submit", until="teacher will see: 10/10")
 
     def family(self, prompt):
         """The ids of the keeper, the prompt and the snapshots."""

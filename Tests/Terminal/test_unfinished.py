@@ -47,7 +47,7 @@ class UnfinishedTests(InFolder):
 
     def screen(self, lines, *words):
         """What `script` records of a session in which the lines and `exit` are typed."""
-        prompt = self.prompt("-qf", "copy", "-c", shlex.join([KUBARIUM, *words]), program="script")
+        prompt = self.prompt("-qf", "copy", "-c", shlex.join([KUBARIUM, *words, "--stamps"]), program="script")
         prompt.expect(PROMPT)
         for line in lines:
             prompt.type(line)
@@ -95,8 +95,9 @@ class UnfinishedTests(InFolder):
         self.assertIn("Step milk of lab 3 is not done yet. To go on with it, type `lab 3`.", copy)
         self.assertIn("Step tea of lab 4 is not done yet. To go on with it, type `lab 4`.", copy)
 
-    def test_the_copy_of_a_continued_lab_needs_its_first_window(self):
-        first, second = self.screen([TEA], "run", "3"), self.screen([MILK], "run", "3", "--continue")
+    def test_the_output_of_a_continued_pipe_needs_the_first_one(self):
+        first = self.run_program(KUBARIUM, "run", "3", typed=TEA + "\n")
+        second = self.run_program(KUBARIUM, "run", "3", "--continue", typed=MILK + "\n")
         self.assertIn("passed (2 points", self.verified(first + second, 0))
         self.assertIn("lacks the part in which step tea was done", self.verified(second, 1))
         (self.folder / "work").mkdir()

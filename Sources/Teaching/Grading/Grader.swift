@@ -255,24 +255,26 @@ package struct Grader {
     private func work(
         _ job: Job, _ judge: SubmissionJudge, _ lab: Lab, _ fresh: LabWorkbench.FreshSession?
     ) -> StrictAnswer {
-        let text: String
+        var text: String
         do { text = try job.submission.text(in: job.folder) } catch {
             return .decided(judge.broken(texts.refused(error)))
         }
+        let proof = ConsoleTextFile.proof(in: text)
+        if takesOnlyProofs { text = proof ?? text }
         if takesOnlyProofs, !RecordingText.isRecording(text) {
             return .decided(judge.lostAll(.failed, texts.isNoProof(lab)))
         }
         if isOthersTask(lab, for: job.submission) {
             return .decided(judge.lostAll(.failed, texts.otherLearnersSeed))
         }
-        let claimed = RecordingText.seed(of: text)
+        let claimed = RecordingText.seed(of: proof ?? text)
         if let claimed, accepted.contains(text, at: job.submission.path),
             let verdict = judge.with(seed: claimed).exact(text, workbench)
         {
             return .decided(verdict)
         }
         let own = lab.with(
-            seed: seed(of: job.submission, lab, label: HandInLabel(text, among: [lab.name])))
+            seed: seed(of: job.submission, lab, label: HandInLabel(text, among: [lab])))
         let judge = judge.with(seed: own.seed)
         if let fault = job.fault {
             return .decided(judge.partial(text, after: fault, workbench, in: fresh?.session))

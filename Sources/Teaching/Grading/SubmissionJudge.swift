@@ -32,11 +32,13 @@ package struct SubmissionJudge {
         return Verdict(outcome, steps: steps, reason: reason, line: line)
     }
 
-    /// Says which part of the lab is missing from a screen whose stamps cannot be replayed; nil if no part is.
+    /// Says which part of the lab is missing from a screen that cannot be replayed; nil if no part is.
     func missingPart(of text: String) -> String? {
-        guard text.contains(Stamp.mark) else { return nil }
-        return StepEndings(lab).firstMissing(in: CopiedText.lines(of: text)).map {
-            texts.copyLacks(lab.steps[$0].name, of: lab)
+        let endings = StepEndings(lab)
+        let lines = CopiedText.lines(of: text)
+        let stamped = text.contains(Stamp.mark) ? endings.firstMissing(in: lines) : nil
+        return (endings.lacksFirstWindow(lines) ? 0 : stamped).flatMap(lab.step(at:)).map {
+            texts.copyLacks($0.name, of: lab)
         }
     }
 
@@ -50,7 +52,8 @@ package struct SubmissionJudge {
                 lostAll(.failed, missingPart(of: text) ?? error.message, line: error.line))
         }
         let (fault, marks) = unstamped.judge(on: console, spare: spare)
-        return fault.map { .failed($0) } ?? .decided(passed(marks: marks))
+        if let fault { return .failed(fault) }
+        return .decided(unstamped.shownSolutions.deducted(from: passed(marks: marks), texts))
     }
 
     /// The same for a text that may be an `EarlierScreen`: if it fails on `console`, it may
@@ -59,6 +62,7 @@ package struct SubmissionJudge {
         -> StrictAnswer
     {
         let answer = strict(text, on: console) { try? UnstampedText.console(for: lab, workbench) }
+        if TerminalLine.hasLabHeading(in: CopiedText.lines(of: text)) { return answer }
         let earlier = EarlierScreen(of: lab, workbench)
         let judge = SubmissionJudge(earlier.lab, texts: texts)
         func spare() -> (any Console)? {
@@ -124,9 +128,10 @@ package struct SubmissionJudge {
             return lostAll(.failed, first.oneLine(texts), line: first.line)
         }
         let (steps, marks) = unstamped.judgeSteps(after: fault, on: console)
-        return Verdict(
+        let verdict = Verdict(
             .failed, steps: steps, reason: missingPart(of: text) ?? first.oneLine(texts),
             line: first.line > 1 ? first.line : nil,
             marks: marks)
+        return unstamped.shownSolutions.deducted(from: verdict, texts)
     }
 }

@@ -1,6 +1,7 @@
 import Encoding
 import Labs
 import Session
+import Tutor
 
 /// A proof that a learner has made outside the class, and that the teacher adds to that learner's hand-ins.
 struct HomeProof: Sendable {
@@ -17,7 +18,8 @@ struct HomeProof: Sendable {
         guard base64.count <= Defaults.uploadBytes else {
             throw Refusal("That file is too large for a proof.", "这个文件太大，不是证明。")
         }
-        let given = SavedText.text(Base64.decode(String(decoding: base64, as: UTF8.self)) ?? [])
+        let sent = SavedText.text(Base64.decode(String(decoding: base64, as: UTF8.self)) ?? [])
+        let given = ConsoleTextFile.proof(in: sent) ?? sent
         guard RecordingText.isRecording(given), let name = RecordingText.lab(of: given) else {
             throw Refusal(
                 "That file is no proof that this Kubarium can read. The learner writes one with `kubarium submit`.",

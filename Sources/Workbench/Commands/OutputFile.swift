@@ -3,6 +3,7 @@ import Encoding
 import Foundation
 import Labs
 import Session
+import Tutor
 import UserFiles
 
 /// A file that a command writes. It replaces an earlier one of its kind, which goes to the trash, and
@@ -67,7 +68,7 @@ struct OutputFile {
             head.hasPrefix("{") && keys.allSatisfy { head.contains("\"\($0)\"") }
         }
         return switch kind {
-        case .proof: head.hasPrefix(RecordingText.magic)
+        case .proof: head.hasPrefix(RecordingText.magic) || head.hasPrefix(ConsoleTextFile.head)
         case .cast: isJSON(with: ["version", "width", "height"])
         case .page: head.contains(PageFile.mark)
         case .progress: isJSON(with: ["kubarium", "labs"])

@@ -21,6 +21,7 @@ struct PromptCommand: ParsableCommand {
     @OptionGroup var language: LanguageOptions
     @OptionGroup var door: DoorOptions
     @OptionGroup var terminal: TerminalOptions
+    @OptionGroup var stamps: StampOptions
 
     func validate() throws {
         try kept.validate(with: session)
@@ -51,9 +52,11 @@ struct PromptCommand: ParsableCommand {
     func run() throws {
         let (options, kept, language, screen) = (session, self.kept, self.language, terminal)
         let (profile, door) = (try profile.map(readProfile), door)
+        let stamps = stamps.stamps
         try MainActor.assumeIsolated {
             var runner = SessionRunner(options, kept, language, screen, profile: profile)
             runner.door = door
+            runner.showsStamps = stamps
             try runner.run(lab: nil)
         }
     }
@@ -79,6 +82,7 @@ struct RunCommand: ParsableCommand {
     @OptionGroup var door: DoorOptions
     @OptionGroup var real: RealClusterOptions
     @OptionGroup var terminal: TerminalOptions
+    @OptionGroup var stamps: StampOptions
 
     func validate() throws {
         try kept.validate(with: session)
@@ -120,9 +124,10 @@ struct RunCommand: ParsableCommand {
         let start: SessionRunner.Start =
             attempt.map { .attempt($0) } ?? (continues ? .unfinished : .ask)
         func run(_ lab: Lab, on real: RealCluster?) throws {
-            try MainActor.assumeIsolated { [door] in
+            try MainActor.assumeIsolated { [door, stamps = stamps.stamps] in
                 var runner = SessionRunner(options, kept, language, screen, library: library)
                 (runner.door, runner.real) = (door, real)
+                runner.showsStamps = stamps
                 try runner.run(lab: lab, from: start)
             }
         }

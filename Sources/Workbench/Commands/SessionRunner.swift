@@ -38,6 +38,7 @@ struct SessionRunner {
     var door: DoorOptions?
     /// Set if the lab is done on real Kubernetes.
     var real: RealCluster?
+    var showsStamps = false
 
     init(
         _ options: SessionOptions, _ kept: KeptOptions, _ language: LanguageOptions,
@@ -150,6 +151,7 @@ struct SessionRunner {
         var environment = SessionEnvironment(
             store: kept.state.store, workspace: try options.openWorkspace(),
             judge: FileJudge.ofProofs(library, language.texts), wallClock: StateOptions.now)
+        environment.showsStamps = showsStamps
         environment.trash = picture.seat && !picture.alone ? nil : .standard
         if !picture.seat {
             environment.hasRealFile = { FileManager.default.fileExists(atPath: $0) }

@@ -25,7 +25,7 @@ struct SubmitCommand: ParsableCommand {
     var lab: String
     @Argument(
         help:
-            "The file; without it, NN-name.proof here, or with --name NN-name-NAME.proof. For an exam, a folder; without it, exam."
+            "The file; without it, NN-name.proof here, or with --name NN-name-NAME.proof. A name that ends in .txt gets the stamped console text, too. For an exam, a folder; without it, exam."
     )
     var file: String?
     @Option(help: "Choose among the attempts that were made with this seed.")
@@ -225,13 +225,14 @@ struct SubmitCommand: ParsableCommand {
         }
         if let learner, store.enrolments.isEmpty { attempts.claim(for: learner) }
         var notes = whose
-        let present = output.text
+        let present = output.text.map { ConsoleTextFile.proof(in: $0) ?? $0 }
         if let other = present.flatMap({ better($0, than: best, among: attempts, judge) }) {
             (best, loss) = (other, nil)
             notes.append(texts.fileIsBetter(output.path))
         } else {
+            let workbench = LabWorkbench(library: library, texts: texts)
             try output.write(
-                learner.map { RecordingText.naming($0, in: best.text) } ?? best.text,
+                best.contents(ofFile: output.path, learner: learner, workbench, judge: judge),
                 cause: "kubarium submit \(lab)")
             if let present, let other = RecordingText.lab(of: present),
                 let seed = RecordingText.seed(of: present), other != found.name || seed != chosen

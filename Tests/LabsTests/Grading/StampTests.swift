@@ -86,6 +86,7 @@ struct StampTests {
     )
     func shortenedFile() throws {
         host.isTerminal = true
+        labSession.noteLearnersSeed()
         host.editor = { request in
             Array(
                 String(decoding: request.contents ?? [], as: UTF8.self).replacing(
@@ -94,7 +95,7 @@ struct StampTests {
         }
         type(.line("seq 100 > n.txt"), .line("vi n.txt"), .line("grep -c fifty n.txt"))
         let text = solved()
-        #expect(text.contains("vi n.txt\n  fifty\n## n.txt: 1 line added, 1 removed\n"))
+        #expect(text.contains("vi n.txt\n## n.txt: 1 line added, 1 removed\n+   fifty\n"))
         #expect(try judgement(text).verdict.points == lab.points)
         #expect(try judgement(text).verdict.receipts == labSession.progress.receipts(of: lab))
     }

@@ -326,6 +326,7 @@ struct ValuesAndGuardsTests {
     func terminal() throws {
         let open = try OpenLab("goal: configmap/tea is there", Self.uid)
         open.window.host.isTerminal = true
+        open.window.labSession.noteLearnersSeed()
         let said = open.window.type(Self.tea)
         #expect(said.hasPrefix("configmap/tea created\n## stamp "))
         #expect(said.hasSuffix("## step s1 done (1 of 2)\n\n## Text.\n\n## Do: Do it.\n"))

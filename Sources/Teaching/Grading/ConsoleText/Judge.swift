@@ -103,9 +103,9 @@ package struct Judge {
 
     /// An `answer` may state the value of an open goal.
     private mutating func takeAnswer(in command: Transcript.Command) -> Finding? {
-        guard let request = PromptRequest(line: command.input.first ?? "", for: .shellOnMaster),
-            request.word == .answer, scorecard.take(answer: request.arguments[0], in: console)
-        else { return nil }
+        guard let answer = command.answer, scorecard.take(answer: answer, in: console) else {
+            return nil
+        }
         return settleIfTyped()
     }
 
@@ -153,5 +153,13 @@ package struct Judge {
         }
         scorecard.finishStep(in: console)
         return nil
+    }
+}
+
+extension Transcript.Command {
+    /// What follows the word `answer`; nil for any other command.
+    var answer: String? {
+        let request = PromptRequest(line: input.first ?? "", for: .shellOnMaster)
+        return request?.word == .answer ? request?.arguments.first : nil
     }
 }

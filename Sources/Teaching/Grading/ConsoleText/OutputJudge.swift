@@ -3,6 +3,7 @@ import Encoding
 import Session
 import Simulation
 import Transcript
+import Tutor
 
 /// Types the commands of a learner's text again, and decides whether their outputs can be true.
 ///
@@ -45,7 +46,7 @@ struct OutputJudge {
 
     /// What came of typing a command of the file again.
     enum Replay {
-        /// It is one of Kubarium's own, and shows nothing that is judged.
+        /// It is one of Kubarium's own, or an editor that has saved nothing, and shows nothing that is judged.
         case own
         /// It shows what the file says. The lines are a cluster's, never the file's.
         case same(ConsoleResult)
@@ -59,8 +60,10 @@ struct OutputJudge {
         }
         var line = ConsoleCommand(terminal: command.prompt.terminal, input: command.input)
         if command.isOwn {
-            // An answer is no line for a shell: it may have a lone quote.
-            if PromptWord(beginning: line.input[0]) == .answer { line.input = [""] }
+            // No shell has read these lines, and an answer may have a lone quote.
+            if [.answer, .stamp, .submit].contains(PromptWord(beginning: line.input[0])) {
+                line.input = [""]
+            }
             _ = run(line)
             return .own
         }
@@ -78,6 +81,14 @@ struct OutputJudge {
             return refused(texts.wrongPrompt(standing))
         }
         let claim = ClaimedOutput(of: command, window: window)
+        if command.isEditor, isFromPrompt {
+            if command.output.contains(where: Texts.isSavedFileNote) {
+                return .differs(
+                    Finding(line: command.line, message: texts.editNotCopied(lab), next: nil))
+            }
+            // The editor was left without a change.
+            if claim.shown.isEmpty { return .own }
+        }
         let hadScreen = !EditorScreen.hasRefusal(claim.shown)
         line.editorText = command.isEditor && hadScreen ? claim.shown : nil
         line.linesBeforeInterrupt = claim.linesBeforeInterrupt

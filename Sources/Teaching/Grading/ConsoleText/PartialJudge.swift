@@ -63,7 +63,10 @@ struct PartialJudge {
         places.append((command.line, firstOpen ?? lab.steps.count - 1))
         shown.take(command)
         switch outputs.replay(command) {
-        case .own: break
+        case .own:
+            if let answer = command.answer, let typed = steps.take(answer: answer, in: console) {
+                settle(typed, patience: .asWritten)
+            }
         case .differs(let finding):
             blame(steps.step(meantBy: command) ?? firstOpen, finding)
         case .same(let result):

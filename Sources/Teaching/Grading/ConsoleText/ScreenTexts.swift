@@ -33,8 +33,14 @@ extension Texts {
 
     func editNotCopied(_ lab: Lab) -> String {
         pick(
-            "this edit is not in a copied text, so it cannot be replayed; hand in the file that "
-                + "`kubarium submit \(lab.label)` writes",
-            "复制的文本中没有这次编辑的内容，无法重放；请提交 `kubarium submit \(lab.label)` 生成的文件")
+            "this edit is not in a copied text, so it cannot be replayed; "
+                + howToGetExactText(lab),
+            "复制的文本中没有这次编辑的内容，无法重放；" + howToGetExactText(lab))
+    }
+
+    func howToGetExactText(_ lab: Lab) -> String {
+        pick(
+            "hand in the file that `kubarium submit \(lab.label) FILE.txt` writes, or type `stamp` before copying the screen",
+            "请提交 `kubarium submit \(lab.label) 文件.txt` 生成的文件，或在复制屏幕之前输入 `stamp`")
     }
 }

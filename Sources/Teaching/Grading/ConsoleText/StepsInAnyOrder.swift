@@ -26,6 +26,16 @@ struct StepsInAnyOrder {
         return nil
     }
 
+    /// The step that this answer completes, if any.
+    mutating func take(answer: String, in view: any ClusterView) -> Int? {
+        for index in matchers.indices where !isTyped(index) {
+            if matchers[index].take(answer: answer, in: view) {
+                return isTyped(index) ? index : nil
+            }
+        }
+        return nil
+    }
+
     /// The step that a command whose output cannot be believed was meant for; nil if for none.
     func step(meantBy command: Transcript.Command) -> Int? {
         guard let typed = StepMatcher.intent(of: command) else { return nil }

@@ -47,9 +47,15 @@ package struct UnstampedText {
         (self.lab, self.texts, self.copied, self.reread) = (lab, texts, copied, reread)
         guard lab.prelude == nil, lab.steps.allSatisfy({ $0.setUp == nil && !$0.isJudgedOnRequest })
         else {
-            throw Unreadable(line: 1, message: texts.needsProof)
+            throw Unreadable(
+                line: 1,
+                message: texts.needsProof + texts.pick("; ", "；") + texts.howToGetExactText(lab))
         }
         (screen, transcript) = try CopiedScreen.read(copied, of: lab, texts, reread: reread)
+    }
+
+    var shownSolutions: ShownSolutions {
+        ShownSolutions(in: screen.text.split(separator: "\n").map(String.init), of: lab)
     }
 
     /// The console on which such a text is judged, in an `unused` session or in a new one.

@@ -37,7 +37,11 @@ package struct ProofJudge {
         throws(ClusterError) -> Judgement?
     {
         if RecordingText.isRecording(text) { return try judge(text, in: fresh) }
-        guard let screen = StampedScreen(text, of: lab) else { return nil }
+        let screen = StampedScreen(text, of: lab)
+        if let proof = ConsoleTextFile.proof(in: text), screen.map(canCompare) != true {
+            return try judge(proof, in: fresh)
+        }
+        guard let screen else { return nil }
         if let release = screen.results.compactMap({ $0?.release }).max(),
             release > workbench.release
         {
@@ -53,7 +57,12 @@ package struct ProofJudge {
         return judgement
     }
 
-    /// The same for a text that must be a proof.
+    /// Whether a replay in this lab must show what `screen` shows.
+    private func canCompare(_ screen: StampedScreen) -> Bool {
+        screen.isMade(with: lab.seed) && ReplayedWork(screen, of: lab, workbench).isCurrent
+    }
+
+    /// The same as `judgeIfExact` for a text that must be a proof.
     package func judge(_ text: String, in fresh: LabWorkbench.FreshSession? = nil)
         throws(ClusterError) -> Judgement
     {

@@ -20,6 +20,8 @@ struct ScreenReplay {
         /// The lines that no program has read yet.
         var unread: ArraySlice<String>
         var edits: ArraySlice<@Sendable ([UInt8]) -> [UInt8]?>
+        /// How many of the first lines the screen does not show.
+        let unseenLines: Int
         var steps = 0
         var isAtPrompt = true
 
@@ -39,7 +41,8 @@ struct ScreenReplay {
                 let line = place.map { unread[$0] } ?? ""
                 if let place { unread = unread[(place + 1)...] }
                 let prompt = String(text.dropLast(place == nil ? 0 : line.count + 1))
-                exchanges.append(.init(prompt: prompt, typed: line, steps: steps))
+                let isUnseen = place ?? .max < unseenLines
+                exchanges.append(.init(prompt: prompt, typed: isUnseen ? "" : line, steps: steps))
                 isAtPrompt = false
             }
         }
@@ -53,7 +56,8 @@ struct ScreenReplay {
         let lines = recording.entries.compactMap {
             if case .line(let line) = $0.input { line } else { nil }
         }
-        let notes = Locked(Notes(unread: lines[...], edits: screen.edits[...]))
+        let notes = Locked(
+            Notes(unread: lines[...], edits: screen.edits[...], unseenLines: screen.unseenLines))
         var plan = recording
         plan.entries = []
         let host = UnattendedHost(
@@ -67,11 +71,15 @@ struct ScreenReplay {
 
     func run(onEntry: (InputLogEntry, [TutorEvent]) -> Void) {
         let mayShortenFiles = core.recording.behavior.shortensEditedFiles
+        var edits = 0
         core.replay(entries) { entry, events in
             onEntry(entry, events)
             guard let ended = events.endedCommand else { return }
+            let opened = core.session.editor.openedFiles.dropFirst(edits)
+            edits += opened.count
             let isPaged =
-                ended.command?.isEditor == true && mayShortenFiles
+                (ended.command?.isEditor == true || opened.contains(where: \.isShown))
+                && mayShortenFiles
                 || ended.result.record.runs.contains {
                     ["less", "more"].contains($0.arguments.first)
                 }

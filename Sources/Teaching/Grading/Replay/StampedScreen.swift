@@ -12,6 +12,8 @@ struct StampedScreen {
     private(set) var recording = SessionRecording(seed: 0)
     /// What each editor has saved, given the file that it was started on.
     private(set) var edits: [@Sendable ([UInt8]) -> [UInt8]?] = []
+    /// How many of the recording's first lines the screen does not show.
+    private(set) var unseenLines = 0
     /// The letters of the stamps in the chain.
     private(set) var stamps: [String] = []
     /// What each of them says about the result; nil for a stamp of release 3.
@@ -96,13 +98,16 @@ struct StampedScreen {
 
     /// How many rows a stamp may fill, with the verdicts that follow it at a terminal.
     private static let mostRows = 100
+    /// How many rows the longest stamp fills in the narrowest window.
+    private static let mostRowsOfStamp = 2 * Stamp.mostCharacters / CopiedText.narrowestWindow
 
     /// The stamps in `lines`, each with its row and its letters.
     static func encodedStamps(in lines: [String]) -> [(row: Int, letters: String, bytes: [UInt8])] {
         lines.indices.filter { lines[$0].hasPrefix(Stamp.mark) }.prefix(mostStamps).compactMap {
             row in
             // Kubarium or the window may have broken the line.
-            let text = lines[row...].prefix(mostRows).lazy.joined().dropFirst(Stamp.mark.count)
+            let text = lines[row...].prefix(mostRowsOfStamp).lazy.joined().dropFirst(
+                Stamp.mark.count)
             let letters = String(text.prefix { $0 != "." }.filter { $0 != " " && $0 != "#" })
             return Stamp.bytes(of: letters).map { (row, letters, $0) }
         }
@@ -128,6 +133,7 @@ struct StampedScreen {
         for entry in found.stamp.entries {
             var inputs: [SessionInput] = []
             switch entry.input {
+            case .unseenLines(let count): unseenLines = count
             case .told: inputs = [.told]
             case .open: inputs = [.open]
             case .endOfFile: inputs = [.endOfFile]

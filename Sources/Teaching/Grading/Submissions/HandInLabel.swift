@@ -19,8 +19,9 @@ struct HandInLabel: Hashable, Sendable {
     /// The label of a file that says nothing.
     init() {}
 
-    /// `names` are those of the known labs. A stamp names its lab only by a checksum of the name.
-    init(_ text: String, among names: [String]) {
+    /// `known` are the labs that it may name. A stamp names its lab only by a checksum of the name.
+    init(_ text: String, among known: [Lab]) {
+        let text = ConsoleTextFile.proof(in: text) ?? text
         if RecordingText.isRecording(text) {
             isProof = true
             labs = [RecordingText.lab(of: text)].compactMap(\.self)
@@ -31,7 +32,8 @@ struct HandInLabel: Hashable, Sendable {
         }
         guard text.contains(Texts.mark) else { return }
         let lines = CopiedText.lines(of: text)
-        let mentions = LabMentions(in: lines)
+        let names = known.map(\.name)
+        let mentions = LabMentions(in: lines, among: known)
         let titled = mentions.titled.filter { names.contains($0) || DrillName($0) != nil }
         var worked = Set(mentions.done)
         for (_, _, bytes) in StampedScreen.encodedStamps(in: lines) {

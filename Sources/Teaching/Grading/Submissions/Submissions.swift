@@ -17,11 +17,11 @@ package struct Submissions {
     package init(_ files: [HandedFile], lab: Lab?, of labs: [Lab], faulty: Set<Int> = []) {
         let isOfClass = files.contains { $0.path == HandedFile.seedWord }
         self.isOfClass = isOfClass
-        let (guess, names) = (LabGuess(labs), labs.map(\.name))
+        let guess = LabGuess(labs)
         let handed = files.filter { !HandedFile.classFiles.contains($0.path) }.flatMap(\.parts)
         let read = handed.map { file in
             let (name, text) = (SubmissionName(path: file.path), (try? file.text()) ?? "")
-            let label = HandInLabel(text, among: names)
+            let label = HandInLabel(text, among: labs)
             let named =
                 labs.last {
                     $0.name == name.stem || $0.course != nil && name.stem.hasPrefix($0.name + "-")

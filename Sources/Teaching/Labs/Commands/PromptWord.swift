@@ -11,7 +11,7 @@ package import Transcript
 /// its action in `LabSession+Words.swift`.
 package enum PromptWord: String, CaseIterable, Sendable {
     case labs, lab, next, drill, exam, task, check, hint, answer, optional, solution, skip, undo
-    case reset, progress, submit, save, images, help, start, tutorial
+    case reset, progress, submit, stamp, save, images, help, start, tutorial
 
     /// Whether it is a program of the master. The shell never sees the others, so they must stand alone in their line.
     ///
@@ -34,7 +34,7 @@ package enum PromptWord: String, CaseIterable, Sendable {
     }
 
     /// Whether it leaves an entry in the recording.
-    package var isRecorded: Bool { ![.drill, .exam, .submit].contains(self) }
+    package var isRecorded: Bool { ![.drill, .exam, .submit, .stamp].contains(self) }
 
     package var usage: String { HelpEntry.named(rawValue)?.usage ?? rawValue }
 
@@ -69,7 +69,7 @@ package struct PromptRequest: Sendable, Hashable {
         case .answer:
             self.init(
                 word, arguments: [String(line.trimmed.dropFirst(word.rawValue.count)).trimmed])
-        case .drill, .exam, .progress: self.init(word, arguments: arguments)
+        case .drill, .exam, .progress, .submit: self.init(word, arguments: arguments)
         case _ where arguments.count > 1: return nil
         default: self.init(word, arguments: arguments)
         }

@@ -160,7 +160,8 @@ extension LabLibrary {
             name: course.name, title: course.title, kind: entry.kind,
             folder: course.folder.path(of: entry.path),
             label: course.isLoose
-                ? Self.quoted(namedFolder ?? "") : "\(course.name)/\(entry.number)")
+                ? Self.quoted(namedFolder ?? "") : "\(course.name)/\(entry.number)",
+            asksForStamps: course.asksForStamps)
         return withKnownVersions(lab)
     }
 

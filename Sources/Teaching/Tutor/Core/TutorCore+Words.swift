@@ -52,7 +52,7 @@ extension TutorCore {
         guard session.cluster.real != nil else { return nil }
         switch request.word {
         case .undo, .reset: return texts.realCannotGoBack
-        case .save, .submit: return texts.realHasNoProof
+        case .save, .submit, .stamp: return texts.realHasNoProof
         case .images: return texts.realHasOwnImages
         case .lab where !request.arguments.isEmpty: return texts.realHasOneLab
         case .next, .start, .tutorial, .drill, .exam: return texts.realHasOneLab

@@ -420,5 +420,5 @@ package final class TutorCore {
     }
 
     /// The stamp for all that has come in since the last one.
-    func nextStamp() -> Stamper.Line? { stamper.next(in: session, plan, progress, seal, texts) }
+    func nextStamp() -> Stamper.Line? { stamper.next(in: self) }
 }

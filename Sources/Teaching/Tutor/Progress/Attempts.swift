@@ -37,6 +37,8 @@ package struct Attempts: Sendable {
         package var hasLearnersSeed = false
         /// True if new stamps would not continue the ones that it has shown.
         var hasBrokenStamps: Bool?
+        /// True if it was opened with `--stamps`.
+        var showsStamps: Bool?
         /// True if the session is beyond a limit of a proof.
         var hasExcess: Bool?
     }
@@ -47,6 +49,7 @@ package struct Attempts: Sendable {
         var mirror: Mirror.Memory?
         var hasLearnersSeed = false
         var hasBrokenStamps = false
+        var showsStamps = false
         var seal: Seal?
         /// What the prompt has given it, by the name of its last proof.
         var claim: (steps: Int, points: Int)?
@@ -140,7 +143,8 @@ package struct Attempts: Sendable {
                 recording: try RecordingText.parse(text),
                 mirror: try? JSONDecoder().decode(Mirror.Memory.self, from: Data(parts[1])),
                 hasLearnersSeed: summary.hasLearnersSeed,
-                hasBrokenStamps: summary.hasBrokenStamps == true, seal: Seal(in: text),
+                hasBrokenStamps: summary.hasBrokenStamps == true,
+                showsStamps: summary.showsStamps == true, seal: Seal(in: text),
                 claim: proofs.last { $0.attempt == number && $0.steps == summary.steps }?.points.map
                 { (summary.steps, $0) },
                 files: files(of: number))

@@ -6,6 +6,19 @@ import Session
 extension Texts {
     // MARK: - Handing in
 
+    var howToHandIn: String {
+        pick(
+            "To hand in, type: submit    For a copy of this screen, first type: stamp",
+            "如需提交，请输入：submit    如需提交屏幕副本，请先输入：stamp")
+    }
+    var howToHandInScreen: String {
+        pick("To hand in a copy of this screen, first type: stamp", "如需提交屏幕副本，请先输入：stamp")
+    }
+    func submitNeedsWorkspace(_ command: String) -> String {
+        pick(
+            "This prompt writes files only into a workspace. Leave Kubarium and type: \(command)",
+            "此提示符只能把文件写入工作目录。请退出 Kubarium 后输入：\(command)")
+    }
     func howToSubmit(_ lab: Lab, _ library: LabLibrary?, seed: UInt64?) -> String {
         let command =
             "kubarium submit \(library?.argument(for: lab) ?? lab.name)"

@@ -92,7 +92,17 @@ final class HandInAdviser {
         return lines + adviceOnAttempts(at: lab, seed: seed, canSubmit: canSubmit)
     }
 
-    /// The same for a lab that is not open.
+    /// `advice` for the open `lab` with one line in place of the usual two, which `submit` says.
+    func shortened(_ advice: [String], for lab: Lab, in state: SessionState) -> [String] {
+        let command = texts.howToSubmit(lab, library, seed: nil)
+        guard advice.contains(command) else {
+            return advice + (whyNoProof(state) == nil ? [texts.howToHandInScreen] : [])
+        }
+        let usual = [command, texts.teacherSees(state.progress.points, in: lab)]
+        return advice.filter { !usual.contains($0) } + [texts.howToHandIn]
+    }
+
+    /// The same as `advice(forOpen:in:)` for a lab that is not open.
     func advice(forClosed lab: Lab) -> [String] {
         adviceOnAttempts(at: lab, seed: participant.seed(for: lab), canSubmit: true)
     }
@@ -121,7 +131,7 @@ final class HandInAdviser {
     }
 
     /// How the teacher must grade work with `seed` for it to count; nil if nothing is to be said.
-    private func condition(of lab: Lab, seed: UInt64) -> String? {
+    func condition(of lab: Lab, seed: UInt64) -> String? {
         let ofWord = (lab.hasFixedSeed ? nil : store?.enrolment(with: seed)).map {
             texts.gradedWithWord($0.word, learner: $0.learner)
         }

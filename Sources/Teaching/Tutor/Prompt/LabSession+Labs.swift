@@ -84,6 +84,7 @@ extension LabSession {
     /// Makes a new session in memory the open one. The learner's own cluster is set aside unless the
     /// new one `isOwn`. Returns false, and says why, if the cluster cannot be made.
     private func switchSession(to recording: SessionRecording, isOwn: Bool = false) -> Bool {
+        keepStamps()
         let previous = state
         let reminder = openStepReminder(isQuitting: false)
         do { state = try makeState(for: recording) } catch {
@@ -118,6 +119,7 @@ extension LabSession {
     /// The session that was set aside comes back when the lab's shell has ended.
     package func comeBack() {
         guard let own = aside.take() else { return }
+        keepStamps()
         dropped.append(session)
         state = own
         attach()
@@ -156,12 +158,18 @@ extension LabSession {
         return adviser.advice(forOpen: lab, in: state)
     }
 
+    /// The same at the end of `lab`. A learner who gets no stamps reads one line, and any warnings.
+    func closingHandInLines(_ lab: Lab) -> [String] {
+        let lines = handInLines(lab)
+        return canStamp && stampMode == .off ? adviser.shortened(lines, for: lab, in: state) : lines
+    }
+
     /// Follows each line that says again that the lab is done.
     func sayHandInIfDone() {
         guard let lab = progress.lab, lab.drill == nil, progress.step == nil,
             progress.active === progress
         else { return }
-        say(lines: handInLines(lab))
+        say(lines: closingHandInLines(lab))
     }
 
     /// Says what the finished lab earns, how to hand it in, and where to go from here.
@@ -184,7 +192,7 @@ extension LabSession {
         } else {
             lines =
                 host.isTerminal
-                ? waysOn(from: lab) + handInLines(lab) : handInLines(lab) + waysOn(from: lab)
+                ? waysOn(from: lab) + closingHandInLines(lab) : handInLines(lab) + waysOn(from: lab)
         }
         if host.isTerminal { output.show(own: OwnLines.marked([""])) }
         say(lines: lines.compactMap(\.self))

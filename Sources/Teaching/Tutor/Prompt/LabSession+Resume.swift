@@ -43,6 +43,8 @@ extension LabSession {
             say(texts.withoutEarlierWorkspace(folder))
         }
         state.attempt.earlierFiles += (attempt.files ?? [:]).keys.sorted()
+        state.attempt.showsStamps = attempt.showsStamps
+        beginScreen()
         if attempt.hasLearnersSeed { noteLearnersSeed() }
         announceIfWithoutProof()
         sayIfAnotherGotFurther()

@@ -53,7 +53,9 @@ extension LabSession {
         let index = target.index
         let outside = planner.filesFromOutside(behind: target)
         let count = core.follower.marks.count { $0.index >= index && !$0.isOwn && $0.isLine }
+        keepStamps()
         var attempt = state.attempt
+        attempt.firstShownEntry = min(attempt.firstShownEntry, index)
         var trashed: String?
         if target.isUndo {
             // The mirror keeps the edits of the workspace's files.
@@ -75,7 +77,8 @@ extension LabSession {
             usedHelp: progress.usedHelp, clues: progress.clues, message: message.compactMap(\.self),
             hadPrediction: progress.hasPrediction, openStep: progress.active.step?.name,
             files: files,
-            attempt: attempt, saverMemory: saver.memory, said: output.said, thenSkips: thenSkips)
+            attempt: attempt, saverMemory: saver.memory, said: output.said,
+            leftStamps: leftStamps, thenSkips: thenSkips)
     }
 
     /// Puts what editors have saved from entry `index` on into the trash, except the master's files at whose paths
@@ -116,6 +119,7 @@ extension LabSession {
         state.attempt = rewind.attempt
         saver.memory = rewind.saverMemory
         output.said = rewind.said
+        leftStamps = rewind.leftStamps
         replay(Array(rewind.entries.dropFirst(session.inputLog.count)), until: rewind.instant)
         progress.clues.remember(rewind.clues)
         state.attempt.proved = SessionState.Score(progress)

@@ -55,12 +55,13 @@ extension LabSession {
         if seat != nil { try? store?.write(progress.lab?.name ?? "", to: Self.placeFile) }
     }
 
-    /// `submit [N]`: in a class, hands in the best attempt; elsewhere, says how to.
-    package func submit(_ word: String? = nil) {
+    /// `submit [N [FILE]]`: writes the best attempt to `file`. Without one, hands it in to a class, or says how to.
+    package func submit(_ word: String? = nil, to file: String? = nil) {
         var lab = progress.lab
         if let word, let library = workbench.library {
             do { lab = try library.lab(word) } catch { return say("submit: \(error)") }
         }
+        if let lab, let file { return write(bestOf: lab, to: file) }
         guard let deliver = seat?.deliver else {
             let lines = lab.map(handInLines) ?? [texts.noLab]
             return say(lines: lines.isEmpty ? [texts.nothingIsKept] : lines)
@@ -75,5 +76,29 @@ extension LabSession {
         }
         deliver(best.map { .proof($0.handIn, isAsked: true) } ?? .nothing(lab))
         if let loss = best?.loss { say(texts.lost(loss)) }
+    }
+
+    /// Writes the best attempt at `lab` into the workspace, as `kubarium submit` does.
+    private func write(bestOf lab: Lab, to file: String) {
+        let label = workbench.library?.argument(for: lab) ?? lab.name
+        guard let workspace else {
+            let command = "kubarium submit \(label) \(LabLibrary.quoted(file))"
+            return say(texts.submitNeedsWorkspace(command))
+        }
+        guard let store, let judge else { return say(texts.nothingIsKept) }
+        save()
+        let attempts = store.attempts(at: lab)
+        let seed = participant.ownSeed == nil ? attempts.seeds(of: lab).first : nil
+        guard
+            let (best, loss) = attempts.best(
+                of: lab, seed: seed ?? participant.seed(for: lab), judge: judge)
+        else { return say(texts.noProofYet(label, doneSteps: book.doneSteps(of: lab))) }
+        let text = best.contents(ofFile: file, learner: store.learner, workbench, judge: judge)
+        if let problem = workspace.save(Array(text.utf8), as: file) { return say(problem) }
+        let lines = [
+            texts.handIn(file), loss.map(texts.lost), adviser.condition(of: lab, seed: best.seed),
+            texts.teacherSees(best.points, in: lab),
+        ]
+        say(lines: lines.compactMap(\.self))
     }
 }

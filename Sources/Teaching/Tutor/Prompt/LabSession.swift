@@ -46,6 +46,8 @@ package final class LabSession {
     var peeked: Peeked?
     /// Whether `skip` types a solution.
     var isSkipping = false
+    /// One for each lab, for the word `stamp`.
+    var leftStamps: [LeftStamps] = []
 
     package var core: TutorCore { state.core }
     package var session: LearnerSession { core.session }
@@ -169,7 +171,8 @@ package final class LabSession {
         // A hidden script might replace the learner's work.
         session.onHiddenScript = { [weak self] in self?.sync.giveFilesOut() }
         session.takeInterrupt = { [weak self] in self?.host.takeInterrupt() == true }
-        session.editor.use(output.editor) { [weak self] in self?.saveRecording() }
+        let editor = output.editor { [weak self] in self?.stampMode == .continuing }
+        session.editor.use(editor) { [weak self] in self?.saveRecording() }
     }
 
     // MARK: - What comes in
@@ -252,6 +255,10 @@ package final class LabSession {
         if core.stepStart?.instant != start { dispatcher?.forgetReads() }
         guard !output.isSilent, !events.isEmpty else { return events }
         if let ended = events.endedCommand {
+            if ended.result.record.runs.contains(where: { $0.arguments.first == "clear" }) {
+                beginScreen()
+                leftStamps = []
+            }
             noteDetours(of: ended.result.record)
             if session.existingTerminal(terminal)?.hasEnded == false {
                 say(lines: [takeOutsideNews()].compactMap(\.self))
@@ -331,15 +338,7 @@ package final class LabSession {
     func show(_ events: [TutorEvent]) { output.show(own: text(of: events)) }
 
     private func text(of events: [TutorEvent]) -> String {
-        let events = events.compactMap { event -> TutorEvent? in
-            guard case .stamp = event, let lab = progress.lab else { return event }
-            // A seat hands in by itself, a kept cluster cannot be replayed, and a drill or a moment is handed in as a proof.
-            if seat != nil || state.storage.isKept || lab.hasFixedSeed { return nil }
-            guard state.attempt.hasBrokenStamps else { return event }
-            let note = texts.noStampAfterChange(lab)
-            return output.isNew(note) ? .notes([note]) : nil
-        }
-        return output.text(of: events)
+        output.text(of: withShownStamps(events))
     }
 
     /// Shows a sentence of Kubarium's own.

@@ -2,27 +2,21 @@ import Labs
 import Session
 import Simulation
 
-/// Shortens what `vi` prints after it has saved a long file: only the new lines are shown.
+/// Replaces what `vi` prints at a terminal after it has saved a file.
 ///
-/// A stamp names exactly these lines, so a copied screen can still be replayed.
+/// Without stamps, one line says what has changed. With stamps, a long file shows its new lines behind a `+`:
+/// a stamp names exactly these lines, so a copied screen can still be replayed.
 final class SavedFileEcho: Sendable {
-    private let next = Locked<(saved: [UInt8], changed: [UInt8], note: String)?>(nil)
+    private let next = Locked<(saved: [UInt8], shown: [LabSession.Shown])?>(nil)
 
-    /// A file with more lines than this is shortened.
+    /// With stamps, a file with more lines than this is shortened.
     private static let mostLines = 24
 
-    /// The learner's editor has changed the file `name` from `old` to `saved`.
-    func note(_ name: String, from old: [UInt8], to saved: [UInt8]?, _ texts: Texts) {
-        next.withLock { $0 = nil }
-        guard let saved else { return }
-        let lines = Stamp.Edit.lines(of: saved)
-        guard lines.count > Self.mostLines, let edit = Stamp.Edit.difference(from: old, to: saved)
-        else { return }
-        var changed: [[UInt8]] = []
-        for case .insert(_, let line, _) in edit.insertions { changed.append(line + [10]) }
-        guard changed.count < lines.count / 2 else { return }
-        let note = texts.savedFile(name, new: changed.count, removed: edit.removals.count)
-        next.withLock { $0 = (saved, changed.flatMap(\.self), note) }
+    /// The learner's editor has changed the file `name` from `old` to `saved`, which is about to be printed.
+    func note(_ name: String, from old: [UInt8], to saved: [UInt8], isStamped: Bool, _ texts: Texts)
+    {
+        let shown = Self.replacement(name, from: old, to: saved, isStamped: isStamped, texts)
+        next.withLock { $0 = saved.isEmpty ? nil : shown.map { (saved, $0) } }
     }
 
     /// What the screen shows of a program's `output`.
@@ -30,8 +24,25 @@ final class SavedFileEcho: Sendable {
         next.withLock { next in
             guard let file = next, file.saved == output else { return [.output(output)] }
             next = nil
-            return [.output(file.changed), .own(OwnLines.marked([file.note]))]
+            return file.shown
         }
+    }
+
+    /// Nil if the whole file is to be shown.
+    private static func replacement(
+        _ name: String, from old: [UInt8], to saved: [UInt8], isStamped: Bool, _ texts: Texts
+    ) -> [LabSession.Shown]? {
+        if old == saved { return [] }
+        guard let edit = Stamp.Edit.difference(from: old, to: saved) else { return nil }
+        let summary = texts.savedFile(
+            name, new: edit.insertions.count, removed: edit.removals.count)
+        let note = LabSession.Shown.own(OwnLines.marked([summary]))
+        guard isStamped else { return [note] }
+        let count = Stamp.Edit.lines(of: saved).count
+        guard count > mostLines, edit.insertions.count < count / 2 else { return nil }
+        var added: [UInt8] = []
+        for case .insert(_, let line, _) in edit.insertions { added += "+ ".utf8 + line + [10] }
+        return [note, .output(added)]
     }
 }
 
@@ -41,5 +52,11 @@ extension Texts {
         return pick(
             "\(name): \(counted(new, "line")) added, \(removed) removed",
             "\(name)：新增 \(new) 行，删除 \(removed) 行")
+    }
+
+    /// Whether `line` of a screen stands for a saved file, in any language.
+    package static func isSavedFileNote(_ line: String) -> Bool {
+        line.hasPrefix(mark)
+            && line.contains(/: \d+ lines? added, \d+ removed|：新增 \d+ 行，删除 \d+ 行/)
     }
 }

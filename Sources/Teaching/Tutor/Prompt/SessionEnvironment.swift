@@ -30,6 +30,8 @@ package struct SessionEnvironment {
     package var seedNote: String?
     /// Whether the real working directory has something at a relative path; nil where it is not the learner's.
     package var hasRealFile: ((String) -> Bool)?
+    /// Whether a terminal shows stamps without a class word: `--stamps`.
+    package var showsStamps = false
 
     /// An environment without trash and seed note, unless the caller sets them.
     package init(

@@ -210,6 +210,7 @@ final class WorkSaver {
             }
         summary.hasLearnersSeed = state.attempt.hasLearnersSeed
         summary.hasBrokenStamps = state.attempt.hasBrokenStamps ? true : nil
+        summary.showsStamps = environment.showsStamps || state.attempt.showsStamps ? true : nil
         summary.hasExcess = draft.givesProof ? nil : true
         return summary
     }

@@ -21,7 +21,7 @@ extension Stamp {
 
     private enum Kind: Int {
         case told, line, word, open, endOfFile, interrupt, lab, editor, noEditor, suspend, english,
-            chinese
+            chinese, unseenLines
     }
 
     /// The stamp's line without `Texts.mark`. It continues the chain at `link`, and moves `link` behind itself.
@@ -47,6 +47,7 @@ extension Stamp {
             link.instant = new
             switch entry.input {
             case .line(let text), .word(let text): writer.add(text)
+            case .unseenLines(let count): writer.add(count)
             case .editor(let edit?):
                 writer.add(edit.removed)
                 writer.add(edit.inserted)
@@ -113,6 +114,7 @@ extension Stamp {
         case .interrupt: .interrupt
         case .suspend: .suspend
         case .lab: .lab
+        case .unseenLines: .unseenLines
         case .language(let language): language == .english ? .english : .chinese
         case .editor(let edit): edit == nil ? .noEditor : .editor
         }
@@ -241,6 +243,7 @@ extension Stamp {
             case .interrupt: return .interrupt
             case .suspend: return .suspend
             case .lab: return .lab
+            case .unseenLines: return .unseenLines(try number())
             case .english: return .language(.english)
             case .chinese: return .language(.chinese)
             case .noEditor: return .editor(nil)

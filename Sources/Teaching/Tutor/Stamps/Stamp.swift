@@ -54,6 +54,8 @@ package struct Stamp: Equatable, Sendable {
         case language(Language)
         /// Nil if the editor has failed.
         case editor(Edit?)
+        /// Begins a chain whose first lines, so many, were typed in another window or have been cleared.
+        case unseenLines(Int)
     }
 
     /// A line that the screen shows, or one that a copy would not keep as it is.
@@ -92,6 +94,9 @@ package struct Stamp: Equatable, Sendable {
         /// The beginning of every chain in the lab called `name`.
         package init(lab name: String) { checksum = Stamp.checksum(Array(name.utf8)) }
     }
+
+    /// No stamp is longer. **Unit**: characters.
+    package static let mostCharacters = 30_000
 
     /// In a lab, keys and the ends of commands wait for a multiple of this, which keeps stamps short.
     /// **Unit**: nanoseconds.

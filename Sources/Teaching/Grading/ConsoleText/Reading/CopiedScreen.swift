@@ -46,6 +46,7 @@ struct CopiedScreen {
         guard dropAround(lab) else { return nil }
         markPastedLines()
         dropWhatWasNotRun()
+        dropEmptyLines()
     }
 
     /// Cleans up and parses what a learner has copied from `lab`.
@@ -188,6 +189,18 @@ struct CopiedScreen {
                 showsCandidates(of: typed, in: lines[(index + 1)..<prompts[place + 1]], then: line)
             else { continue }
             for dropped in index..<prompts[place + 1] { lines[dropped] = Self.nothing }
+        }
+    }
+
+    /// Passes over each prompt at which only Enter was pressed. Kubarium's lines below it, such as the next
+    /// step's heading, then follow the command before it.
+    private mutating func dropEmptyLines() {
+        var isBelowEmptyLine = false
+        for index in lines.indices {
+            if let (_, typed) = Prompt.split(lines[index]) {
+                isBelowEmptyLine = typed.trimmed.isEmpty
+            }
+            if isBelowEmptyLine, !lines[index].hasPrefix(Texts.mark) { lines[index] = Self.nothing }
         }
     }
 

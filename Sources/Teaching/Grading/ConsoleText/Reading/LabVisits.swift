@@ -16,17 +16,24 @@ import Transcript
 /// $ next
 /// ## 04-downward-volume: ...              up to here
 /// ```
+/// A terminal has `## Lab 3: Downward API` in place of such a title.
 /// Release 1 opened a lab in the cluster at hand. Its introductions have no `Do:` line, and do not
 /// begin a visit.
 struct LabVisits {
     /// Lines during which one cluster was on the screen.
     private struct Visit {
-        /// Nil where the screen does not say.
+        /// The lab's name in a pipe, and its label at a terminal. Both are nil where the screen does not say.
         var lab: String?
+        var label: String?
         var lines: Range<Int>
         var goesOn = false
         /// Whether its last two lines are `exit` and `logout`.
         var isLeft = false
+
+        func mayBe(at other: Lab?) -> Bool {
+            if let label { return other?.mayBeLabelled(label) == true }
+            return lab == nil || lab == other?.name
+        }
     }
 
     private let lines: [String]
@@ -59,7 +66,7 @@ struct LabVisits {
         }
         var attempts: [[Range<Int>]] = []
         var wasLeft = false
-        for visit in typed where visit.lab == nil || visit.lab == lab?.name {
+        for visit in typed where visit.mayBe(at: lab) {
             if visit.goesOn, var attempt = attempts.popLast(), let last = attempt.popLast() {
                 attempts.append(attempt + [last.dropLast(wasLeft ? 2 : 0), visit.lines])
             } else {
@@ -83,19 +90,33 @@ struct LabVisits {
     private static let languages = Language.allCases.map(Texts.init)
     /// How many lines of a lab's introduction are read.
     private static let longestText = 200
+    /// How many rows a lab's heading and the line below it fill in a narrow window.
+    private static let mostHeadingRows = 5
+
+    /// Whether the lines of Kubarium's own above `index` say that an attempt goes on.
+    private static func isContinued(at index: Int, in lines: [String]) -> Bool {
+        lines[..<index].reversed().prefix { $0.isEmpty || $0.hasPrefix("##") }
+            .contains { TerminalLine($0) == .continuation }
+    }
 
     /// The visit that a lab's title at `index` begins; nil if there is none, or if `task` has only
     /// shown it again.
     private static func visit(beginningAt index: Int, in lines: [String]) -> Visit? {
+        if case .labHeading(let label) = TerminalLine(lines[index]) {
+            let goesOn = isContinued(at: index, in: lines)
+            let isNew = lines[index...].prefix(mostHeadingRows).contains {
+                TerminalLine($0) == .extent
+            }
+            guard goesOn || isNew else { return nil }
+            return Visit(label: label, lines: index..<lines.count, goesOn: goesOn)
+        }
         guard lines[index].hasPrefix("## "), lines[index].dropFirst(3).first?.isNumber == true,
             let name = lines[index].prefixMatch(of: /## (\d+-[\w-]+)[:：]/)?.1
         else { return nil }
         let text = lines[index...].prefix(longestText).prefix { Prompt.split($0) == nil }
         let marks = languages.map { "## " + $0.task("") }
         guard text.contains(where: { marks.contains(where: $0.hasPrefix) }) else { return nil }
-        let above = index > 0 ? lines[index - 1].withoutBlankEnd : ""
-        let count = Int(above.filter(\.isNumber)) ?? 0
-        let goesOn = languages.contains { "## " + $0.wentOn(count) == above }
+        let goesOn = isContinued(at: index, in: lines)
         let title = text.prefix { $0.withoutBlankEnd != "##" }.joined().withoutBlankEnd
         let namesStep = title.suffix(40).contains(/[(（]\D*\d+\D+\d+[^)）]*[)）]$/)
         guard goesOn || !namesStep else { return nil }

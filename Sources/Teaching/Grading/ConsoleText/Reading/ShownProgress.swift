@@ -1,5 +1,6 @@
 import Labs
 import Encoding
+import Phrases
 import Transcript
 
 /// Reads from a console text how many steps were done when a command was typed.
@@ -11,6 +12,7 @@ import Transcript
 /// ## step off done (3 of 8)              the replay waits here until the node is NotReady
 /// $ kubectl describe node server6-node2
 /// ```
+/// A terminal has `[Enter: next step]`, or the next step's heading, in that place.
 struct ShownProgress {
     private let lab: Lab
     private let endings: StepEndings
@@ -25,7 +27,10 @@ struct ShownProgress {
 
     /// Looks at the whole text, before its commands are taken one by one.
     mutating func survey(_ commands: [Transcript.Command]) {
-        hasEndings = commands.contains { doneCount(behind: $0) > 0 }
+        let tick = Texts.mark + Texts(.english).reached("")
+        hasEndings = commands.contains { command in
+            doneCount(behind: command) > 0 || command.output.contains { $0.hasPrefix(tick) }
+        }
     }
 
     mutating func take(_ command: Transcript.Command) {
@@ -70,6 +75,9 @@ struct ShownProgress {
     }
 
     private func doneCount(behind command: Transcript.Command) -> Int {
-        endings.doneCount(in: command.output)
+        let count = endings.doneCount(in: command.output)
+        let endsWithPause =
+            command.output.reversed().lazy.compactMap(TerminalLine.init).first == .pause
+        return endsWithPause ? max(count, doneCount) + 1 : count
     }
 }

@@ -30,7 +30,9 @@ enum TakenBack {
     }
 
     private static func count(shownBy command: Transcript.Command) -> Int {
-        for line in command.output where line.hasPrefix("## ") {
+        // An empty line of Kubarium's separates the answer from a step's text.
+        for line in command.output.prefix(while: { $0 != CopiedScreen.nothing })
+        where line.hasPrefix("## ") {
             guard let open = line.firstIndex(where: "(（".contains),
                 let close = line.firstIndex(where: ")）".contains),
                 open < close, let count = Int(line[line.index(after: open)..<close])
