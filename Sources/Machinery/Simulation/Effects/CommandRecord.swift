@@ -60,11 +60,6 @@ package struct CommandRecord: Hashable, Sendable {
     /// The runs that have had `effect`.
     package func runs(with effect: Effect) -> Set<Int> { causes[effect]?.runs ?? [] }
 
-    /// The lines of the output that have passed through one of `runs`.
-    package func lines(from runs: Set<Int>) -> [String] {
-        parts.filter { !$0.origin.runs.isDisjoint(with: runs) }.flatMap(\.lines)
-    }
-
     /// The record of a command that has done nothing.
     package static let empty = CommandRecord()
 

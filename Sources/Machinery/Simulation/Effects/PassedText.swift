@@ -45,7 +45,23 @@ package struct PassedText: Hashable, Sendable {
     mutating func keep(position: Int) { parts.removeAll { $0.position != position } }
 
     /// The text whose source `fits`. What was computed from typed text alone is left out.
+    ///
+    /// The text of each program, and of each file, begins on a line of its own, also if the one before has no line end.
     package func text(where fits: (Source) -> Bool) -> String {
-        String(decoding: parts.filter { fits($0.source) }.flatMap(\.bytes), as: UTF8.self)
+        var texts: [[UInt8]] = []
+        var places: [Source: Int] = [:]
+        for part in parts where fits(part.source) {
+            let writer = part.source.writer
+            let key = Source(origin: writer == nil ? part.source.origin : .nothing, writer: writer)
+            if let place = places[key] {
+                texts[place] += part.bytes
+            } else {
+                places[key] = texts.count
+                texts.append(part.bytes)
+            }
+        }
+        let lineEnd = UInt8(ascii: "\n")
+        let ended = texts.dropLast().flatMap { $0.last == lineEnd ? $0 : $0 + [lineEnd] }
+        return String(decoding: ended + (texts.last ?? []), as: UTF8.self)
     }
 }

@@ -27,7 +27,7 @@ struct Reply {
         }
         let given = TypedText.runs(given: values, in: turn)
         let clients = turn.clients
-        let passed = turn.record.passed.lines { part in
+        let text = turn.record.passed.text { part in
             guard isFromSource(part.origin) else { return false }
             guard let writer = part.writer else {
                 // The latest run has read it from a file. A manifest that kubectl sends is no reply.
@@ -37,7 +37,7 @@ struct Reply {
             // A filter may have removed the words by which `line:` tells the lines apart.
             return !fact.namesLines && part.origin.runs.isDisjoint(with: given)
         }
-        let plain = passed + turn.variables(readBy: sources ?? [])
+        let plain = text.parts(between: "\n", omittingEmpty: true) + turn.variables(readBy: sources ?? [])
         lines = (plain + plain.flatMap(Self.decodings)).filter(fact.lineFilter(in: view))
         isIncomplete = turn.hasVisit || turn.record.passed.lost.map(isFromSource) == true
         mayBeCounted = fact.lineMarks.isEmpty
@@ -72,19 +72,6 @@ struct Reply {
         switch Unicode.Scalar(byte) {
         case "a"..."z", "A"..."Z", "0"..."9", "+", "/": true
         default: false
-        }
-    }
-}
-
-extension PassedText {
-    /// The lines whose source `fits`. Each program's text stays apart, because it may have no line end.
-    fileprivate func lines(where fits: (Source) -> Bool) -> [String] {
-        let texts = Dictionary(grouping: parts.filter { fits($0.source) }) {
-            [$0.source.writer ?? 0, $0.source.writer ?? $0.source.origin.runs.max() ?? 0]
-        }
-        return texts.sorted { $0.key.lexicographicallyPrecedes($1.key) }.flatMap {
-            String(decoding: $0.value.flatMap(\.bytes), as: UTF8.self)
-                .parts(between: "\n", omittingEmpty: true)
         }
     }
 }

@@ -65,7 +65,9 @@ struct LabBody {
                 "\(file):\(line): a question has one name, and stands above the optional steps")
         }
         let place = blocks.count { if case .step = $0 { true } else { false } }
-        return QuestionParser(kind, name: name, place: place, line: line, file: file)
+        var parser = QuestionParser(kind, name: name, place: place, line: line, file: file)
+        parser.functions = functions
+        return parser
     }
 
     mutating func add(_ parser: QuestionParser) throws(LabError) {

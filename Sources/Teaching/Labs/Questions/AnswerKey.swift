@@ -82,11 +82,13 @@ package struct AnswerKey: Sendable {
 
     /// The right answer, as Kubarium tells it; nil if the cluster has none.
     package func rightAnswer(_ texts: Texts) -> String? {
-        right.first.map { value in
-            zip(LabQuestion.letters, question.options).first { $0.0 == value }.map {
-                "\($0)) \($1)"
-            } ?? texts.spoken(value)
-        }
+        right.first.map { spoken($0, texts) }
+    }
+
+    /// An answer as Kubarium repeats it: a letter with the text of its option.
+    func spoken(_ value: String, _ texts: Texts) -> String {
+        zip(LabQuestion.letters, question.options).first { $0.0 == value }.map { "\($0)) \($1)" }
+            ?? texts.spoken(value)
     }
 
     /// The values of the right answer, and then those of each mistake.

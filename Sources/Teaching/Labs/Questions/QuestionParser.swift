@@ -15,6 +15,8 @@ struct QuestionParser {
     var question: LabQuestion
     /// The file from which the next line comes.
     var file: String
+    /// The shell functions that a proof can call.
+    var functions = ""
     /// The head ends at the first colon and blank outside a reference. It is compiled once for all lines.
     private let form = /([a-z]+)((?:\$\{[^}]*\}|[^$])*?):\s(.+)/
 
@@ -50,6 +52,7 @@ struct QuestionParser {
                 throw error(number, "not a state that can be a proof: \(text)")
             }
             state.isIndependent = true
+            state.functions = functions
             question.proofs.append(.init(state: state, step: argument.splitOnce(" ")?.1.trimmed))
         default: throw unknown(line, number)
         }

@@ -148,8 +148,7 @@ package struct Quiz {
         }
         let lines = take(value, for: index, asked, tries: tries, texts, in: view)
         replies[index] = lines
-        guard case .closed = standings[index] else { return lines }
-        return lines + others(than: index, texts)
+        return lines
     }
 
     /// The only open question that takes a yes or a no, if `value` is one and means nothing to the current question.
@@ -238,7 +237,7 @@ package struct Quiz {
         if judgement != .right { noteMiss(value, at: question) }
         let lines = verdict(judgement, on: question, key, texts)
         replies[index] =
-            [texts.youPredicted(value) + lines[0]] + lines.dropFirst()
+            [texts.youPredicted(key.spoken(key.spelling(of: value) ?? value, texts)) + lines[0]] + lines.dropFirst()
             + (isLate ? [texts.answeredBefore] : [])
         return replies[index] ?? []
     }
