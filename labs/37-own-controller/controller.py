@@ -1,4 +1,17 @@
-"""Keeps a ConfigMap for each Website. It works as long as nothing goes wrong."""
+"""Keeps a ConfigMap for each Website. It works as long as nothing goes wrong.
+
+To run it on your own computer, leave Kubarium with `exit`, and come back with:
+
+    mkdir lab37
+    kubarium run 37 --continue --kubeconfig lab.conf --workspace lab37
+
+Then, in a second window and in the same folder:
+
+    pip install kubernetes
+    KUBECONFIG=lab.conf python3 lab37/controller.py
+
+After each edit, stop it with Ctrl-C, and start it again. Do not run controller.sh as well.
+"""
 
 # mypy: disable-error-code="import-not-found, import-untyped"
 from kubernetes import client, config, watch
