@@ -190,7 +190,7 @@ final class SavedWorkCommandTests {
         try kill("record", folder + "/shop.txt", "--pace", "instant", after: lines)
         #expect(try run("record", "shop.txt", code: 2).contains("go on with --continue"))
         try run("record", "shop.txt", "--continue")
-        #expect(text("shop.txt")?.contains("goal: configmap/shop is there") == true)
+        #expect(text("shop.lab.md")?.contains("goal: configmap/shop is there") == true)
         #expect(text("shop.txt.unfinished") == nil)
     }
 

@@ -135,6 +135,8 @@ struct RecordCommand: ParsableCommand {
 private struct RecordingPaths {
     private enum Target {
         case file(String)
+        /// `NAME.lab.md`, for `NAME.txt`. Scripts expect both files, so that one is written as an empty transcript.
+        case pair(lesson: String, transcript: String)
         /// The course's next lab, which is named after its title.
         case course(Course, folder: String)
         /// `labs/NAME/lab.md`, for `transcripts/NAME.txt`.
@@ -162,13 +164,14 @@ private struct RecordingPaths {
         }
         name = url.deletingPathExtension().lastPathComponent
         draft = url.path + ".unfinished"
-        var taken = [word, folder.path + "/" + name + LabLibrary.recordedEnding]
+        let beside = word.droppingSuffix("." + url.pathExtension) + LabLibrary.recordedEnding
+        var taken = [word, beside]
         if folder.lastPathComponent == "transcripts" {
             let place = folder.deletingLastPathComponent().path + "/labs/" + name
             target = .folder(place)
             taken.append(place + "/lab.md")
         } else {
-            target = .file(word)
+            target = url.pathExtension == "md" ? .file(word) : .pair(lesson: beside, transcript: word)
         }
         if let path = taken.first(where: FileManager.default.fileExists) {
             throw Failure("\(path) exists already; name a new file, or the folder of a course")
@@ -187,22 +190,29 @@ private struct RecordingPaths {
     ) {
         let path: String
         switch target {
-        case .file(let file): path = file
+        case .file(let file), .pair(let file, _): path = file
         case .folder(let folder): path = folder + "/lab.md"
         case .course(let course, let folder):
             let number = (course.contents.entries.map(\.number).max() ?? 0) + 1
             let slug = Course.slug(recording.title, most: 30)
             path = "\(folder)/labs/\(number < 10 ? "0" : "")\(number)-\(slug).md"
         }
-        try Self.makeFolder(of: path)
+        try Self.write(recording.markdown, to: path)
+        switch target {
+        case .pair(_, let transcript):
+            try Self.write("", to: transcript)
+            return (path, transcript)
+        case .folder(let folder): return (path, Course.root(around: folder) == nil ? name : folder)
+        case .file, .course: return (path, path)
+        }
+    }
+
+    private static func write(_ text: String, to path: String) throws(Failure) {
+        try makeFolder(of: path)
         var keeper = FileKeeper(cause: "kubarium record")
-        do { try keeper.write(Array(recording.markdown.utf8), to: FilePlace(path: path)) } catch {
+        do { try keeper.write(Array(text.utf8), to: FilePlace(path: path)) } catch {
             throw Failure("\(path) cannot be written: \(error)", code: 1)
         }
-        if case .folder(let folder) = target {
-            return (path, Course.root(around: folder) == nil ? name : folder)
-        }
-        return (path, path)
     }
 
     private static func makeFolder(of path: String) throws(Failure) {
