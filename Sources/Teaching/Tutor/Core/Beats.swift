@@ -117,7 +117,8 @@ struct Beats {
         // A step that only `check` judges has no list between two checks.
         if !list.items.isEmpty { told = list }
         guard hasGrown || !isSame && !list.items.isEmpty else { return [] }
-        return [.goalsChanged(changed.map(\.element), reached: goals.reached, of: goals.count)]
+        let items = list.items.isEmpty ? nil : changed.map(\.element)
+        return [.goalsChanged(items, reached: goals.reached, of: goals.count)]
     }
 
     private mutating func begin(_ place: Int) -> [TutorEvent] {

@@ -88,9 +88,9 @@ struct EventPrinter {
         case .task(let step):
             return step.task.isEmpty ? [] : PlainMarkdown.lines(texts.task(step.task))
         case .goalsChanged(let items, let reached, let count):
-            let isCounted = reached > 0 && (!isForTerminal || items.isEmpty)
+            let isCounted = reached > 0 && (!isForTerminal || items == nil)
             return (isCounted ? [texts.goalsReached(reached, of: count)] : [])
-                + items.flatMap(lines(of:))
+                + (items ?? []).flatMap(lines(of:))
         case .stepDone(let place, let lab, let goals):
             guard !isForTerminal else {
                 return (goals.isEmpty ? [texts.allReached] : goals).map(texts.reached)
