@@ -5,13 +5,17 @@ import re
 import shutil
 import signal
 import subprocess
+import sys
 import tempfile
 from dataclasses import dataclass, field
 from pathlib import Path
 
 from pages import ROOT, Page
 
-PROMPT = re.compile(r"(?:\(\w+\) )?\[root@[\w-]+ [^\]]+\]\$ (.*)")
+sys.path.append(str(ROOT / "Tests/Terminal"))
+from prompt import Prompt
+
+PROMPT = re.compile(r"(?:\(\w+\) )?\[root@[\w-]+ [^\]]+\]\$(?: |$)(.*)")
 ELISION = "..."
 COMMAND_SECONDS = 180
 REPORTED_LINES = 30
@@ -25,6 +29,7 @@ class Example:
 
     line: int
     command: str
+    is_at_terminal: bool = False
     shown: list[str] = field(default_factory=list)
 
     @property
@@ -47,7 +52,7 @@ def examples(page: Page) -> list[Example]:
     for block in page.blocks_of("console"):
         for number, line in block.numbered():
             if line.startswith("$ "):
-                found.append(Example(number, line[2:]))
+                found.append(Example(number, line[2:], is_at_terminal="terminal" in block.info))
             elif found:
                 found[-1].shown.append(line.rstrip())
             else:
@@ -99,6 +104,8 @@ def run(example: Example, home: Path) -> tuple[int, list[str]]:
     variables = {"PATH": f"{home.parent / 'bin'}:{os.environ['PATH']}", "HOME": str(home), "LANG": "C.UTF-8"}
     # `kubarium restore` also lists the trash in the folder for temporary files.
     variables["TMPDIR"] = str(home.parent)
+    if example.is_at_terminal:
+        return run_at_terminal(example, home, variables)
     with subprocess.Popen(
         ["bash", "-c", example.command],
         cwd=home,
@@ -116,6 +123,24 @@ def run(example: Example, home: Path) -> tuple[int, list[str]]:
             os.killpg(shell.pid, signal.SIGKILL)
             output = shell.communicate()[0] + f"\n(stopped after {COMMAND_SECONDS} s)"
     return shell.returncode, [line.rstrip() for line in output.splitlines()]
+
+
+def run_at_terminal(example: Example, home: Path, variables: dict[str, str]) -> tuple[int, list[str]]:
+    """The same at a terminal of 100 columns, without waiting for the wall's clock. An open prompt is no output."""
+    words = ["-c", f"exec {example.command} --pace instant"]
+    prompt = Prompt(words, home, variables | {"TERM": "xterm"}, program="bash", columns=100)
+    try:
+        screen = prompt.expect(r"\]\$ $")
+        for number, line in enumerate(lines := example.typed.splitlines(), 1):
+            prompt.wait_for_readline()
+            prompt.press(line + "\n")
+            is_last_exit = line == "exit" and number == len(lines)
+            screen += prompt.expect("logout\n" if is_last_exit else r"\]\$ $")
+    finally:
+        prompt.process.kill()
+        prompt.process.wait()
+        os.close(prompt.keyboard)
+    return 0, [line.rstrip() for line in screen.split("\n")[:-1]]
 
 
 def wrong_examples(page: Page) -> list[str]:

@@ -1,5 +1,6 @@
 """The built program at a terminal, in a temporary folder with a state of its own."""
 
+import codecs
 import fcntl
 import os
 import pty
@@ -44,13 +45,15 @@ class Prompt:
         )
         os.close(screen)
         self.unread = ""
+        # A character may arrive in two pieces.
+        self.decoder = codecs.getincrementaldecoder("utf-8")(errors="replace")
 
     def read(self, patience):
         """Takes what is shown within so many seconds; false if nothing is."""
         try:
             if not select.select([self.keyboard], [], [], max(0, patience))[0]:
                 return False
-            shown = os.read(self.keyboard, 65536).decode(errors="replace")
+            shown = self.decoder.decode(os.read(self.keyboard, 65536))
         except OSError:
             return False
         self.unread += re.sub(r"\x1b\[[0-9;?]*[A-Za-z]|\r", "", shown)
