@@ -1,9 +1,10 @@
 import Phrases
+import TestSupport
 import Testing
 
 @testable import REPL
 
-@Suite("What a silent command waits for")
+@Suite("What a silent command waits for", .contained)
 struct WaitTests {
     /// `chain` has the programs in front, with ` > ` between a parent and its child.
     private func wait(_ chain: String, _ facts: Wait.Facts = Wait.Facts()) -> Wait? {

@@ -26,7 +26,13 @@ struct RecordedGoalsTests {
     @Test("what an editor has saved becomes a command of the solution")
     func editors() throws {
         let manifest = ["apiVersion: v1", "kind: ConfigMap", "metadata:", "  name: tea"]
-        let edited = manifest + ["  namespace: default", "data:", "  price: twelve"]
+        // kubectl finds the edited object by its UID, which is the same in each session with this seed.
+        let console = SessionConsole(
+            try LabWorkbench(library: nil, texts: Texts(.english)).session(seed: 3, pace: .instant)
+                .session)
+        let stored = console.run(ConsoleCommand(input: ["kubectl create configmap tea -o yaml"]))
+        let edited =
+            stored.output.filter { !$0.contains("resourceVersion") } + ["data:", "  price: twelve"]
         let recording = try record(
             ["# Create tea.", "vi tea.yaml", "kubectl create -f tea.yaml"]
                 + ["# Set its price.", "kubectl edit cm tea"],

@@ -61,7 +61,8 @@ struct BuildingTaskTests {
         let window = try desk.window()
         #expect(
             window.type("drill --task only-the-front --seed 1").contains(
-                "[ ] portal cannot reach the console"))
+                "Do: Let only the pods of `portal`"))
+        #expect(window.type("task --all").contains("portal cannot reach the console"))
         window.type("kubectl -n theatre scale deployment ledger --replicas=0")
         #expect(window.type("check").contains(/(?s)and does not: portal can query.*earned 0 of 10/))
         window.type("reset", Self.halfPolicy)

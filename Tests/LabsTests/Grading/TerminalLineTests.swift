@@ -1,8 +1,9 @@
 import Labs
 import Phrases
+import TestSupport
 import Testing
 
-@Suite("The lines that frame a lab at a terminal")
+@Suite("The lines that frame a lab at a terminal", .contained)
 struct TerminalLineTests {
     @Test("each is read as it is written", arguments: Language.allCases)
     func roundTrip(_ language: Language) throws {

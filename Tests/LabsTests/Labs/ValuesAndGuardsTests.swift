@@ -259,12 +259,13 @@ struct ValuesAndGuardsTests {
         }
     }
 
-    @Test("the checklist is printed again when a goal is lost, and check spells wildcards out")
+    @Test("check names a goal that is lost, and spells wildcards out")
     func lostGoal() throws {
         let open = try OpenLab(
             "goal: configmap/tea is there\nname: Tea\ngoal: `echo no` prints *yes*\nname: Yes")
         open.window.type(Self.tea)
-        #expect(open.window.type("kubectl delete configmap tea").contains("[ ] Tea"))
+        #expect(!open.window.type("kubectl delete configmap tea").contains("##"))
+        #expect(open.window.type("check").contains("Not yet: Tea"))
         #expect(open.window.type("check --all").contains("contains yes"))
     }
 
@@ -291,7 +292,7 @@ struct ValuesAndGuardsTests {
         open.window.host.columns = 100
         open.window.type("kubectl get configmap tea")
         #expect(
-            open.window.type(Self.tea).contains("## [x] Create tea\n## [ ] Bob may list pods\n"))
+            open.window.type(Self.tea).hasSuffix("## 1 of 3 done\n## [x] Create tea\n"))
         #expect(
             open.window.type("check --all") == """
                 ## step s1 is not done yet
@@ -329,7 +330,10 @@ struct ValuesAndGuardsTests {
         open.window.labSession.noteLearnersSeed()
         let said = open.window.type(Self.tea)
         #expect(said.hasPrefix("configmap/tea created\n## stamp "))
-        #expect(said.hasSuffix("## step s1 done (1 of 2)\n\n## Text.\n\n## Do: Do it.\n"))
+        #expect(
+            said.hasSuffix(
+                "## ✓ configmap/tea is there\n\n## Step 2 of 2\n## \n## Text.\n## \n## Do: Do it.\n"
+            ))
     }
 
     @Test(

@@ -279,7 +279,7 @@ struct SlowLearnerTests {
         #expect(finding?.message.contains("is missing") == true, "\(String(describing: finding))")
     }
 
-    @Test("a proof counts if the learner reads a log into which a state's requests go")
+    @Test("a proof counts if the learner reads the log of a server that a state has asked")
     func tracesOfStates() throws {
         let open = try OpenLab(
             "goal: `curl -s $(kubectl get pod a -o jsonpath={.status.podIP})/tea` prints ready")
@@ -290,7 +290,9 @@ struct SlowLearnerTests {
             if labSession.isGlanceDue { labSession.glance() }
             labSession.reviewGoals()
         }
-        #expect(open.window.type("kubectl logs a").contains("GET /tea"))
+        open.window.type("curl -s $(kubectl get pod a -o jsonpath={.status.podIP})/milk")
+        let log = open.window.type("kubectl logs a")
+        #expect(log.contains("GET /milk") && !log.contains("GET /tea"))
         open.window.type("kubectl exec a -- sh -c 'echo ready > /usr/share/nginx/html/tea'")
         #expect(open.points == 1)
     }

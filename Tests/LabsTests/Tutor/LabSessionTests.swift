@@ -248,7 +248,7 @@ struct LabSessionTests {
         try "mine\n".write(
             toFile: bench.folder.path + "/work/mine", atomically: true, encoding: .utf8)
         #expect(bench.type("cat mine").contains("mine"))
-        #expect(bench.type("reset lab").contains("(4): back at the start of lab 09-prices"))
+        #expect(bench.type("reset lab").contains("(4): back at the start of lab 9\n"))
         #expect(bench.type("cat mine greeting.txt") == "mine\nhello\n")
         #expect(bench.type("kubectl get cm prices").contains("NotFound"))
         #expect(bench.store.load().book.labs == ["09-prices": ["price": .done]])

@@ -192,15 +192,20 @@ struct QuizTests {
         }
     }
 
-    /// A real lab at the prompt, with its whole screen.
+    private static let tea = "kubectl create configmap tea"
+    private static let cup = "kubectl apply -f cup.yaml"
+    private static let waiter = "kubectl run waiter --image=nginx; sleep 20"
+
+    /// The lab of `testdata/questions` at the prompt, with its whole screen.
     private final class Learner {
+        private static let root = BuiltProgram.root + "/Tests/LabsTests/testdata/questions"
         let labSession: LabSession
         let lab: Lab
         private let shown = Locked((all: "", new: ""))
 
-        init(_ number: String, _ language: Language = .english) throws {
-            let library = LabLibrary(root: RealLab.root, language: language)
-            lab = try library.lab(number)
+        init(_ language: Language = .english) throws {
+            let library = LabLibrary(root: Self.root, language: language)
+            lab = try library.lab("1")
             let host = TestHost(columns: 1000) { [shown] piece in
                 let text =
                     switch piece {
@@ -232,7 +237,7 @@ struct QuizTests {
         /// What an English teacher gives the proof and the screen.
         var graded: [Verdict] {
             let workbench = LabWorkbench(
-                library: LabLibrary(root: RealLab.root, language: .english), texts: Texts(.english))
+                library: LabLibrary(root: Self.root, language: .english), texts: Texts(.english))
             return [labSession.proof.rendered, screen].map {
                 verdict(ofProof: $0, in: lab, workbench)
             }
@@ -243,21 +248,16 @@ struct QuizTests {
         "the cluster decides a prediction, only a first answer counts, and undo gives no second chance"
     )
     func predictions() throws {
-        let learner = try Learner("16")
-        #expect(
-            learner.type("kubectl apply -f volumes.yaml").contains(
-                "Which of the three volumes will it get?"))
+        let learner = try Learner()
+        #expect(learner.type(Self.tea).contains("Which size will the cup have?"))
         #expect(!learner.type("answer it's small").contains("Not so"))
-        let reveal = learner.type("kubectl apply -f photos.yaml", "kubectl get pvc")
+        let reveal = learner.type(Self.cup)
         #expect(
-            reveal.contains("You predicted: it's small. That is not correct. A volume must be")
+            reveal.contains("You predicted: it's small. That is not correct. A cup must hold")
                 && reveal.contains("The answer: medium."))
+        #expect(learner.type("undo", "answer #1 medium", Self.cup).contains("step cup done"))
         #expect(
-            learner.type(
-                "undo", "answer #1 medium", "kubectl apply -f photos.yaml", "kubectl get pvc"
-            ).contains("step claim done"))
-        #expect(
-            learner.type("kubectl apply -f others.yaml", "answer small").contains(
+            learner.type("kubectl create namespace a", "answer yes").contains(
                 "no question is open"))
         #expect(
             learner.labSession.progress.understanding
@@ -266,59 +266,54 @@ struct QuizTests {
 
     @Test("reset says that it has taken back a prediction, which can then be given again")
     func predictionTakenBack() throws {
-        let learner = try Learner("16")
-        learner.type("kubectl apply -f volumes.yaml", "answer small", "kubectl create namespace a")
+        let learner = try Learner()
+        learner.type(Self.tea, "answer small", "kubectl create namespace a")
         #expect(!learner.type("undo").contains("prediction"))
         #expect(learner.type("reset").contains("Your prediction is taken back, too."))
-        #expect(learner.type("answer").contains("Which of the three volumes will it get?"))
-        learner.type("answer medium", "kubectl apply -f photos.yaml", "kubectl get pvc")
+        #expect(learner.type("answer").contains("Which size will the cup have?"))
+        learner.type("answer medium", Self.cup)
         #expect(learner.labSession.progress.understanding?.understood == 1)
     }
 
     @Test("a right answer still counts after undo has taken back the step that led to its question")
     func rightAnswerStays() throws {
-        let learner = try Learner("16")
-        learner.type(
-            "kubectl apply -f volumes.yaml", "answer medium", "kubectl apply -f photos.yaml",
-            "kubectl get pvc", "undo", "undo")
+        let learner = try Learner()
+        learner.type(Self.tea, "answer medium", Self.cup, "undo", "undo")
         #expect(learner.labSession.progress.understanding?.understood == 1)
-        learner.type("kubectl apply -f volumes.yaml", "answer small")
+        learner.type(Self.tea, "answer small")
         #expect(learner.type("answer medium").contains("is noted and stays"))
-        #expect(
-            learner.type("kubectl apply -f photos.yaml", "kubectl get pvc").contains(
-                "your first try"))
+        #expect(learner.type(Self.cup).contains("your first try"))
         #expect(learner.graded.map(\.understanding?.understood) == [1, 1])
     }
 
-    @Test("an answer is compared with the learner's own cluster")
-    func ownCluster() throws {
-        let learner = try Learner("3")
-        learner.type("kubectl cordon server6-node2", "skip", "skip", "skip")
-        #expect(learner.type("answer 192.168.2.205").contains("Right."))
+    @Test(
+        "an answer is compared with the learner's own cluster",
+        arguments: [("server6-node2", "192.168.2.205"), ("server5-node1", "192.168.2.206")])
+    func ownCluster(_ cordoned: String, _ address: String) throws {
+        let learner = try Learner()
+        learner.type("kubectl cordon " + cordoned, "skip", "skip", "skip")
+        #expect(learner.type("answer " + address).contains("Right."))
     }
 
     @Test(
         "questions and hints leave the points alone, and reach the teacher by proof and by screen",
         arguments: Language.allCases)
     func score(_ language: Language) throws {
-        let learner = try Learner("3", language)
+        let learner = try Learner(language)
+        learner.type("hint", "hint", "draw", "why", Self.tea, "answer medium", Self.cup)
+        learner.type("answer yes", "kubectl cordon server5-node1", Self.waiter)
+        learner.type("kubectl label pod waiter a=b", "answer #3 192.168.2.206", "undo")
         learner.type(
-            "hint", "hint", "draw", "why", "kubectl create -f dow.yaml", "sleep 10",
-            "kubectl exec downward -- env")
-        learner.type("kubectl label pod downward a=b", "answer no", "undo")
-        learner.type(
-            "kubectl get pod downward -o wide", "answer #2 10.244.244.211", "answer 192.168.2.206")
-        learner.type(
-            "kubectl exec -it downward -- sh", "env", "hint", "exit", "undo",
-            "kubectl exec -it downward -- sh", "env", "exit")
-        learner.type("skip", "answer blue", "answer", "answer 8")
+            "kubectl exec -it waiter -- sh", "hint", "exit", "undo",
+            "kubectl exec -it waiter -- sh", "env", "exit")
+        learner.type("skip", "answer no", "answer", "answer yes")
         let score = Understanding(understood: 3, questions: 4, hints: 3)
         #expect(learner.labSession.progress.understanding == score)
         for verdict in learner.graded {
-            #expect(verdict.points == 10 && verdict.understanding == score, "\(verdict)")
+            #expect(verdict.points == 8 && verdict.understanding == score, "\(verdict)")
         }
         let row = GradeReport.Row(
-            Submission(learner: "ann", path: "a", lab: "3"), learner.graded[0])
+            Submission(learner: "ann", path: "a", lab: "1"), learner.graded[0])
         #expect(
             GradeFormat.table.text(GradeReport(rows: [row]), Texts(.english)).contains(
                 "understood 3 of 4, 3 hints"))
@@ -331,19 +326,18 @@ struct QuizTests {
 
     @Test("optional steps open after the end, have their own hints and reset, and change no score")
     func optional() throws {
-        let learner = try Learner("22")
+        let learner = try Learner()
         #expect(learner.type("optional").contains("open when the lab is done"))
         for _ in learner.lab.steps.dropLast() { learner.type("skip") }
         #expect(
-            learner.type("etcdctl del --prefix /registry/pods/default/", "check").contains(
+            learner.type("kubectl create configmap bill", "check").contains(
                 "2 more steps without points"))
+        #expect(learner.type("optional", "hint").contains("hint: Which command created the tea?"))
         #expect(
-            learner.type("optional", "hint").contains("hint: Which command creates a directory?"))
+            learner.type("kubectl create configmap milk").contains("optional: milk is finished"))
         #expect(
-            learner.type("mkdir shop; echo 1 > shop/tea").contains(
-                "optional: tree is finished"))
-        #expect(
-            learner.type("etcdctl put /shop 1", "reset").contains("back at the start of step flat"))
+            learner.type("kubectl create configmap salt", "reset").contains(
+                "back at the start of step \"Sugar\""))
         #expect(learner.type("skip").contains("the optional steps are done"))
         let points = learner.labSession.progress.book.points(of: learner.lab)
         for verdict in learner.graded {

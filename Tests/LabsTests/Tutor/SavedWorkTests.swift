@@ -133,7 +133,7 @@ struct SavedWorkTests {
         let shown = window.type(word)
         #expect(shown.contains("step create done") && shown.contains("has cost you nothing"))
         #expect(labSession.progress.usedHelp.isEmpty && labSession.progress.stepIndex == 1)
-        #expect(window.type("solution").contains("solution of step environment"))
+        #expect(window.type("solution").contains("solution of step \"\(lab.steps[1].title)\""))
     }
 
     @Test("undo in a session that is continued takes back the command before exit")
@@ -367,17 +367,31 @@ struct SavedWorkTests {
         #expect(try ProofJudge(lab, desk.workbench).judge(padded).finding == nil)
     }
 
-    @Test("blanks at the line ends of lab.md leave its solution as it is")
-    func paddedLab() throws {
-        let lab = try RealLab.lab("03-downward-env")
-        let text = try String(
-            contentsOfFile: RealLab.root + "/labs/\(lab.name)/lab.md", encoding: .utf8)
-        let padded = try LabParser.parse(
-            text.replacing("\n", with: " \n"), file: "lab.md", name: lab.name,
-            transcript: lab.transcript)
-        #expect(
-            padded.steps.map { $0.solution.map(\.input) }
-                == lab.steps.map { $0.solution.map(\.input) })
+    @Test(
+        "blanks at the line ends of lab.md leave its solution as it is",
+        arguments: [
+            SampleLesson.text,
+            """
+            title: T
+            format: 4
+
+            ```step file
+            do: Do it.
+            goal: configmap/tea is there
+            solution: kubectl create -f - <<'EOF'
+              {apiVersion: v1, kind: ConfigMap, metadata: {name: tea}}
+              EOF
+            ```
+
+            """,
+        ])
+    func paddedLab(_ text: String) throws {
+        func solutions(_ text: String) throws -> [[[String]]] {
+            try LabParser.parse(text, file: "lab.md", name: lab.name, transcript: lab.transcript)
+                .steps.map { $0.solution.map(\.input) }
+        }
+        #expect(try solutions(text)[0][0].count > 1)
+        #expect(try solutions(text.replacing("\n", with: " \n")) == solutions(text))
     }
 
     @Test("a console text whose lines end in a carriage return alone is read")

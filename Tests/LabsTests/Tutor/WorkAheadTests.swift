@@ -51,14 +51,15 @@ struct WorkAheadTests {
         (
             ["goal: configmap/tea is there", listsNodes, findsUID], ["kubectl get nodes", tea], "s2"
         ),
-        // The value has come from the keyboard.
+        // The cluster has shown the value, whoever has put it there.
         (
             [listsNodes, "goal: find 8192", findsUID],
             [
                 "kubectl get nodes", "kubectl label namespace default n=8192",
                 "kubectl get namespace default -L n",
-            ], "s2"
+            ], "s3"
         ),
+        // The value has come from the keyboard.
         (
             [listsNodes, "goal: find 8192", findsUID], ["echo -n 8192 ''", "kubectl get nodes"],
             "s2"
