@@ -89,6 +89,7 @@ package struct LabWorkbench: Sendable {
     /// Returns what the set-up has done.
     @discardableResult
     package static func layOut(_ lab: Lab, in session: LearnerSession) -> Opening {
+        session.control.labExpectsStory = lab.expectsStory
         let opening = lab.setUp(stepAt: 0, in: SessionConsole(session))
         for (name, contents) in lab.files.sorted(by: { $0.key < $1.key }) {
             let path = "/root/" + name
@@ -98,4 +99,9 @@ package struct LabWorkbench: Sendable {
         }
         return opening
     }
+}
+
+extension Lab {
+    /// Whether its goals may look for a line of the story that `why` tells without `--all`.
+    var expectsStory: Bool { !isLesson && drill == nil }
 }

@@ -244,7 +244,7 @@ package final class TutorCore {
 
     private func begin(_ lab: Lab) -> [TutorEvent] {
         session.control.isInExam = lab.isExam
-        session.control.labExpectsStory = !lab.isLesson && lab.drill == nil
+        session.control.labExpectsStory = lab.expectsStory
         session.mayInterruptScripts = lab.course != nil
         if lab.course != nil { session.home.trustOnlyTypedWork() }
         let events = progress.open(
