@@ -253,7 +253,7 @@ struct QuizTests {
         #expect(!learner.type("answer it's small").contains("Not so"))
         let reveal = learner.type(Self.cup)
         #expect(
-            reveal.contains("You predicted: it's small. That is not correct. A cup must hold")
+            reveal.contains("You predicted: small. That is not correct. A cup must hold")
                 && reveal.contains("The answer: medium."))
         #expect(learner.type("undo", "answer #1 medium", Self.cup).contains("step cup done"))
         #expect(
