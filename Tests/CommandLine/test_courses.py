@@ -61,7 +61,7 @@ class CourseTests(InFolder):
         self.example_course("spring")
         self.kubarium("course", "add", "spring", who="ann")
         shown = self.kubarium("run", "spring/1", typed=[FIRST, "undo", FIRST, SECOND], who="ann")
-        self.assertIn("next: lab spring/2", shown)
+        self.assertIn("Next: lab spring/2", shown)
         self.assertIn("    `coffee`    `price`   12", shown)
         (self.folder / "in").mkdir()
         self.kubarium("submit", "spring/1", "in/02-ann.proof", who="ann")

@@ -27,7 +27,7 @@ class Release3Tests(StoredWork):
         for name, old, new in [
             ("drills/application.txt", "emporium grocer", "emporium grocer stall"),
             ("03-downward-env/dow.yaml", "apiVersion", "# A comment.\napiVersion"),
-            ("03-downward-env/lab.md", "until pod/downward is Running", "until secret/more is there"),
+            ("03-downward-env/goals.md", "until pod/downward is Running", "until secret/more is there"),
         ]:
             path = self.home / "labs" / name
             self.assertIn(old, path.read_text())
@@ -58,7 +58,7 @@ class Release3Tests(StoredWork):
         shown = self.kubarium("run", 3, "--continue", typed=["kubectl exec downward -- env"])
         self.assertRegex(shown, r"step environment done.*\n## stamp ")
         self.assertIn("will see: 6/15", self.kubarium("submit", 3))
-        for lab, step, points in [(0, 5, 4), (6, 3, 4), (23, 5, 2)]:
+        for lab, step, points in [(0, 5, 4), (6, 3, 6), (23, 5, 2)]:
             shown = self.kubarium("run", lab, "--continue", typed=["task"], state="state-unfinished")
             self.assertRegex(shown, rf"step {step} of")
             self.assertIn(f"will see: {points}/", self.kubarium("submit", lab, state="state-unfinished"))

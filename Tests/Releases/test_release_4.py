@@ -37,8 +37,7 @@ class Release4Tests(StoredWork):
         for name in ["labs", "transcripts"]:
             shutil.copytree(HERE.parents[1] / name, self.home / name)
         lab = self.home / "labs/03-downward-env/lab.md"
-        text = re.sub(r"(?m)^points: .*\n", "", lab.read_text())
-        lab.write_text("points: 5\n" + text)
+        lab.write_text(lab.read_text().replace("\npoints: 15\n", "\npoints: 5\n"))
         self.assertIn("will see: 1/5", self.kubarium("submit", 3))
 
     def test_the_data_folders_open_with_all_that_was_in_them(self):

@@ -34,7 +34,7 @@ class CopyTests(InFolder):
 
     def finish(self, prompt):
         prompt.press(SOLUTION + "\r")
-        prompt.expect("step tea done")
+        prompt.expect("Lab 3 is done: 1 of 1 point")
         prompt.press("exit\r")
         prompt.expect("logout")
         self.assertIn("passed (1 point", self.run_program(KUBARIUM, "verify", "3", "copy"))

@@ -55,7 +55,7 @@ class TerminalTests(InFolder):
         time.sleep(4)
         self.assertEqual(prompt.type("kubectl logs a").count('"GET /tea HTTP/1.1" 404'), 1)
         line = "kubectl exec a -- sh -c 'sleep 2; echo ready > /usr/share/nginx/html/tea' &"
-        prompt.type(line, until="step serve done")
+        prompt.type(line, until="✓ Serve it")
         prompt.leave()
         self.assertIn("passed", self.run_program(KUBARIUM, "verify", "3", "proof"))
 
