@@ -77,6 +77,14 @@ class StampTests(InFolder):
         screen = self.screens([TEA, "", "solution", MILK, SUGAR], "run", "3")[-1]
         self.assertIn("ann.txt,failed,2,3,tea=1/1;milk=0/1", self.graded({"ann.txt": screen}))
 
+    def test_a_screen_without_stamps_keeps_its_points_if_it_shows_traffic(self) -> None:
+        site = ["kubectl run web --image=nginx", "kubectl expose pod web --port=80", "sleep 10"]
+        # A replay pauses before each line, so its chart is longer.
+        lines = [TEA, *site, "traffic service/web", *["true"] * 10, "sleep 3", "traffic", MILK, SUGAR]
+        screen = self.screens(lines, "run", "3")[-1]
+        self.assertIn("# answered", screen)
+        self.assertEqual(self.points(screen), 3)
+
     def test_the_word_works_twice_in_a_pod_and_later_steps_get_stamps(self) -> None:
         pod = ["kubectl run box --image=busybox -- sleep 9999", "sleep 20", "kubectl exec -it box -- sh"]
         lines = [TEA, *pod, "stamp", "stamp", "exit", "vi milk.yaml", FROM_FILE, SUGAR]

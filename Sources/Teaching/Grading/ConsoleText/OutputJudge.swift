@@ -104,9 +104,11 @@ struct OutputJudge {
             (result.output, result.exitCode) = (output, 0)
         }
         // In release 2, `why` told a longer story, and `trace` chose another request and had fewer stations. The
-        // goals get today's output.
+        // chart of `traffic` shows each pause of the learner. The goals get the replay's output.
         if isFromPrompt,
-            result.record.runs.contains(where: { ["why", "trace"].contains($0.arguments.first) })
+            result.record.runs.contains(where: {
+                ["why", "trace", "traffic"].contains($0.arguments.first)
+            })
         {
             mask.skip(commandAt: result.start)
             return .same(result)
