@@ -16,7 +16,7 @@ struct LabMenu {
         let key: LabKey
         let name: String
         let title: String
-        let steps: [String]
+        let steps: [Lab.Step]
         var questions: [LabQuestion] = []
     }
 
@@ -43,7 +43,7 @@ struct LabMenu {
         entries = labs.map {
             Entry(
                 key: $0.course == nil ? .number($0.number) : .name($0.name), name: $0.name,
-                title: $0.title, steps: $0.steps.map(\.name), questions: $0.questions)
+                title: $0.title, steps: $0.steps, questions: $0.questions)
         }
         let catalog = try? library.faultCatalog()
         let built = Set(catalog?.tasks.flatMap(\.competencies) ?? [])

@@ -76,7 +76,8 @@ struct StepGrid {
             let cells = lab.steps.enumerated().map { index, step -> Value in
                 let isOpen = seat.place?.lab == lab.key && seat.place?.step == index
                 let standing: Standing =
-                    marks[step].map { $0 == .done ? .done : .shown } ?? (isOpen ? .open : .ahead)
+                    marks[step.name].map { $0 == .done ? .done : .shown }
+                    ?? (isOpen ? .open : .ahead)
                 return [
                     "standing": .string(standing.rawValue),
                     "stumbles": Value(count: own.count { $0.step == index }),
@@ -88,7 +89,8 @@ struct StepGrid {
             ($1.learners.count, $0.first.step) < ($0.learners.count, $1.first.step)
         }.prefix(Self.mostGroups)
         return [
-            "lab": lab.key.value, "steps": Value(texts: lab.steps), "rows": .array(rows),
+            "lab": lab.key.value, "rows": .array(rows),
+            "steps": Value(texts: lab.steps.map { $0.title.isEmpty ? $0.name : $0.title }),
             "questions": Value(texts: lab.questions.map(\.text)),
             "groups": .array(
                 commonest.map {
