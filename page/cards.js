@@ -35,10 +35,10 @@ function questionCard(kind, question, spread) {
 /**
  * @param {Slide} slide
  * @param {Deck} deck
- * @param {{spread: Spread | null, notes: string[], follows?: Slide["kind"]}} around `notes` stand below the title.
+ * @param {{spread: Spread | null, notes: string[]}} around `notes` stand below the title.
  * @returns {(Node | string | false)[]}
  */
-export function cardOf(slide, deck, { spread, notes, follows }) {
+export function cardOf(slide, deck, { spread, notes }) {
   switch (slide.kind) {
     case "title":
       return [el("h1", deck.title), ...notes.map((note) => el("p.earlier", note))];
@@ -46,17 +46,14 @@ export function cardOf(slide, deck, { spread, notes, follows }) {
       return [el("h1", deck.title), el("p.good", `✓ ${say("The lab is done.")}`)];
     case "sentence":
       return [el("div.earlier.before", blocks(slide.earlier)), el("div", blocks(slide.text))];
+    case "heading":
+      return [el("h1", line(slide.text))];
     case "block":
       return [el("div", blocks(slide.text))];
     case "task":
       return [el("h3", say("Task")), el("p", line(slide.text))];
-    case "command": {
-      // In a class, a spread follows the question, and the verdict waits for all of the step's commands.
-      const question = slide.poll && follows === "question" ? deck.questions[slide.poll.question] : undefined;
-      return question
-        ? [el("p.earlier", line(question.text)), !!question.answer && el("p.good", "✓ ", line(question.answer))]
-        : [el("h3", say("Task")), el("p.earlier", line(slide.task))];
-    }
+    case "command":
+      return [el("h3", say("Task")), el("p.earlier", line(slide.task))];
     case "hop": {
       const film = deck.scenes[slide.scene].drawing?.film;
       const index = film?.hops.findIndex(({ key }) => key === slide.hop) ?? 0;

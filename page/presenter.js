@@ -86,13 +86,14 @@ function showCard() {
   if (!deck) return;
   // The spread of the slide before may still be on its way out.
   const own = spread?.phase === slide.poll?.phase ? spread : null;
-  update($("#card"), cardOf(slide, deck, { spread: own, notes: notes(), follows: slides[place - 1]?.kind }));
+  update($("#card"), cardOf(slide, deck, { spread: own, notes: notes() }));
 }
 
 function show() {
   if (!deck) return;
   const [slide, { steps, label }] = [slides[place], deck];
-  const isHidden = slide.poll?.phase !== "revealed" && "question" in slide && deck.questions[slide.question].hidesMap;
+  const asked = slides.slice(place).find(({ kind }) => kind === "question" || kind === "spread");
+  const isHidden = asked?.step === slide.step && "question" in asked && deck.questions[asked.question].hidesMap;
   document.body.dataset.slide = slide.kind;
   document.body.classList.toggle("mapless", isHidden || slide.kind === "block");
   wall.show(deck.scenes[slide.scene], { hop: slide.kind === "hop" ? slide.hop : undefined });

@@ -7,7 +7,7 @@ import { isRead } from "./film.js";
  * `question` is a place in the deck's questions. `earlier` has the sentences before `text` in its paragraph.
  * @typedef {{kind: "title" | "end"}
  *   | {kind: "sentence", text: string, earlier: string}
- *   | {kind: "block" | "task", text: string}
+ *   | {kind: "heading" | "block" | "task", text: string}
  *   | {kind: "question" | "spread" | "answer", question: number}
  *   | {kind: "command", command: Cue & {kind: "command"}}
  *   | {kind: "hop", hop: string}} Content
@@ -45,21 +45,19 @@ function piecesOf(prose) {
 }
 
 /**
- * A prediction stands behind its step's task. The step's commands answer it, and their hops wait until it is explained.
+ * A step's commands answer its prediction, and their hops wait until it is explained.
  * With `hasPolls`, the room's answers follow each question.
  * @param {import("./messages.js").Deck} deck
  * @param {boolean} hasPolls
  * @returns {Slide[]}
  */
-export function slidesOf({ cues, scenes, questions, steps }, hasPolls) {
+export function slidesOf({ cues, scenes, steps }, hasPolls) {
   /** @type {Slide[]} */
   const slides = [{ kind: "title", step: 0, played: 0, scene: 0, task: "" }];
   /** @type {Map<string | undefined, Set<string>>} The hops of each film that earlier cues have had. */
   const seen = new Map();
   /** @type {Slide["poll"]} */
   let poll;
-  /** @type {number | undefined} The prediction that waits for its step's task. */
-  let prediction;
   /** @type {Slide[]} */
   let waiting = [];
   let task = "";
@@ -68,13 +66,6 @@ export function slidesOf({ cues, scenes, questions, steps }, hasPolls) {
     const { step, played, scene } = cue;
     /** @type {(content: Content) => Slide} */
     const slide = (content) => ({ ...content, step, played, scene, task, poll });
-    /** @param {number} question */
-    const ask = (question) => {
-      poll = { question, phase: "open" };
-      slides.push(slide({ kind: "question", question }));
-      poll = { question, phase: "closed" };
-      if (hasPolls) slides.push(slide({ kind: "spread", question }));
-    };
     const film = scenes[scene].drawing?.film;
     const [keys, known] = [(film?.hops ?? []).map(({ key }) => key), seen.get(film?.key)];
     // The result of a later read says all that its hop would.
@@ -87,11 +78,14 @@ export function slidesOf({ cues, scenes, questions, steps }, hasPolls) {
     } else if (cue.kind === "task") {
       task = cue.text;
       slides.push(slide({ kind: "task", text: task }));
-      if (prediction !== undefined) ask(prediction);
-      prediction = undefined;
+    } else if (cue.kind === "heading") {
+      slides.push(slide({ kind: "heading", text: cue.text }));
     } else if (cue.kind === "question") {
-      if (questions[cue.question].isPrediction) prediction = cue.question;
-      else ask(cue.question);
+      const { question } = cue;
+      poll = { question, phase: "open" };
+      slides.push(slide({ kind: "question", question }));
+      poll = { question, phase: "closed" };
+      if (hasPolls) slides.push(slide({ kind: "spread", question }));
     } else if (cue.kind === "answer") {
       poll = { question: cue.question, phase: "revealed" };
       slides.push(slide({ kind: "answer", question: cue.question }), ...waiting);

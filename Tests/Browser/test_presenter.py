@@ -55,23 +55,28 @@ class PresenterTests(PageCase):
         page.sees("#card h1", ".")
         return page
 
-    def test_each_key_shows_one_thing_and_the_next_key_answers_a_prediction(self):
+    def test_each_key_shows_one_thing_and_a_prediction_comes_before_its_task(self):
         page = self.file("23")
         self.assertEqual(kind(page), "title")
         page.keys(Keys.PAGE_DOWN)
-        self.assertRegex(page.text("#card"), "^If etcd runs .* stops working.$")
+        self.assertRegex(page.text("#card"), "^Kubernetes keeps all .* etcd.$")
         page.keys(Keys.SPACE)
-        self.assertRegex(page.text("#card > :last-child"), "^So etcd can run .* all the data.$")
-        go_on_until(page, "question")
-        self.assertRegex(page.text("#card"), r"Will it confirm a write that arrives then\? Yes No$")
+        self.assertRegex(page.text("#card > :last-child"), "^Here etcd runs .* all the data.$")
+        self.assertEqual(go_on_until(page, "heading"), ["sentence", "heading"])
+        self.assertEqual(page.text("#side"), "Lab 23 · step 1 of 11 Five members")
+        while "Write to the minority" not in page.text("#card"):
+            go_on_until(page, "heading")
+        self.assertEqual(set(go_on_until(page, "question")[:-1]), {"sentence"})
+        self.assertRegex(page.text("#card"), r"Will it confirm the write with OK\? Yes No$")
         page.keys(Keys.PAGE_DOWN)
-        page.sees("#card", "✓ no$")
+        page.sees("#card", "^partition cuts the network.$")
+        self.assertEqual(go_on_until(page, "command"), ["sentence", "block", "task", "command"])
         page.sees("#wall", "2 of 5")
         self.assertEqual(page.find_element("id", "wall").size["height"], 680, "a short result leaves the map whole")
         self.assertEqual(go_on_until(page, "hop"), ["answer", "hop"])
         page.sees("#card", "Hop 1 of .* The network is cut")
         page.keys(Keys.PAGE_UP)
-        page.sees("#card", "✓ no Two of five members are not a quorum")
+        page.sees("#card", "✓ no The write reaches only two of the five members")
         page.keys(Keys.PAGE_UP)
         page.sees("#result", r"^\$ partition .* Error: context deadline exceeded$")
         page.refresh()
@@ -107,7 +112,7 @@ class PresenterTests(PageCase):
         with Browser(address) as page:
             page.sees("#card h1", "Split brain")
             os.write(terminal, b"\x1b[6~")
-            page.sees("#card", "^If etcd runs")
+            page.sees("#card", "^Kubernetes keeps all")
             while "put colour blue" not in page.text("#result"):
                 page.keys("n")
             for _ in range(2):
@@ -142,7 +147,7 @@ class PresenterTests(PageCase):
             teacher.sees("#asked", "Which colour")
             teacher.choose("#asked", "1")
             teacher.click("#present button")
-            ann.sees("#poll", "Which colour do you get")
+            ann.sees("#poll", "Which colour does etcd1 have in its own data")
             ann.click("#poll input")
             ann.keys("red", Keys.ENTER)
             ann.sees("#poll", "Your answer: red")
@@ -153,7 +158,7 @@ class PresenterTests(PageCase):
             teacher.sees("#spread", "4 of 4 have answered")
             own, projector = teacher.current_window_handle, teacher.window_handles[-1]
             teacher.switch_to.window(projector)
-            teacher.sees("#card", r"Which colour do you get\? 4 of 4 have answered$")
+            teacher.sees("#card", r"blue, red or green\? 4 of 4 have answered$")
             self.assertNotIn("#", teacher.current_url)
             teacher.switch_to.window(own)
             teacher.click("#slide-next")
@@ -163,8 +168,8 @@ class PresenterTests(PageCase):
             self.assertEqual(others[1].message("notice"), "The question is closed.")
             teacher.refresh()
             teacher.sees("#card", "blue 2 green 1")
-            self.assertEqual(set(go_on_until(teacher, "answer")), {"command", "answer"})
-            teacher.sees("#card", "✓ blue 2 green 1 other answers 1 The minority keeps")
+            self.assertEqual(set(go_on_until(teacher, "answer")), {"task", "command", "answer"})
+            teacher.sees("#card", "✓ blue 2 green 1 other answers 1 Blue is the last value")
             ann.sees("#poll", "Your answer was right")
             ann.look("poll")
             teacher.switch_to.window(own)

@@ -36,6 +36,7 @@ struct Deck {
                 takeScene()
                 add("wait")
                 answerQuestion(.prediction)
+                add(prose: open.explanation)
                 begin(step: item.step + 1)
             }
         }
@@ -52,13 +53,16 @@ struct Deck {
     private mutating func begin(step place: Int) {
         step = place
         takeScene()
-        add("prose", ["text": .string(lab.prose(aboveQuestionOf: step))])
+        if step == 0 { add(prose: lab.introduction) }
+        if let title = lab.step(at: step)?.title, !title.isEmpty {
+            add("heading", ["text": .string(title)])
+        }
+        add(prose: lab.lead(of: step))
         if lab.questions.contains(where: { $0.place == step }) {
             add("question", ["question": Value(count: questions.count)])
         }
         answerQuestion(.question)
-        let rest = lab.prose(belowQuestionOf: step)
-        if !rest.isEmpty { add("prose", ["text": .string(rest)]) }
+        add(prose: lab.prose(belowQuestionOf: step))
         if let task = lab.step(at: step)?.task { add("task", ["text": .string(task)]) }
     }
 
@@ -86,6 +90,10 @@ struct Deck {
             output, at: command.prompt.terminal, prompt: prompt,
             input: command.input.joined(separator: "\n"))
         addBackground()
+    }
+
+    private mutating func add(prose: String) {
+        if !prose.isEmpty { add("prose", ["text": .string(prose)]) }
     }
 
     private mutating func addBackground() {
