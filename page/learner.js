@@ -180,7 +180,11 @@ showDrills(link, (command) => {
   run(command);
   setCourse(false);
 });
-showLesson(link, run);
+showLesson(link, run, () => {
+  past.show(null);
+  if (!typist.refuses()) link.send("go-on", null);
+  screens.focus();
+});
 showWork(link, typist, screens);
 showPoll(link);
 showExam(link, run);

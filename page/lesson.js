@@ -8,7 +8,18 @@ import { say } from "./words.js";
 /** @typedef {import("./messages.js").Run} Run */
 
 /** @param {Lesson} lesson */
-const place = ({ step, steps }) => (step < steps ? say("step {0} of {1}", step + 1, steps) : say("done"));
+function place({ step, steps, beat }) {
+  if (step >= steps) return say("done");
+  // A result belongs to the step before the open one.
+  return say("step {0} of {1}", beat === "see" ? step : step + 1, steps) + (beat === "see" ? " ✓" : "");
+}
+
+/**
+ * A hint that is only a command has no backticks, and is no sentence.
+ * @param {string} text
+ */
+const hintLine = (text) =>
+  el("p.hint", line(/^([a-z(]|\w+=)[^`]*(?<![\w)"'][.?!:]|[。？！：])$/.test(text) ? `\`${text}\`` : text));
 
 /** @type {(question: import("./messages.js").Question, run: Run) => HTMLElement} */
 function card({ number, isPrediction, text, options, form, reply, isRight }, run) {
@@ -32,9 +43,7 @@ function card({ number, isPrediction, text, options, form, reply, isRight }, run
 /** @type {(goal: import("./messages.js").Goal) => HTMLElement} */
 function goalItem({ name, isGuard, isMet, explanation }) {
   const [shape, sign, state] = isGuard
-    ? isMet
-      ? ["i.tick.kept", "=", "kept"]
-      : ["i.tick.broken", "!", "broken"]
+    ? ["i.tick.broken", "!", "broken"]
     : isMet
       ? ["i.tick.reached", "✓", "reached"]
       : ["i.tick", "", "not reached"];
@@ -52,13 +61,20 @@ function goalItem({ name, isGuard, isMet, explanation }) {
   );
 }
 
-/** @type {(lesson: Lesson, run: Run) => (HTMLElement | false)[]} */
-function task(lesson, run) {
+/**
+ * The goals, and the guards that are broken.
+ * @param {import("./messages.js").Goal[]} checklist
+ */
+const goalItems = (checklist) => checklist.filter(({ isGuard, isMet }) => !(isGuard && isMet)).map(goalItem);
+
+/** @type {(lesson: Lesson, run: Run, goOn: () => void) => (HTMLElement | false)[]} */
+function task(lesson, run, goOn) {
   const { task, goals, judge, solution, hints = [] } = lesson.sections[lesson.sections.length - 1];
   /** @type {(label: string, word: string) => HTMLElement} */
   const word = (label, word) => el("button", { onclick: () => run(word, true) }, say(label));
   const { kind, beat } = lesson;
-  if (beat !== "work") return [el("div.row", word(beat === "see" ? "Next step" : "Skip the question", "task"))];
+  if (beat === "see") return [el("div.row", el("button.primary", { onclick: goOn }, say("Next step")))];
+  if (beat === "predict") return [el("div.row", el("button", { onclick: goOn }, say("Skip the question")))];
   const examWords = kind === "exam" && [word("Next task", "next")];
   if (task === null) {
     const onward = examWords || [
@@ -76,18 +92,18 @@ function task(lesson, run) {
       confirm(say("With the solution, this step brings no points. Show it?")) && run("solution", true);
     return [
       el("div.task", blocks(task)),
-      judge === "parts" && el("ul.checklist.parts", { key: "parts" }, goals.checklist.map(goalItem)),
+      judge === "parts" && el("ul.checklist.parts", { key: "parts" }, goalItems(goals.checklist)),
       ...goals.missing.map((text) => el("p.goals", el("small", line(text)))),
       el("div.row", word(label, "check"), examWords, solution === "" && el("button", { onclick }, say("Solution"))),
-      ...hints.map((hint) => (isMarkdown ? el("div.hint", blocks(hint)) : el("p.hint", line(hint)))),
+      ...hints.map((hint) => (isMarkdown ? el("div.hint", blocks(hint)) : hintLine(hint))),
     ];
   }
   if (!goals) return [el("div.task", blocks(task))];
   if (goals.checklist.length > 0) {
     return [
       el("div.task", blocks(task)),
-      el("ul.checklist", { key: `goals ${lesson.sections.length}` }, goals.checklist.map(goalItem)),
-      ...hints.map((hint) => el("p.hint", line(hint))),
+      el("ul.checklist", { key: `goals ${lesson.sections.length}` }, goalItems(goals.checklist)),
+      ...hints.map(hintLine),
     ];
   }
   const ticks = Array.from({ length: goals.count }, (_, index) =>
@@ -103,12 +119,16 @@ function task(lesson, run) {
         el("summary", say("What is missing?")),
         goals.missing.map((text) => el("p", line(text))),
       ),
-    ...hints.map((hint) => el("p.hint", line(hint))),
+    ...hints.map(hintLine),
   ];
 }
 
 /** @type {(section: import("./messages.js").Section, key: string, run: Run) => HTMLElement} */
-function stepText({ introduction, title, prose, question, instructions, task, solution, isDone, explanation }, key, run) {
+function stepText(
+  { introduction, title, prose, question, instructions, task, solution, isDone, explanation },
+  key,
+  run,
+) {
   return el(
     `section.${isDone ? "earlier" : ""}`,
     { key },
@@ -133,10 +153,12 @@ function newestPart({ sections, beat }) {
   /** @type {(section?: import("./messages.js").Section) => boolean} */
   const isRevealed = (section) => Boolean(section?.question?.isPrediction && section.question.reply.length);
   if (beat === "see") return last.querySelector(isRevealed(sections.at(-1)) ? ".question .reply" : ".finished") ?? last;
-  if (beat === "predict" || !sections.at(-1).question) {
+  if (beat === "predict" || !sections.at(-1)?.question) {
     // The lab's end follows the last result without a pause.
-    const isEnd = sections.at(-1).task === null && before;
-    return isEnd ? (before.querySelector(isRevealed(sections.at(-2)) ? ".question .reply" : ".finished") ?? last) : last;
+    const isEnd = sections.at(-1)?.task === null && before;
+    return isEnd
+      ? (before.querySelector(isRevealed(sections.at(-2)) ? ".question .reply" : ".finished") ?? last)
+      : last;
   }
   return last.querySelector(".question .reply");
 }
@@ -145,9 +167,11 @@ function newestPart({ sections, beat }) {
  * Fills #heading, #text and #task.
  * @param {import("./messages.js").Link} link
  * @param {Run} run
+ * @param {() => void} [goOn] Ends the pause at a question or a result.
  */
-export function showLesson(link, run) {
+export function showLesson(link, run, goOn = () => link.send("go-on", null)) {
   let shown = "";
+  let hintCount = 0;
   link.on({
     pictures: usePictures,
     lesson(lesson) {
@@ -167,12 +191,23 @@ export function showLesson(link, run) {
       ]);
       const parts = sections.map((section, index) => stepText(section, `${lab} ${index}`, run));
       update($("#text"), parts);
-      update($("#task"), task(lesson, run));
+      const height = $("#text").clientHeight;
+      update($("#task"), task(lesson, run, goOn));
+      const hints = [...$("#task").querySelectorAll(".hint")];
+      if (hints.length > hintCount) {
+        hints.at(-1)?.scrollIntoView({ block: "nearest" });
+        // The text gives way at its top, because the commands that a hint refers to are at its end.
+        $("#text").scrollTop += height - $("#text").clientHeight;
+      }
+      hintCount = hints.length;
       const told = `${lab} ${sections.length} ${lesson.beat}`;
       if (shown === told) return;
       shown = told;
       $("#task").scrollTop = 0;
       $("#text").scrollTop = newestPart(lesson).offsetTop - 12;
+      // A question is in view even if the text above it is long.
+      if (lesson.beat === "predict")
+        $("#text").lastElementChild.querySelector(".question")?.scrollIntoView({ block: "nearest" });
     },
   });
 }

@@ -204,6 +204,8 @@ export type Sitting = { end: number; canEnd: boolean; tasks: { title: string; is
 /** `scene` is a place in the deck's scenes, and `played` says how many items of the script have been played by then. */
 export type Cue = { step: number; played: number; scene: number } & (
   | { kind: "prose"; text: string }
+  /** The title of a step. */
+  | { kind: "heading"; text: string }
   | { kind: "task"; text: string }
   | { kind: "question"; question: number }
   /** The moment at which the cluster has shown the answer. */
@@ -385,6 +387,8 @@ export type Outgoing = {
   moment: Moment & { task: string; check: string };
   gradebook: null;
   submit: null;
+  /** Ends the pause at a question or at a step's result. */
+  "go-on": null;
   leave: null;
   hand: boolean;
   show: string;

@@ -59,7 +59,6 @@ const CHINESE = {
   "Give the file a name first.": "请先给文件起个名字。",
   "Go on from here": "从这里继续",
   Go: "访问",
-  kept: "保持着",
   broken: "已被破坏",
   reached: "已达成",
   "not reached": "未达成",

@@ -149,7 +149,13 @@ class Hands:
     def skip_to(self, step: int):
         while (now := int(re.search(r"step (\d+)", self.text("#heading"))[1])) < step:
             self.type("skip")
-            self.sees("#heading", f"step {now} ", present=False)
+            self.next_step(now)
+
+    def next_step(self, done: int):
+        """Waits for the result of step `done`, and goes on."""
+        self.sees("#heading", rf"step {done} of \d+ ✓")
+        self.click("#task button", "Next step")
+        self.sees("#heading", f"step {done + 1} ")
 
 
 class Browser(Hands, webdriver.Chrome):

@@ -75,7 +75,7 @@ class CourseTests(unittest.TestCase):
 
             cy = room.join("Cy")
             self.assertIn('price: "21"', cy.run("kubectl get cm coffee -o yaml"))
-            self.assertIn("10/10", cy.run('kubectl patch cm coffee -p \'{"data":{"price":"12"}}\''))
+            self.assertIn("10 of 10 points", cy.run('kubectl patch cm coffee -p \'{"data":{"price":"12"}}\''))
             teacher.click("#grade")
             teacher.sees("#grades", r"Ann example.01-prices failed 4/10.*Cy moments.01-moment passed 10/10")
 
@@ -92,7 +92,7 @@ class CourseTests(unittest.TestCase):
             cy.output(PROMPT)
             self.assertIn("Not yet: ", cy.run("check"))
             cy.run("kubectl delete cm tea")
-            self.assertIn("10/10", cy.run("check"))
+            self.assertIn("10 of 10 points", cy.run("check"))
 
             di = room.join("Di")
             teacher.choose("#lab", "moments.01-moment")

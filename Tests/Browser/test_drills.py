@@ -1,8 +1,10 @@
 """Drills and exams in headless Chromium."""
 
+import json
 import re
 import subprocess
 import unittest
+from pathlib import Path
 
 from browser import Browser
 from support import KUBARIUM, PROMPT, ROOT, Class
@@ -35,7 +37,9 @@ class DrillTests(unittest.TestCase):
             ann.look("drill")
             ann.type("skip")
             ann.sees("#text", "The fault was")
-            ann.sees(".xterm-rows", "1 hint")
+            ann.sees(".xterm-rows", "The drill is done: 0 of 10 points")
+            practice = json.loads(Path(room.folder.name, "learners/Ann/practice.json").read_text())
+            self.assertEqual([drill["hints"] for drill in practice["drills"]], [1])
 
             teacher.execute_script("confirm = () => true; document.querySelector('#tasks').value = 2")
             teacher.click("#exam button", "Start an exam")

@@ -10,16 +10,52 @@ from case import PageCase
 from selenium.webdriver import Keys
 from support import KUBARIUM, PROMPT, ROOT, Class, Client
 
+# Whether an element of the lesson's text begins and ends inside the part that is scrolled into view.
+IS_IN_VIEW = """
+const [box, part] = ["#text", arguments[0]].map((s) => document.querySelector(s).getBoundingClientRect());
+return part.top >= box.top - 1 && part.bottom <= box.bottom + 1"""
+
 
 class LabTests(PageCase):
     def test_the_checklist_ticks_a_goal_and_explains_a_broken_guard(self):
         page = self.web()
         page.open_lab(21, step=8)
+        self.assertNotIn("price stays", page.text(".checklist"))
         page.type("""kubectl patch configmap shop -p '{"data":{"stock":"4"}}'""")
         page.sees(".checklist li:has(.reached)", "stock of 4 is stored")
         page.type("grep -v resourceVersion a.yaml | kubectl replace -f -")
         page.sees(".checklist", "price stays.*has the old price")
         page.look("checklist", pane="lesson")
+
+    def test_a_step_shows_its_question_its_task_and_its_result_one_after_the_other(self):
+        page = self.web()
+        page.open_lab(21, step=7)
+        page.sees("#text", r"afterwards, 10 or 11\? Answer$")
+        self.assertEqual(page.text("#task"), "Skip the question")
+        self.assertTrue(page.execute_script(IS_IN_VIEW, "section:last-child .question"))
+        page.type("clear; echo cleared")
+        page.sees("#task", "^Change the stock to 4")
+        page.sees("#text section:last-child code.block", "^sed -i")
+        for _ in range(2):
+            page.click("#hint")
+            page.sees(".xterm-rows", "hint: .*" + re.escape(PROMPT) + "$")
+        page.sees("#task .hint:last-child code", "^sed -i .*a.yaml$")
+        page.type("kubectl replace -f a.yaml; kubectl get configmap shop -o yaml")
+        page.sees("#text", "only the first succeeds.$")
+        self.assertEqual(page.text("#task"), "Next step")
+        self.assertTrue(page.execute_script(IS_IN_VIEW, "section:last-child .explanation"))
+        page.sees(".xterm-rows", "✓.*" + re.escape(PROMPT) + "$")
+        screen = page.text(".xterm-rows")
+        page.next_step(7)
+        page.sees("#task", "^As Alice")
+        self.assertEqual(page.text(".xterm-rows"), screen)
+        page.run("kubectl create configmap other", "created")
+        page.click("#undo")
+        page.sees(".xterm-rows", "taken back")
+        page.skip_to(9)
+        page.click("#task button", "Skip the question")
+        page.sees("#task", "^Read the revisions")
+        self.assertEqual(page.errors(), [])
 
     def test_lab_0_by_lesson_time_line_and_scene_and_its_progress_after_a_restart(self):
         page = self.web()
@@ -38,6 +74,7 @@ class LabTests(PageCase):
         page.click("#hint")
         page.sees("#task .hint", ".")
         page.run("kubectl run hello --image=nginx", "created")
+        page.next_step(1)
         page.click("#lesson code", "kubectl get pods")
         page.sees(".xterm-rows", "kubectl get pods$")
         page.keys(Keys.ENTER)
@@ -79,7 +116,8 @@ class LabTests(PageCase):
 
     def test_lab_7_shows_the_token_join_the_request_behind_localhost(self):
         page = self.web()
-        page.open_lab(7, step=3)
+        page.open_lab(7, step=5)
+        page.type("answer no")
         page.type("kubectl exec curl-am -c main -- curl -s localhost:8001/api")
         page.sees(".canvas", "container main.*plain HTTP to 127.0.0.1:8001.*ambassador.*HTTPS.*GET /api: 200")
         page.shows("token", "good")
@@ -226,7 +264,7 @@ spec:
             page.look("site")
             page.click(".lab", "Optimistic")
             page.sees("#card h1", "Optimistic")
-            page.click("#steps button:nth-child(7)")
+            page.click("#steps button:nth-child(8)")
             page.sees(".lanes .bounce", "nothing is written")
             page.look("html")
             script = """import("markdown.js").then(({ blocks }) => {

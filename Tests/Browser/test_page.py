@@ -91,7 +91,7 @@ class PageTests(PageCase):
             ann.run("kubectl delete pods -l app=web")
             ann.run("kubectl rollout status deployment web; sleep 2", "rolled out")
             ann.run("traffic", "answered")
-        ann.sees("#heading", "step 10 of 10")
+        ann.next_step(9)
         ann.run("kubectl create deployment blog --image=httpd --replicas=2", "created")
         ann.run("kubectl expose deployment blog --port=80", "exposed")
         ann.sees("#task", "The lab is done")

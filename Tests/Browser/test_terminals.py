@@ -39,7 +39,7 @@ class TerminalTests(PageCase):
         page.click("#lesson code", "kubectl run NAME")
         page.sees(".xterm-rows", "IMAGE$")
         page.keys(*[Keys.BACKSPACE] * len("NAME --image=IMAGE"), "hello --image=nginx", Keys.ENTER)
-        page.sees("#heading", "step 2 ")
+        page.next_step(1)
         page.sees(".sentences", "OK: hello")
         page.click_shape("pod/hello")
         page.sees("dialog", "pod/hello")

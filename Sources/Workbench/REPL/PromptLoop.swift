@@ -294,6 +294,7 @@ package final class PromptLoop {
             case .step:
                 pacer.speed = 0
                 session.simulation.advanceToNextWrite(within: Defaults.pageStep)
+            case .goOn: editor?.showAbove { labSession.endPause() }
             case .submit: editor?.showAbove { labSession.submit() }
             case .lab(let word, let isForAll):
                 change = { [labSession] in labSession.open(word, isForAll: isForAll) }

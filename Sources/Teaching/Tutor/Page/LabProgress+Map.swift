@@ -1,6 +1,7 @@
 import API
 package import Diagnosis
 import Labs
+package import Scenes
 import Session
 
 /// What the page's map may show of the open step.
@@ -16,11 +17,16 @@ extension LabProgress {
         active.told.beat != .see && openPredictions.contains(where: \.hidesMap)
     }
 
-    /// The objects that the open step asks for. There are none while a prediction is open, or where the
-    /// learner has to find out what to do.
+    /// The scene of the step that is being told, so that a result keeps the scene of its own step.
+    package var toldScene: SceneName? {
+        active.told.beat == .see ? active.lab?.scene(at: active.told.place) : scene
+    }
+
+    /// The objects that the open step asks for. There are none before its task is told, while a prediction is open,
+    /// or where the learner has to find out what to do.
     package var wantedObjects: [ObjectName] {
         guard let step = active.step, !step.isJudgedOnRequest, !active.hasClues,
-            openPredictions.isEmpty
+            active.told.beat == .work, openPredictions.isEmpty
         else { return [] }
         var names: [ObjectName] = []
         for state in step.states where !state.isGuard && state.test != .isGone {

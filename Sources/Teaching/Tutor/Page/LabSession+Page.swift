@@ -43,6 +43,13 @@ extension LabSession {
         }
     }
 
+    /// Goes on from a question or a result, as Enter does, but types nothing into a terminal.
+    package func endPause() {
+        let events = progress.active.goOn(.nextBeat, texts)
+        show(events)
+        events.duties.forEach(perform)
+    }
+
     /// Counts a look at the page's scenes as a hint, where it is one; returns what to tell the learner.
     package func takeInsight() -> String? {
         guard let key = progress.active.use(.draw) else { return nil }

@@ -144,6 +144,10 @@ package final class LabSession {
             begun += 1
         }
         report(total, total)
+        // The recording has no entry for the page's **Next step**, so a replay can end at a result that has been read.
+        if texts.isBesideLesson, progress.active.told.beat == .see {
+            _ = progress.active.goOn(.nextBeat, texts)
+        }
         attach()
     }
 

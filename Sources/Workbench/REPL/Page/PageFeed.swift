@@ -275,7 +275,7 @@ package final class PageFeed {
                     "地图会泄露答案。给出预测或继续操作之后，它就会重新显示。"))
         }
         return Self.scene(
-            chosen == nil ? sceneOfDetour ?? progress.scene : nil, or: chosen ?? .cluster,
+            chosen == nil ? sceneOfDetour ?? progress.toldScene : nil, or: chosen ?? .cluster,
             goals: progress.wantedObjects, in: labSession.session, texts.language)
     }
 

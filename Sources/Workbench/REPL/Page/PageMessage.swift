@@ -31,6 +31,7 @@ package enum FromPage: String, PageMessage {
     case announce, check, demo, end, exam, free, grade, gradebook, grid, hand, inspect, interrupt
     case keys, lab, leave, line, moment, part, ping, read, remove, replay, rewind, show, size
     case ask, detour, front, present, vote, speed, step, submit, tell, visit, watch, write
+    case goOn = "go-on"
     case addProof = "add-proof"
     case closeHandIns = "close-hand-ins"
     case openHandIns = "open-hand-ins"

@@ -16,6 +16,8 @@ package enum PageRequest {
 
     case look(Look)
     case speed(Double), step, submit
+    /// Ends the pause at a question or at a step's result.
+    case goOn
     case rewind(SimulatedInstant), lab(String, isForAll: Bool)
     /// Gives a terminal the keyboard, and opens it if it is new.
     case front(String)
@@ -34,7 +36,7 @@ package enum PageRequest {
     /// The types of messages that a server passes on to a session.
     package static let types: Set<FromPage> = [
         .show, .inspect, .read, .speed, .step, .submit, .rewind, .line, .interrupt, .end, .front,
-        .write, .check, .visit, .detour,
+        .write, .check, .visit, .detour, .goOn,
     ]
 
     init?(_ message: Value) {
@@ -47,6 +49,7 @@ package enum PageRequest {
         case .read: self = .look(.read(text))
         case .speed: self = .speed(min(max(value?.real ?? 1, 0), 1))
         case .step: self = .step
+        case .goOn: self = .goOn
         case .submit: self = .submit
         case .lab:
             self = .lab(
