@@ -249,7 +249,7 @@ class PlatformTests(InFolder):
         self.scenario("s", files, intro={"background": "setup.sh"}, steps=[STEP])
         opened, checked = in_one_line(self.kubarium("run", "s", typed=["check"])).split("$ check")
         self.assertNotIn("stand-in", opened)
-        for shown in [checked, self.kubarium("lint", "s", code=1)]:
+        for shown in [checked, self.kubarium("lint", "s")]:
             self.assertRegex(shown, "(?s)stand-in for the chart redis.*Ed25519.*vpa.*/proc/net/tcp.*x509 -text")
 
     def test_a_checker_that_passes_names_a_gap_that_the_set_up_has_met_before(self):

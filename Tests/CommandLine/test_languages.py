@@ -8,8 +8,8 @@ seed: 3
 points: 10
 
 ```question before
-ask: {ask}
-answer: yes
+ask: Does the pod keep running?
+answer: yes | {word}
 wrong no: x
 because: x
 proof: namespace/default is there
@@ -23,8 +23,8 @@ solution: kubectl create configmap tea
 ```
 
 ```prediction after
-ask: {ask}
-answer: yes
+ask: Does the pod keep running?
+answer: yes | {word}
 wrong no: x
 because: x
 proof: namespace/default is there
@@ -37,27 +37,27 @@ name: x
 solution: kubectl create configmap coffee
 ```
 """
-# Each answer is a yes only because it repeats the verb of its own question.
-ASKED = {"en": ("Does the pod keep running?", "it keeps running"), "zh": ("Service 还会响应吗？", "还会响应")}
+# Each word is a yes only because the file of its own language lists it.
+WORDS = {"en": "running", "zh": "还会响应"}
 FOLDER = "labs/90-tea"
 
 
 class LanguageTests(InFolder):
     def setUp(self):
         super().setUp()
-        texts = {"lab.md": ASKED["en"][0], "lab.zh.md": ASKED["zh"][0]}
-        self.write({f"{FOLDER}/{name}": LAB.format(ask=ask) for name, ask in texts.items()})
+        texts = {"lab.md": WORDS["en"], "lab.zh.md": WORDS["zh"]}
+        self.write({f"{FOLDER}/{name}": LAB.format(word=word) for name, word in texts.items()})
         self.write({"transcripts/90-tea.txt": ""})
 
     def work(self, language, name):
-        return [f"answer {ASKED[language][1]}", f"kubectl create configmap {name}"]
+        return [f"answer {WORDS[language]}", f"kubectl create configmap {name}"]
 
     def assert_passes_in_both_languages(self, file):
-        for language in ASKED:
+        for language in WORDS:
             self.kubarium("verify", 90, file, "--lang", language)
 
     def test_a_proof_and_a_screen_pass_in_the_other_language(self):
-        for language in ASKED:
+        for language in WORDS:
             with self.subTest(language):
                 typed = self.work(language, "tea") + self.work(language, "coffee")
                 proof = f"{language}.proof"
@@ -68,7 +68,7 @@ class LanguageTests(InFolder):
                 self.assert_passes_in_both_languages("screen.txt")
 
     def test_a_proof_passes_if_only_one_language_foresees_a_mistake(self):
-        text = LAB.format(ask=ASKED["zh"][0]).replace("because:", "wrong 404: x\nbecause:")
+        text = LAB.format(word=WORDS["zh"]).replace("because:", "wrong 404: x\nbecause:")
         self.write({f"{FOLDER}/lab.zh.md": text})
         typed = self.work("zh", "tea") + self.work("zh", "coffee")
         self.kubarium("run", 90, "--lang", "zh", "--proof", "zh.proof", typed=typed)

@@ -5,11 +5,23 @@ its README.txt describes them.
 """
 
 import csv
+import hashlib
 import io
 import re
 import shutil
 
 from stored import HERE, StoredWork
+
+
+def session_after(proof: str, count: int) -> str:
+    """The file that release 4 had saved when the first `count` steps of `proof` were done."""
+    lines = [re.sub(r"^(@\d+ \S+ told) \w+$", r"\1", line) for line in proof.splitlines()]
+    steps = [line for line in lines if line.startswith("seal step ")]
+    last = next(place for place, line in enumerate(lines) if line == f"@{steps[count - 1].split()[-1]} . told")
+    kept = lines[: last + 1] + [line for line in lines if line.startswith("seal lab ")] + steps[:count]
+    text = "\n".join([*kept, "seal open " + " ".join(step.split()[2] for step in steps[count:])])
+    summary = f'{{"commands":1,"hasLearnersSeed":false,"isFinished":false,"isLook":false,"kubarium":1,"steps":{count}}}'
+    return f"{summary}\nnull\n{text}\nseal sum {hashlib.sha256(text.encode()).hexdigest()}\nend\n"
 
 
 class Release4Tests(StoredWork):
@@ -39,6 +51,23 @@ class Release4Tests(StoredWork):
         lab = self.home / "labs/03-downward-env/lab.md"
         lab.write_text(lab.read_text().replace("\npoints: 15\n", "\npoints: 5\n"))
         self.assertIn("will see: 1/5", self.kubarium("submit", 3))
+
+    def test_an_unfinished_attempt_keeps_its_points_in_a_lab_with_new_moved_and_removed_steps(self) -> None:
+        self.unpack("recorded.tar.gz", self.folder)
+        attempt = self.folder / "state/attempts/21-optimistic-locking/1.session"
+        attempt.parent.mkdir()
+        attempt.write_text(session_after((self.folder / "routes/21-optimistic-locking-1-1.proof").read_text(), 8))
+        self.assertIn("will see: 15/20", self.kubarium("submit", 21, "before.proof"))
+        patch = """kubectl patch configmap shop -p '{"data":{"stock":"3"}}'"""
+        shown = self.kubarium("run", 21, "--continue", typed=[patch, "kubectl get configmap shop -o yaml"])
+        self.assertRegex(shown, r"(?s)You keep your 15 points.*is done: 20/20")
+        self.assertRegex(self.kubarium("progress"), r"21-optimistic-locking +10/10 steps +20/20")
+        self.kubarium("submit", 21, "after.proof")
+        (self.folder / "in").mkdir()
+        for name in ["before.proof", "after.proof"]:
+            (self.folder / name).rename(self.folder / "in" / name)
+        points = {name: row["points"] for name, row in self.graded("in").items()}
+        self.assertEqual(points, {"before.proof": "15", "after.proof": "20"})
 
     def test_the_data_folders_open_with_all_that_was_in_them(self):
         self.assert_data_folders_open()
