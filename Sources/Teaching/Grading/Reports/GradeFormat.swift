@@ -77,7 +77,13 @@ package enum GradeFormat: String, Sendable, CaseIterable {
             notes.append(printable(texts.notConfirmed(row.verdict.unconfirmed)))
         }
         if let reason = row.verdict.reason {
-            notes.append((row.verdict.line.map { texts.line($0) } ?? "") + printable(reason))
+            // The column LOST names the step, so the room goes to its open goal.
+            let leads = row.verdict.steps.map { texts.missing($0.name) + ": " }
+            let goal = leads.first(where: reason.hasPrefix).map {
+                String(reason.trimmingPrefix($0))
+            }
+            notes.append(
+                printable(goal ?? (row.verdict.line.map { texts.line($0) } ?? "") + reason))
         }
         // The other formats have all of it.
         let text = notes.joined(separator: "; ")
