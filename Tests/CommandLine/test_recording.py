@@ -36,7 +36,13 @@ OTHER_WEB = apply(
 ROBOT = "kubectl create sa robot\n"
 BIND = "\nkubectl create rolebinding b --role=r --serviceaccount=default:robot"
 HELLO = "kubectl run hello --image=nginx\nsleep 20\n"
-SITE = "kubectl create configmap site --from-literal=color=blue\n"
+SITE = "kubectl create configmap site --from-literal=color=blue --from-literal=size=big\n"
+NODES = "\nkubectl get nodes > nodes.txt"
+
+
+def bell(schedule: str, image: str, command: str) -> str:
+    return f"kubectl create cronjob bell --schedule='{schedule}' --image={image} -- {command}"
+
 
 CASES = [
     Case(
@@ -61,6 +67,7 @@ CASES = [
             ROBOT + "kubectl create role r --verb='*' --resource=pods" + BIND,
             ROBOT + "kubectl create role r --verb=list --resource=pods",
         ],
+        has=["robot may do no more than get/list/watch pods"],
     ),
     Case(
         "service",
@@ -78,7 +85,7 @@ CASES = [
         "manifest",
         "# Create a ConfigMap site with the key color=blue.\n"
         + SITE
-        + "# Start a pod app that has this ConfigMap as environment variables.\n"
+        + "# Start a pod app that gets the variable color from this ConfigMap.\n"
         + pod(
             "app",
             "containers: [{name: app, image: nginx, ports: [{containerPort: 80}], "
@@ -94,37 +101,49 @@ CASES = [
         )
         + "\nsleep 20\nkubectl exec -it app -- sh\nenv\nexit",
         [SITE + "kubectl run app --image=nginx --env=color=blue\nsleep 20\nkubectl exec app -- printenv color"],
-        has=["environment variables. Use image `nginx`.\n"],
+        has=["name: Pod app has the value of the key color in the variable color"],
+        lacks=["Use ", "has size"],
     ),
     Case(
-        "lists",
-        "# Start a pod db with its settings.\n"
+        "stated",
+        "# Start a pod db with A=one, B=two, a memory limit and a readiness probe on port 80.\n"
         + pod(
             "db",
             "containers: [{name: db, image: nginx, env: [{name: A, value: one}, {name: B, value: two}], "
-            "resources: {limits: {memory: 128Mi}}}]",
-        ),
+            "resources: {limits: {memory: 128Mi}}, readinessProbe: {httpGet: {port: 80}, initialDelaySeconds: 3}}]",
+        )
+        + "\n# Label it app=db, and put a Service in front of it.\n"
+        + "kubectl label pod db app=db\nkubectl expose pod db --name=db-svc --port=80",
         pod(
             "db",
             "containers: [{name: c, image: nginx, env: [{name: B, value: two}, {name: A, value: one}], "
-            "resources: {limits: {cpu: 1, memory: 128Mi}}}]",
-        ),
-        ["kubectl run db --image=nginx --env=A=one --env=B=two"],
-        has=["`B=two`", "`128Mi`"],
+            "resources: {limits: {cpu: 1, memory: 200Mi}}, ports: [{name: http, containerPort: 80}], "
+            "readinessProbe: {httpGet: {port: http}}}]",
+        )
+        + "\nkubectl label pod db app=db\nkubectl expose pod db --name=front",
+        ["kubectl run db --image=nginx --env=A=one --env=B=two -l app=db --port=80 --expose"],
+        has=["has readinessProbe.httpGet.port 80", "has resources.limits.memory\n"],
+        lacks=["has readinessProbe.initialDelaySeconds", "`db-svc`"],
     ),
     Case(
         "find",
         "# Start the pod hello with nginx.\n" + HELLO + "# Find the node of the pod.\nkubectl get pods\n"
         "kubectl get pod hello -o wide\n# List the namespaces.\nkubectl get namespaces",
-        HELLO + "kubectl describe pod hello\nkubectl get ns -o name",
+        HELLO + "kubectl describe pod hello | grep Node:\nkubectl get ns -o name",
         [HELLO + "kubectl get pods\nkubectl get ns", HELLO + "kubectl get pods -o wide\necho default"],
     ),
     Case(
         "refused",
-        "# Try to list the Secrets as the user bob.\nkubectl get secrts --as=bob\nkubectl get secrets --as=bob",
-        "kubectl --as bob get secret -o yaml",
-        ["kubectl get secrets"],
-        lacks=["secrts"],
+        "# Now, let a CronJob bell run echo ring in busybox every midnight.\n"
+        + bell("0 0 * * *", "busybox", "sh -c 'echo ring'")
+        + "\n# Try to list the Secrets as the user bob.\nkubectl get secrts --as=bob\nkubectl get secrets --as=bob",
+        bell("@daily", "busybox:1.36", "echo ring") + "\nkubectl --as bob get secret -o yaml",
+        [
+            bell("@daily", "busybox", "echo ring") + "\nkubectl get secrets",
+            bell("@daily", "busybox", "sh -c echo ring") + "\nkubectl get secrets --as=bob",
+        ],
+        has=["## Now, let a CronJob"],
+        lacks=["secrts", "Use "],
     ),
     Case(
         "rollout",
@@ -145,14 +164,21 @@ CASES = [
         "kubectl create namespace shop\nkubectl config set-context --current --namespace=shop\n"
         + apply("{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {password: sesame}}"),
         ["kubectl create ns shop\nkubectl create secret generic db --from-literal=password=sesame"],
-        has=["Secret `db`, `password=sesame`"],
+        has=["Use key `password`.", "name: A Secret has the key password"],
     ),
     Case(
         "node",
-        "# Keep new pods off server5-node1.\nkubectl cordon server5-node1\n"
-        "# Allow them again.\nkubectl uncordon server5-node1",
-        'kubectl patch node server5-node1 -p \'{"spec":{"unschedulable":true}}\'\nkubectl uncordon server5-node1',
-        ["kubectl cordon server5-node1"],
+        "# Drain it.\nkubectl cordon server5-node1\n# undo\n# Keep new pods off server5-node1.\nkubectl get nodes\n"
+        "# Allow them again, and save the names of all nodes in nodes.txt.\n"
+        "kubectl uncordon server5-node1\nkubectl get nodes -o name > /root/nodes.txt",
+        'kubectl patch node server5-node1 -p \'{"spec":{"unschedulable":true}}\''
+        + NODES
+        + "\nkubectl uncordon server5-node1",
+        [
+            "kubectl cordon server5-node1" + NODES,
+            "kubectl cordon server5-node1\nkubectl uncordon server5-node1\necho hello > nodes.txt",
+        ],
+        lacks=["Drain", "undo"],
     ),
     Case(
         "shell",
@@ -218,6 +244,8 @@ class RecordingTests(InFolder):
         self.assertIn("lab 50-tea is done", self.kubarium("run", 50, typed=["kubectl create configmap tea"]))
 
     def test_a_step_whose_commands_all_fail_is_left_out_with_a_remark(self) -> None:
-        typed = ["# Create tea.", "kubectl create cm tea", "# Find the cup.", "kubectl get pod cup"]
-        self.assertRegex(self.kubarium("record", "tea.txt", typed=typed), "left out.*: Find the cup")
+        typed = ["# Create tea.", "kubectl create cm tea --from-literal=a=b", "# Find the cup.", "kubectl get pod cup"]
+        said = self.kubarium("record", "tea.txt", typed=typed)
+        self.assertRegex(said, "left out.*: Find the cup")
+        self.assertIn("added to its task: Use key `a`.", said)
         self.assertIn("tea: passed", self.kubarium("verify", "tea.txt"))

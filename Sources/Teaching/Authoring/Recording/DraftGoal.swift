@@ -1,5 +1,7 @@
+import Encoding
 import Labs
 import Session
+import Simulation
 
 /// A goal that the recorder proposes. `LabRecorder` keeps it if the teacher's own solution reaches it.
 struct DraftGoal: Equatable {
@@ -34,6 +36,15 @@ struct DraftGoal: Equatable {
     var details: [Detail] = []
     /// The goals that take its place, one after the other, if the solution does not reach it.
     var substitutes: [DraftGoal] = []
+    /// A shell command that succeeds if the object called `$n` meets the goal.
+    var shellTest: String?
+    /// If an object of any name meets the goal: the teacher's object, and the goals that demand its name.
+    var named: Named?
+
+    struct Named: Equatable {
+        let subject: History.Subject
+        let goals: [DraftGoal]
+    }
 
     var state: StateCondition? {
         switch rule {
@@ -63,6 +74,18 @@ struct DraftGoal: Equatable {
             }
         return rules + ["name: " + name]
     }
+}
+
+extension StateCondition {
+    /// That the shell command `test` succeeds. `check` does not quote a bare "no".
+    init(succeeding test: String) {
+        self.init(command: "{ \(test); } 2>/dev/null && echo yes || echo no", test: .prints("yes"))
+    }
+}
+
+extension String {
+    /// As one word of a shell command.
+    var shellQuoted: String { "'" + replacing("'", with: #"'\''"#) + "'" }
 }
 
 extension [DraftGoal] {
@@ -102,4 +125,33 @@ struct Wording {
     }
 
     func hasAny(of values: [String]) -> Bool { values.contains(where: has) }
+
+    /// Whether `phrase` stands in it, even as a part of a word.
+    func hasPart(_ phrase: String) -> Bool {
+        text.hasPart(ignoresCase ? phrase.lowercased() : phrase)
+    }
+
+    /// Whether it has the words of a field's name: "readiness probe" for `readinessProbe`, "limit" for `limits`.
+    func names(_ key: String) -> Bool {
+        has(key)
+            || key.matches(of: /[A-Z]*[a-z]+|[A-Z]+/).allSatisfy {
+                let word = String($0.output).droppingSuffix("s")
+                return hasAny(of: [word, word + "s"])
+            }
+    }
+
+    /// Whether it has `value`, or the number with which that begins: "two" for `2`, "128 MiB" for `128Mi`.
+    func states(_ value: String) -> Bool {
+        guard let match = value.wholeMatch(of: /(\d+)([A-Za-z]{0,2})/), let number = Int(match.1)
+        else { return has(value) }
+        if !match.2.isEmpty { return hasPart(value) || has(String(number)) }
+        guard Self.numbers.indices.contains(number) else { return has(value) }
+        let words = Self.numbers[number].parts(between: " ")
+        return hasAny(of: [value, words[0]]) || hasPart(words[1] + "个")
+    }
+
+    private static let numbers = [
+        "zero 零", "one 一", "two 两", "three 三", "four 四", "five 五", "six 六", "seven 七", "eight 八",
+        "nine 九", "ten 十",
+    ]
 }

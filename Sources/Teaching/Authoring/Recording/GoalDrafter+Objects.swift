@@ -37,28 +37,84 @@ extension GoalDrafter {
             guard !isNew || typed.has(subject.name) || Self.workloadKinds.contains(subject.kind)
             else { return [] }
             let reach = subject.kind == "Service" ? reachGoal(of: subject, object) : nil
-            let fields = wantedFields(writes, object).filter {
-                reach == nil || !$0.keys.contains("selector") && $0.key != "targetPort"
+            // `kubectl expose` copies the labels of the workload.
+            let fields = typedFields(writes, object).filter {
+                reach == nil || !isNew && $0.keys[0] == "metadata"
+                    || !$0.keys.contains(where: ["selector", "labels", "targetPort"].contains)
             }
-            let stated = fields.compactMap { goal(for: $0, of: subject) } + removals(writes, object)
             let isRolledOut = isNew || fields.contains { $0.keys[0] == "spec" }
             let behaviour = [reach, isRolledOut ? readiness(of: subject, object) : nil]
-            return existence + stated + behaviour.compactMap(\.self)
+                .compactMap(\.self)
+            var goals =
+                statedGoals(for: fields, of: subject, object, before: writes[0].old as? Value)
+                + removals(writes, object)
+            // What the task does not state counts only if nothing else tells the work from doing nothing.
+            if goals.isEmpty, !isNew || behaviour.isEmpty {
+                goals = fields.filter { !$0.isCommandLine }.flatMap {
+                    self.goals(for: $0, of: subject, object, isExact: !isNew)
+                }
+            }
+            let all = (existence + goals + closedRules(of: subject, object) + behaviour).tidied
+            return isNew ? underAnyName(all, of: subject).map { [$0] } ?? all : all
         }
     }
 
-    private func goal(
+    func goal(
         _ test: StateCondition.Test, of subject: History.Subject, _ name: String,
         _ more: [DraftGoal.Detail] = []
     ) -> DraftGoal {
-        DraftGoal(
+        var goal = DraftGoal(
             rule: .state(subject.state(test)), name: name, details: details(of: subject) + more)
+        if case .has(let path, let value) = test {
+            goal.shellTest = "[ \"$(\(subject.printing(path)))\" = \(value.shellQuoted) ]"
+        }
+        return goal
+    }
+
+    /// The goal that `shellTest` succeeds for `subject`.
+    func goal(
+        testing shellTest: String, of subject: History.Subject, _ name: String,
+        _ more: [DraftGoal.Detail] = [],
+        as rule: (StateCondition) -> DraftGoal.Rule = { .state($0) }
+    ) -> DraftGoal {
+        DraftGoal(
+            rule: rule(StateCondition(succeeding: shellTest.replacing("$n", with: subject.name))),
+            name: name, details: details(of: subject) + more, shellTest: shellTest)
     }
 
     private func wait(for state: StateCondition, of subject: History.Subject, _ name: String)
         -> DraftGoal
     {
         DraftGoal(rule: .wait(state), name: name, details: details(of: subject))
+    }
+
+    /// One goal in place of `goals`, which an object of any name can meet; nil if the task names the object.
+    private func underAnyName(_ goals: [DraftGoal], of subject: History.Subject) -> DraftGoal? {
+        let others = written.filter { $0 != subject }
+        // "Give the Deployment web a Service" does not name the Service.
+        let leads =
+            others.contains { $0.name == subject.name }
+            ? [subject.kind + " ", "called ", "named ", "name ", "名为 "] : [""]
+        let isNamed =
+            comment.has(subject.name) && leads.contains { comment.hasPart($0 + subject.name) }
+            || comment.hasPart("same name")
+        let hasRival = others.contains {
+            $0.kind == subject.kind && $0.namespace == subject.namespace && $0.kind != "Service"
+        }
+        let judged = goals.filter { $0.state?.test != .exists }
+        let tests = judged.compactMap(\.shellTest)
+        guard !isNamed, !hasRival, !tests.isEmpty, tests.count == judged.count else { return nil }
+        let state = StateCondition(
+            command: "for n in $(kubectl get \(subject.kind.lowercased())"
+                + namespaceFlag(subject.namespace) + " -o name | cut -d/ -f2); do "
+                + tests.joined(separator: " && ") + " && echo yes; done 2>/dev/null",
+            test: .prints("*yes*"))
+        let name = DraftGoal.Detail(subject.kind, subject.name)
+        return DraftGoal(
+            rule: .wait(state), name: texts.anyName(subject, judged.map(\.name)),
+            details: goals.flatMap(\.details).filter { $0 != name },
+            substitutes: underAnyName(goals.dropLast(), of: subject).map { [$0] } ?? [],
+            named: .init(subject: subject, goals: goals))
     }
 
     private func deletionGoals(_ writes: [History.Write]) -> [DraftGoal] {
@@ -79,7 +135,7 @@ extension GoalDrafter {
     // MARK: - Fields
 
     /// The fields that the teacher has given the object, and that it still has.
-    private func wantedFields(_ writes: [History.Write], _ object: Value) -> [ObjectField] {
+    private func typedFields(_ writes: [History.Write], _ object: Value) -> [ObjectField] {
         let before = Set(ObjectField.writable(in: writes[0].old as? Value))
         let given = Set(writes.flatMap { $0.old == nil ? created(by: $0) : changed(by: $0) })
         return ObjectField.writable(in: object).filter {
@@ -97,7 +153,7 @@ extension GoalDrafter {
             }
         let sent = bodies.flatMap(ObjectField.writable)
         return ObjectField.writable(in: write.stored).filter { field in
-            if Self.isData(field) { return true }
+            if field.isData { return true }
             // The server rewrites a quantity: `0.5` becomes `500m`.
             let isQuantity = ["limits", "requests", "hard"].contains(where: field.keys.contains)
             return !isIncidental(field)
@@ -108,23 +164,24 @@ extension GoalDrafter {
         }
     }
 
+    /// A field that the request does not name is a default of the server's.
     private func changed(by write: History.Write) -> [ObjectField] {
         let old = Set(ObjectField.writable(in: write.old as? Value))
+        let sent = Wording(commands.flatMap(\.requests).map(\.body), ignoresCase: false)
         return ObjectField.writable(in: write.stored).filter { field in
             !old.contains(field)
-                && (Self.isData(field) || typed.has(field.value) && field.key != "protocol"
-                    || ["unschedulable", "paused"].contains(field.key))
+                && (field.isData || ["unschedulable", "paused"].contains(field.key)
+                    || typed.has(field.value) && field.key != "protocol"
+                        && sent.hasPart(field.key.parts(between: "/")[0]))
         }
     }
-
-    private static func isData(_ field: ObjectField) -> Bool { field.keys[0] == "data" }
 
     /// The names of containers, volumes and ports only connect the parts of one object. That of a variable or a
     /// taint is in the paths of its other fields.
     private static func isOwnName(_ field: ObjectField) -> Bool {
         let owners = [
             "containers", "initContainers", "volumes", "volumeMounts", "ports", "env", "taints",
-            "tolerations", "matchExpressions",
+            "tolerations", "matchExpressions", "metadata",
         ]
         return ["name", "key"].contains(field.key)
             && owners.contains(field.keys.dropLast().last ?? "")
@@ -146,69 +203,6 @@ extension GoalDrafter {
             && !comment.has(field.key)
     }
 
-    private func goal(for field: ObjectField, of subject: History.Subject) -> DraftGoal? {
-        if Self.isData(field) { return dataGoal(for: field, of: subject) }
-        guard field.fitsInGoal else { return nil }
-        let value = field.value
-        if field.keys.suffix(2) == ["containers", "image"], !field.keys.contains("jobTemplate") {
-            return goal(
-                .runs(image: value), of: subject, texts.runsName(subject, image: value),
-                [.init(texts.imageWord, value)])
-        }
-        if field.isCommandLine {
-            // kubectl run writes `args` where a manifest usually has `command`.
-            return outputGoal(
-                "{..command[*]} {..args[*]}", .shows(value), of: subject,
-                texts.hasName(subject, texts.theCommand(value)), [.init(texts.commandWord, value)])
-        }
-        if field.keys.contains("envFrom"), field.key == "name" {
-            let kind = field.keys.contains("secretRef") ? "Secret" : "ConfigMap"
-            let member = kind == "Secret" ? "secret" : "configMap"
-            return outputGoal(
-                "{..\(member)Ref.name} {..\(member)KeyRef.name}", .shows(value), of: subject,
-                texts.variablesName(subject, from: "\(kind) \(value)"), [.init(kind, value)])
-        }
-        let detail = Self.detail(of: field)
-        return goal(
-            .has(path: "{\(field.path)}", value: value), of: subject,
-            texts.hasName(subject, "\(detail.label) \(detail.text)".trimmed), [detail])
-    }
-
-    private static func detail(of field: ObjectField) -> DraftGoal.Detail {
-        let (key, value) = (field.key, field.value)
-        let parent = field.keys.dropLast().last ?? ""
-        if ["labels", "annotations", "matchLabels", "selector", "nodeSelector"].contains(parent) {
-            let label = ["labels": "label", "annotations": "annotation"][parent] ?? parent
-            return .init(label, "\(key)=\(value)", words: [key, value])
-        }
-        if let item = field.item, item != value {
-            if key == "effect" { return .init(parent, "\(item):\(value)", words: [item, value]) }
-            return key == "value"
-                ? .init(parent, "\(item)=\(value)", words: [item, value])
-                : .init("\(item): \(parent).\(key)", value, words: [item, value])
-        }
-        let label =
-            ["", "spec", "ports", "rules", "containers"].contains(parent) ? key : "\(parent).\(key)"
-        return .init(label, value, words: ["true", "false"].contains(value) ? [key] : [value])
-    }
-
-    /// A key of a ConfigMap or Secret; with its value if the teacher has typed that.
-    private func dataGoal(for field: ObjectField, of subject: History.Subject) -> DraftGoal {
-        let decoded = subject.kind == "Secret" ? Base64.decode(field.value) : nil
-        let plain = decoded.map { String(decoding: $0, as: UTF8.self) } ?? field.value
-        guard field.fitsInGoal, !plain.contains(where: { $0.isNewline || $0 == "`" }),
-            typed.hasAny(of: [plain, field.value])
-        else {
-            return outputGoal(
-                "{.data}", .shows("\"\(field.key)\":"), of: subject,
-                texts.hasName(subject, texts.theKey(field.key)), [.init(texts.keyWord, field.key)])
-        }
-        let pair = "\(field.key)=\(plain)"
-        return goal(
-            .has(path: "{\(field.path)}", value: field.value), of: subject,
-            texts.hasName(subject, pair), [.init("", pair, words: [field.key, plain])])
-    }
-
     /// The labels, keys, taints and marks that the step has taken away.
     private func removals(_ writes: [History.Write], _ object: Value) -> [DraftGoal] {
         guard !writes.contains(where: { $0.old == nil }) else { return [] }
@@ -220,21 +214,10 @@ extension GoalDrafter {
                 case let name = field.item ?? field.key,
                 own.has(name) || ["unschedulable", "paused"].contains(name)
             else { return nil }
-            return outputGoal(
-                "{\(field.path)}", .prints(StateCondition.nothing), of: subject,
+            return goal(
+                testing: "[ -z \"$(\(subject.printing("{\(field.path)}")) 2>&1)\" ]", of: subject,
                 texts.lacksName(subject, name), own.has(name) ? [.init("", name)] : [])
         }
-    }
-
-    /// A goal on what kubectl prints for the JSONPath `template`.
-    private func outputGoal(
-        _ template: String, _ test: StateCondition.Test, of subject: History.Subject,
-        _ name: String, _ more: [DraftGoal.Detail]
-    ) -> DraftGoal {
-        let command = "kubectl get \(subject.kubectlWords) -o jsonpath='\(template)'"
-        return DraftGoal(
-            rule: .state(StateCondition(command: command, test: test)), name: name,
-            details: details(of: subject) + more)
     }
 
     // MARK: - Behaviour
@@ -262,6 +245,19 @@ extension GoalDrafter {
         }
     }
 
+    /// That a NetworkPolicy has no rule without peers, which would admit everybody, unless the teacher's has one.
+    private func closedRules(of subject: History.Subject, _ object: Value) -> [DraftGoal] {
+        guard subject.kind == "NetworkPolicy", let spec = object["spec"] else { return [] }
+        return spec.texts("policyTypes").map { $0.lowercased() }.compactMap { rules in
+            let peers = rules == "ingress" ? "from" : "to"
+            guard spec.list(rules).allSatisfy({ $0[peers] != nil }) else { return nil }
+            let lists = subject.printing("{range .spec.\(rules)[*]}<{.\(peers)}>{end}")
+            return goal(
+                testing: "r=$(\(lists)) && ! echo \"$r\" | grep -qF '<>'", of: subject,
+                texts.closedName(subject, rules))
+        }
+    }
+
     /// That a Service leads to ready pods of the workload that it selects, whatever their labels are.
     private func reachGoal(of subject: History.Subject, _ service: Value) -> DraftGoal? {
         guard let selector = service["spec"]["selector"].stringMap, !selector.isEmpty else {
@@ -278,15 +274,14 @@ extension GoalDrafter {
         let ports = service["spec"]["ports"].array ?? []
         let target = ports.count == 1 ? ports[0]["targetPort"].int : nil
         let template =
-            "{.items[*].endpoints[?(@.conditions.ready==true)].targetRef.name}"
-            + (target == nil ? "" : " port {.items[*].ports[*].port}")
-        let state = StateCondition(
-            command: "kubectl get endpointslices\(namespaceFlag(subject.namespace))"
-                + " -l kubernetes.io/service-name=\(subject.name) -o jsonpath='\(template)'",
-            test: .prints(
-                (isPod ? "*\(workload)*" : workload + "-*") + (target.map { " port \($0)" } ?? "")))
-        var goal = wait(for: state, of: subject, texts.reachName(subject, workload))
-        goal.details += target.map { [.init("targetPort", String($0))] } ?? []
-        return goal
+            "{.items[*].endpoints[?(@.conditions.ready==true)].targetRef.name} : {.items[*].ports[*].port}"
+        let pattern =
+            (isPod ? "\(workload) " : "\(workload)-") + (target.map { ".*:.* \($0)( |$)" } ?? "")
+        return goal(
+            testing: "kubectl get endpointslices\(namespaceFlag(subject.namespace))"
+                + " -l kubernetes.io/service-name=$n -o jsonpath='\(template)'"
+                + " | grep -qE '(^| )\(pattern)'",
+            of: subject, texts.reachName(subject, workload, port: target),
+            target.map { [.init("targetPort", String($0))] } ?? [], as: { .wait($0) })
     }
 }

@@ -30,8 +30,11 @@ extension GoalDrafter {
         Right(verb: "create", resource: "rolebindings"), everything,
     ]
     private static let everything = Right(verb: "*", resource: "*")
-    /// A learner who grants one verb of a group may grant the others, too.
+    /// A learner who grants one verb of a group may grant the others, too, unless the task has one of the `strictWords`.
     private static let verbGroups = [["get", "list", "watch"], ["update", "patch"]]
+    private static let strictWords = [
+        "only", "nothing", "no more", "no other", "exactly", "只", "仅",
+    ]
 
     var grants: [Grant] {
         let histories = histories.filter { $0[0].subject.kind.hasPart("Role") }
@@ -106,14 +109,17 @@ extension GoalDrafter {
             $0.objectNamespace == namespace
                 && $0.list("subjects").contains { Self.user($0) == Self.user(holder) }
         }.flatMap { Self.rights(in: grant($0).rules) }
-        let verbs = rights.flatMap { right in
-            Self.verbGroups.first { $0.contains(right.verb) } ?? [right.verb]
-        }
+        let groups = Self.strictWords.contains(where: comment.hasPart) ? [] : Self.verbGroups
+        let verbs = Set(
+            rights.flatMap { right in groups.first { $0.contains(right.verb) } ?? [right.verb] }
+        ).sorted()
+        let resources = Set(rights.map(\.resource)).sorted()
         let state = StateCondition(
             kind: "user", name: Self.user(holder), namespace: namespace,
             test: .mayOnly(
-                verbs: Set(verbs).sorted(), resources: Set(rights.map(\.resource)).sorted()))
-        return DraftGoal(rule: .state(state), name: texts.noMoreName(holder.text("name")))
+                verbs: verbs, resources: resources))
+        return DraftGoal(
+            rule: .state(state), name: texts.noMoreName(holder.text("name"), verbs, resources))
     }
 
     private static func rights(in rules: [Value]) -> [Right] {

@@ -8,8 +8,9 @@ import Simulation
 ///
 /// | the step | its goals | file |
 /// | --- | --- | --- |
-/// | writes objects | their typed fields; that pods run; that a Service reaches them | `+Objects` |
-/// | grants rights | who may do what, and not much more | `+Rights` |
+/// | writes objects | the fields that the task states; that pods run; that a Service reaches them | `+Objects`, `+Fields` |
+/// | saves a file that the task names | the values from the cluster that it has | `+Files` |
+/// | grants rights | who may do what, and no more | `+Rights` |
 /// | sends a request, or is refused | that answer, if it is all that the step does, or the comment asks for a test | `+Looks` |
 /// | only looks | the value that the comment names, or else a look at the same object | `+Looks` |
 struct GoalDrafter {
@@ -17,6 +18,8 @@ struct GoalDrafter {
     let comment: Wording
     /// All that the teacher has typed up to the end of the step.
     let typed: Wording
+    /// The objects that the teacher has written up to the end of the step.
+    let written: [History.Subject]
     /// As it is when the step ends.
     let cluster: Cluster
     let texts: Texts
@@ -32,6 +35,7 @@ struct GoalDrafter {
         self.texts = texts
         comment = Wording(comments)
         typed = Wording((earlier.flatMap(\.commands) + commands).flatMap(\.typed))
+        written = (earlier.flatMap(\.commands) + commands).flatMap(\.writes).map(\.subject)
         testPods = earlier.flatMap(\.testPods)
         let senders = commands.flatMap(\.exchanges).filter { !$0.isLocal }.map(\.pod)
         testPods += commands.flatMap(\.writes).filter { $0.old == nil }.map(\.subject).filter {
@@ -44,11 +48,12 @@ struct GoalDrafter {
 
     /// Gives `step` its goals, and the commands that reach them.
     func complete(_ step: inout LabDraft.Step) {
-        let states = objectGoals + rightsGoals
+        let states = objectGoals + rightsGoals + fileGoals
         let hasWritten = !states.isEmpty || lastWrite != nil
         var facts = !hasWritten || comment.hasAny(of: Self.testWords) ? answers : []
         // A file or a port-forward beside a request is only a means.
         let change = lastWrite ?? (facts.isEmpty ? lastHostChange : nil)
+        step.isProvisional = !hasWritten && facts.isEmpty
         if states.isEmpty, change == nil, facts.isEmpty, let look { facts = [look] }
         step.goals = (states.isEmpty ? [change].compactMap(\.self) : states) + facts.map(\.goal)
         step.goals = step.goals.tidied

@@ -14,6 +14,8 @@ struct LabDraft {
         var goals: [DraftGoal] = []
         /// Its goal if no other is left that tells the step's end from its beginning.
         var lastResort: DraftGoal?
+        /// Whether it has only looked or prepared something, so that its goals go when real work follows.
+        var isProvisional = false
         /// The commands that change something or reach a goal.
         var solution: [RecordedCommand] = []
         var testPods: [History.Subject] = []
@@ -24,6 +26,8 @@ struct LabDraft {
     private(set) var open = Step()
     /// The commands that have opened the shells in which each terminal stands.
     private var shells: [String: [(prompt: String, opener: [String])]] = [:]
+    /// After `# undo`, the next comment is the new task of the open step, which keeps its commands.
+    private(set) var isTaskTakenBack = false
     private let texts: Texts
 
     init(_ texts: Texts) { self.texts = texts }
@@ -36,7 +40,11 @@ struct LabDraft {
         if case let line = command.input[0].trimmed, line.hasPrefix("#") {
             let comment = String(line.drop { $0 == "#" }).trimmed
             if comment.isEmpty { return }
-            closeStep(in: session.cluster)
+            if comment == "undo" {
+                isTaskTakenBack = open.comments.popLast() != nil
+                return
+            }
+            if !exchange(&isTaskTakenBack, with: false) { closeStep(in: session.cluster) }
             return open.comments.append(comment)
         }
         var recorded = RecordedCommand(command, result, written: written, in: session)
@@ -73,6 +81,26 @@ struct LabDraft {
         guard !open.commands.isEmpty else { return }
         steps.append(openStep(in: cluster))
         open = Step()
+    }
+
+    /// Demands the name of each object to which another goal or a later step refers.
+    mutating func demandNeededNames() {
+        let written = steps.flatMap(\.commands).flatMap(\.writes).map(\.subject)
+        for index in steps.indices {
+            let details = steps[index...].flatMap(\.goals).flatMap { $0.details }
+            let later = Wording(
+                steps[(index + 1)...].flatMap { $0.comments + $0.solution.flatMap(\.typed) })
+            steps[index].goals = steps[index].goals.flatMap { goal in
+                guard let named = goal.named else { return [goal] }
+                let (kind, name) = (named.subject.kind, named.subject.name)
+                let labels = Wording(details.filter { $0.text == name }.map(\.label))
+                let isShared = written.contains { $0.name == name && $0.kind != kind }
+                let isNeeded =
+                    labels.hasPart(kind)
+                    || !isShared && (later.has(name) || details.contains { $0.text == name })
+                return isNeeded ? named.goals : [goal]
+            }
+        }
     }
 
     /// Removes the steps without goals, and returns them. The next step's solution gets what they have prepared.

@@ -34,7 +34,7 @@ package struct LabRecorder {
     package struct Recording: Sendable {
         package var title: String
         package var markdown: String
-        /// For each step, a line that says what it demands.
+        /// For each step, a line that says what it demands, and one for what was added to its task.
         package var demands: [String]
         /// What could not become part of the lab, a sentence each.
         package var remarks: [String]
@@ -66,7 +66,7 @@ package struct LabRecorder {
         defer { console.session.shutDown() }
         return Recording(
             title: lab.title, markdown: markdown,
-            demands: draft.steps.enumerated().map { texts.demands(ofStep: $0 + 1, $1.goals) },
+            demands: LessonWriter(draft, name: name, texts).report,
             remarks: remarks, finding: LabRunner(lab, on: console, texts: texts).run())
     }
 
@@ -120,6 +120,7 @@ package struct LabRecorder {
             }
         }
         draft.closeStep(in: console.session.cluster)
+        draft.demandNeededNames()
         return draft
     }
 

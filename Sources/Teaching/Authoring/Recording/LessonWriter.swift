@@ -10,7 +10,7 @@ struct LessonWriter {
 
     private static let pointsPerStep = 5
     /// **Unit**: characters.
-    private static let (longestTitle, longestHeading) = (60, 40)
+    private static let (longestTitle, longestHeading) = (60, 50)
 
     /// `name` is the title if the first comment cannot be one. **Order**: each step of `draft` has a goal.
     init(_ draft: LabDraft, name: String, _ texts: Texts) {
@@ -27,10 +27,8 @@ struct LessonWriter {
     func markdown(head: [String]) -> String {
         let points = "points: \(steps.count * Self.pointsPerStep)"
         var blocks = [(["---", points] + head + ["---"]).joined(separator: "\n"), "# " + title]
-        var (told, names) = ([title], [String]())
-        for step in steps {
-            told += step.comments
-            let untold = Self.details(of: step.goals, missingIn: &told)
+        var names: [String] = []
+        for (step, untold) in zip(steps, additions) {
             let task = step.comments.last ?? texts.taskOfGoals(step.goals.map(\.name))
             let name = Self.name(of: task, besides: names)
             names.append(name)
@@ -52,6 +50,23 @@ struct LessonWriter {
         return blocks.joined(separator: "\n\n") + "\n"
     }
 
+    /// Tells the teacher what each step demands, and what its task has got.
+    var report: [String] {
+        zip(steps, additions).enumerated().flatMap { place, step in
+            [texts.demands(ofStep: place + 1, step.0.goals)]
+                + (step.1.isEmpty ? [] : [texts.added(step.1)])
+        }
+    }
+
+    /// For each step, what its task must tell besides the teacher's words.
+    private var additions: [[DraftGoal.Detail]] {
+        var told = [title]
+        return steps.map { step in
+            told += step.comments
+            return Self.details(of: step.goals, missingIn: &told)
+        }
+    }
+
     /// What `goals` demand and no text has told. It adds that to `told`.
     private static func details(of goals: [DraftGoal], missingIn told: inout [String])
         -> [DraftGoal.Detail]
@@ -71,9 +86,9 @@ struct LessonWriter {
         (["```" + kind] + lines + ["```"]).joined(separator: "\n")
     }
 
-    /// The first clause of `task`, as far as it fits.
+    /// The first sentence of `task`, as far as it fits.
     private static func heading(of task: String) -> String {
-        let clause = task.split(separator: /[,;:.](?:\s|$)|[，；：。]|<!--/).first ?? ""
+        let clause = task.split(separator: /[;.](?:\s|$)|[；。]|<!--/).first ?? ""
         var heading = String(clause.prefix(longestHeading))
         if heading.count < clause.count {
             heading = (heading.lastIndex(of: " ").map { String(heading[..<$0]) } ?? heading) + " …"

@@ -13,7 +13,7 @@ struct ObjectField: Hashable {
     var keys: [String]
     /// A JSONPath without braces.
     var path: String
-    let value: String
+    private(set) var value: String
     /// The name of the variable, or the key of the taint, to which it belongs.
     var item: String?
     /// The value as a JSONPath's filter writes it.
@@ -23,6 +23,33 @@ struct ObjectField: Hashable {
 
     /// Whether it is all the words of a `command` or of `args`.
     var isCommandLine: Bool { Self.commandKeys.contains(key) && !keys.starts(with: ["data"]) }
+
+    /// Those words without a shell that runs them.
+    var script: String { value.replacing(/^(\S*sh )?-c( |$)/, with: "") }
+
+    /// Whether it is a key of a ConfigMap or Secret.
+    var isData: Bool { keys[0] == "data" }
+
+    /// An image's name without its registry, and its tag if it has one.
+    var imageParts: [String] { value.parts(between: "/").last?.parts(between: ":") ?? [] }
+
+    var isPortOfProbe: Bool { key == "port" && keys.contains { $0.hasSuffix("Probe") } }
+
+    /// The field with the number of a container's port in place of its name.
+    func resolvingPortName(in object: Value) -> ObjectField {
+        guard isPortOfProbe, Int(value) == nil else { return self }
+        let path = try? JSONPath(parsing: "{..ports[?(@.name==\"\(value)\")].containerPort}")
+        var field = self
+        field.value = (try? path?.render(object)) ?? value
+        return field
+    }
+
+    /// What a goal's name calls the member at `keys`: `readinessProbe.httpGet.path`.
+    static func label(of keys: [String]) -> String {
+        let start = keys.dropLast().lastIndex(where: ["spec", "containers", "rules"].contains)
+        let own = keys[(start.map { $0 + 1 } ?? 0)...]
+        return (own.count == 2 ? own.drop { $0 == "ports" } : own).joined(separator: ".")
+    }
 
     private static let commandKeys = ["command", "args"]
     /// For some lists, the member that tells their items apart.

@@ -2,6 +2,7 @@ import API
 import Cluster
 import Encoding
 import Labs
+import Machine
 import Session
 import Simulation
 import Transcript
@@ -18,6 +19,7 @@ struct RecordedCommand {
     let writes: [History.Write]
     let shownValues: [ShownValue]
     let addresses: Addresses
+    let files: [File]
     /// The commands that have opened the shells in which it was typed, the outermost first.
     var shells: [[String]] = []
     /// Whether it has opened or left a shell, as `ssh` and `exit` do.
@@ -37,7 +39,13 @@ struct RecordedCommand {
         record = result.record
         hasFailed =
             command.prompt.isHost ? result.exitCode ?? 0 != 0 : !result.record.failedRuns.isEmpty
-        shownValues = ShownValue.all(in: result, of: session.cluster)
+        shownValues = ShownValue.all(in: result.output, of: result, session.cluster)
+        files = result.record.ownEffects.compactMap { effect in
+            guard case .write(let path) = effect.action, !path.hasPrefix("/dev/") else {
+                return nil
+            }
+            return File(path, of: result, in: session)
+        }
         if command.isEditor,
             let file = command.input[0].split(separator: " ").last(where: { !$0.hasPrefix("-") })
         {
@@ -87,6 +95,32 @@ struct RecordedCommand {
     }
 }
 
+extension RecordedCommand {
+    /// A file on the master as a command has left it.
+    struct File {
+        let path: String
+        let lines: [String]
+        let values: [ShownValue]
+        /// The names of all objects of the kinds that the command has listed, in the same namespace.
+        let objectNames: [String]
+
+        init?(_ path: String, of result: ConsoleResult, in session: LearnerSession) {
+            guard let text = session.master.files.text(path) else { return nil }
+            let requests = result.record.ownEffects.compactMap { effect -> Effect.Request? in
+                if case .request(let request) = effect.action { request } else { nil }
+            }
+            self.path = path
+            lines = text.parts(between: "\n")
+            values = ShownValue.all(in: lines, of: result, session.cluster)
+            objectNames = requests.filter { $0.resource != "events" }.flatMap { request in
+                request.verb == "list"
+                    ? session.cluster.cachedObjects(called: request.resource, in: request.namespace)
+                        .map(\.objectName) : []
+            }
+        }
+    }
+}
+
 extension History.Write {
     /// The object after the write; nil if it is gone, or its deletion has begun.
     var stored: Value? {
@@ -114,6 +148,11 @@ extension History.Write {
 extension History.Subject {
     /// How kubectl names the object: `pod web -n shop`.
     var kubectlWords: String { "\(kind.lowercased()) \(name)" + namespaceFlag(namespace) }
+
+    /// The command that prints the JSONPath `template` for the object of this kind that is called `$n`.
+    func printing(_ template: String) -> String {
+        "kubectl get \(kind.lowercased()) $n\(namespaceFlag(namespace)) -o jsonpath='\(template)'"
+    }
 
     /// The state that `test` holds for the object.
     func state(_ test: StateCondition.Test) -> StateCondition {

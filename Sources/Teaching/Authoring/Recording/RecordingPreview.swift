@@ -23,8 +23,10 @@ package struct RecordingPreview {
         var draft = drafts.last?.draft ?? LabDraft(texts)
         draft.take(command, ended.result, written: ended.written, in: labSession.session)
         drafts.append((count, draft))
-        let goals = draft.openStep(in: labSession.session.cluster).goals
-        let line = goals.isEmpty ? "" : texts.demands(ofStep: nil, goals)
+        if draft.isTaskTakenBack { return nil }
+        let step = draft.openStep(in: labSession.session.cluster)
+        let line =
+            step.goals.isEmpty || step.isProvisional ? "" : texts.demands(ofStep: nil, step.goals)
         defer { lastLine = line }
         return line.isEmpty || line == lastLine ? nil : line
     }

@@ -25,8 +25,10 @@ struct ShownValue {
     /// How many objects of one list are looked at.
     private static let mostObjects = 20
 
-    /// All such fields of the objects that `result` has asked the API server for, unless their names are generated.
-    static func all(in result: ConsoleResult, of cluster: Cluster) -> [ShownValue] {
+    /// All fields in `lines` of the objects that `result` has asked the API server for, unless their names are generated.
+    static func all(in lines: [String], of result: ConsoleResult, _ cluster: Cluster)
+        -> [ShownValue]
+    {
         var values: [ShownValue] = []
         for case .request(let request) in result.record.ownEffects.map(\.action)
         where ["get", "list"].contains(request.verb) && request.status == 200
@@ -46,7 +48,7 @@ struct ShownValue {
                     let words = field.value.parts(between: " ", omittingEmpty: true)
                     return field.fitsInGoal && field.value != subject.name && !field.isCommandLine
                         && !field.path.contains("[?")
-                        && result.output.contains { Fact.shows($0, words) }
+                        && lines.contains { Fact.shows($0, words) }
                 }
                 values += shown.map {
                     ShownValue(subject: subject, resource: resource.name, field: $0)

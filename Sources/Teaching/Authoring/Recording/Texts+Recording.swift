@@ -9,12 +9,14 @@ extension Texts {
             """
             ## What you type here becomes a lab.
             ## A line that begins with # starts a step, and says what to do in it. Then do it.
-            ## undo takes a command back. exit ends the recording and writes the lab.
+            ## undo takes a command back; after # undo you write the task again.
+            ## exit ends the recording and writes the lab.
             """,
             """
             ## 你在这里输入的内容会被录制成实验。
             ## 以 # 开头的行开始一个新步骤，并说明这一步要做什么。然后请把它做一遍。
-            ## undo 撤销一条命令。输入 exit 结束录制并写出实验。
+            ## undo 撤销一条命令；输入 # undo 之后可以重写任务。
+            ## 输入 exit 结束录制并写出实验。
             """)
     }
     /// Without a `number`, the line is about the open step.
@@ -53,15 +55,22 @@ extension Texts {
     var hintLabel: String { pick("**Hint:** ", "**提示：** ") }
     var imageWord: String { pick("image", "镜像") }
     var commandWord: String { pick("command", "命令") }
+    var variableWord: String { pick("variable", "变量") }
     var keyWord: String { pick("key", "键") }
     var fileWord: String { pick("file", "文件") }
     var rightWord: String { pick("the right to", "权限") }
 
     func task(_ task: String, using details: [DraftGoal.Detail]) -> String {
+        let hasEnd = task.last.map(".!?。！？".contains) == true
+        return task + (hasEnd ? "" : pick(".", "。")) + pick(" ", "") + use(details)
+    }
+    func added(_ details: [DraftGoal.Detail]) -> String {
+        pick("  added to its task: ", "  已在任务后补充：") + use(details)
+    }
+    private func use(_ details: [DraftGoal.Detail]) -> String {
         let list = details.map { "\($0.label) `\($0.text)`".trimmed }.joined(
             separator: pick(", ", "、"))
-        let hasEnd = task.last.map(".!?。！？".contains) == true
-        return task + (hasEnd ? "" : pick(".", "。")) + pick(" Use \(list).", "请使用：\(list)。")
+        return pick("Use \(list).", "请使用：\(list)。")
     }
     func taskOfGoals(_ names: [String]) -> String {
         names.map { $0 + pick(".", "。") }.joined(separator: pick(" ", ""))
@@ -105,8 +114,26 @@ extension Texts {
     func variablesName(_ subject: History.Subject, from source: String) -> String {
         about(subject, "gets variables from \(source)", "从 \(source) 获得环境变量")
     }
-    func reachName(_ subject: History.Subject, _ workload: String) -> String {
-        about(subject, "leads to ready pods of \(workload)", "指向 \(workload) 的就绪 Pod")
+    func variableName(_ subject: History.Subject, _ name: String, key: String) -> String {
+        about(
+            subject, "has the value of the key \(key) in the variable \(name)",
+            "的变量 \(name) 是键 \(key) 的值")
+    }
+    func closedName(_ subject: History.Subject, _ rules: String) -> String {
+        about(subject, "has no \(rules) rule that is open to all", "没有对所有对端开放的 \(rules) 规则")
+    }
+    func reachName(_ subject: History.Subject, _ workload: String, port: Int?) -> String {
+        about(
+            subject, "leads to \(port.map { "port \($0) of " } ?? "")ready pods of \(workload)",
+            "指向 \(workload) 的就绪 Pod" + (port.map { " 的端口 \($0)" } ?? ""))
+    }
+    /// All `names` of goals about `subject`, for any object of its kind.
+    func anyName(_ subject: History.Subject, _ names: [String]) -> String {
+        var parts = names.map { $0.trimmingPrefix(about(subject, "", "")) }
+        let last = parts.count > 1 ? pick(" and ", "，并且") + parts.removeLast() : ""
+        let article = subject.kind.first.map("AEIO".contains) == true ? "An" : "A"
+        return pick("\(article) \(subject.kind) ", "某个 \(subject.kind) ")
+            + parts.joined(separator: pick(", ", "，")) + last
     }
 
     /// `right` is nil for all rights, and `namespace` is empty for the whole cluster.
@@ -118,9 +145,28 @@ extension Texts {
             "\(holder) may\(isAllowed ? "" : " not") \(right ?? "do everything") in \(place)",
             "\(holder) \(isAllowed ? "可以" : "不能")在 \(place) 中 \(right ?? "做任何事")")
     }
-    func noMoreName(_ holder: String) -> String {
-        pick("\(holder) may not do much more", "\(holder) 没有多余的权限")
+    func noMoreName(_ holder: String, _ verbs: [String], _ resources: [String]) -> String {
+        let rights = verbs.joined(separator: "/") + " " + resources.joined(separator: ", ")
+        return pick("\(holder) may do no more than \(rights)", "\(holder) 最多只能 \(rights)")
     }
+
+    /// Without `content`, the file only must not be empty.
+    func fileName(_ path: String, has content: String?) -> String {
+        content.map { pick("\(path) has \($0)", "\(path) 含有 \($0)") }
+            ?? pick("\(path) is not empty", "\(path) 不为空")
+    }
+    func theValue(_ word: String, of subject: History.Subject) -> String {
+        pick(
+            "the \(word) of \(subject.kind) \(subject.name)",
+            "\(subject.kind) \(subject.name) 的 \(word)")
+    }
+    /// It does not give the names away.
+    func theNames(only: Bool) -> String {
+        only
+            ? pick("the names that the task asks for, and no others", "任务要求的名称，且没有其他名称")
+            : pick("all the names that the task asks for", "任务要求的全部名称")
+    }
+    var askedOutput: String { pick("the output that the task asks for", "任务要求的输出") }
 
     /// `the pod web`, or for a pattern `a pod of web`.
     private func object(_ kind: String, _ name: String) -> String {

@@ -1,0 +1,223 @@
+import API
+import Cluster
+import Encoding
+import Labs
+import Session
+import Simulation
+
+/// The goals of the fields that a teacher has typed: what the task states, judged by what it does.
+extension GoalDrafter {
+    /// A field whose value the task states must have that value. A member that the task only names must be there.
+    func statedGoals(
+        for fields: [ObjectField], of subject: History.Subject, _ object: Value, before: Value?
+    ) -> [DraftGoal] {
+        let fields = fields.map { $0.resolvingPortName(in: object) }
+        let stated = fields.filter { isStated($0, among: fields) }
+        let settled = stated + ObjectField.writable(in: before)
+        let members = fields.filter { !$0.isCommandLine }.compactMap { field -> DraftGoal? in
+            guard let last = field.keys.lastIndex(where: isNamedMember),
+                case let keys = Array(field.keys[...last]),
+                !settled.contains(where: { $0.keys.starts(with: keys) })
+            else { return nil }
+            let path = keys.map { "." + $0.replacing(".", with: "\\.") }.joined(separator: ".")
+            return goal(
+                testing: "[ -n \"$(\(subject.printing("{\(path)}")))\" ]", of: subject,
+                texts.hasName(subject, ObjectField.label(of: keys)))
+        }
+        return stated.flatMap { goals(for: $0, of: subject, object, isExact: before != nil) }
+            + members
+    }
+
+    private func isNamedMember(_ key: String) -> Bool {
+        let frame = [
+            "spec", "template", "containers", "metadata", "data", "name", "key", "value", "image",
+        ]
+        return !frame.contains(key) && comment.names(key)
+    }
+
+    private func isStated(_ field: ObjectField, among fields: [ObjectField]) -> Bool {
+        if field.isCommandLine { return !field.script.isEmpty && comment.hasPart(field.script) }
+        if field.isData { return comment.has(field.key) || comment.has(plainText(of: field)) }
+        if field.key == "image" {
+            return comment.has(field.value) || comment.hasAny(of: field.imageParts)
+        }
+        if field.key == "schedule" { return true }
+        // A task says "that ConfigMap" or "its pods" for an object that the lab has made.
+        if written.contains(where: { $0.name == field.value }) { return true }
+        if ["true", "false"].contains(field.value) { return comment.names(field.key) }
+        guard comment.states(field.value) else { return false }
+        // The 3 of "3 replicas" states no other field.
+        return Int(field.value) == nil || comment.names(field.key)
+            || !fields.contains { $0.value == field.value && comment.names($0.key) }
+    }
+
+    /// `isExact` demands the whole value even if the task has only a part of it, such as an image without its tag.
+    func goals(for field: ObjectField, of subject: History.Subject, _ object: Value, isExact: Bool)
+        -> [DraftGoal]
+    {
+        if field.isData { return [dataGoal(for: field, of: subject, isExact: isExact)] }
+        guard field.fitsInGoal else { return [] }
+        if field.keys.contains(where: ["envFrom", "configMapKeyRef", "secretKeyRef"].contains) {
+            return field.key == "name" ? variableGoals(for: field, of: subject, object) : []
+        }
+        if field.key == "image" { return [imageGoal(for: field, of: subject, isExact: isExact)] }
+        if field.isCommandLine { return [commandGoal(field.script, of: subject)] }
+        let (detail, value) = (Self.detail(of: field), field.value)
+        let name = texts.hasName(subject, "\(detail.label) \(detail.text)".trimmed)
+        if field.key == "schedule" {
+            let forms = Self.schedules.first { $0.contains(value) } ?? [value]
+            let test =
+                subject.printing("{.spec.schedule}") + " | grep -qxF"
+                + forms.map { " -e " + $0.shellQuoted }.joined()
+            let isTold = Self.timeWords.contains(where: comment.hasPart)
+            return [goal(testing: test, of: subject, name, isTold ? [] : [detail])]
+        }
+        if field.isPortOfProbe {
+            let port = subject.printing("{.." + field.keys.suffix(3).joined(separator: ".") + "}")
+            let names = subject.printing("{..ports[?(@.containerPort==\(value))].name}")
+            let test =
+                "echo \" \(value) $(\(names)) \" | grep -qE \" ($(\(port) | grep . || echo none)) \""
+            return [goal(testing: test, of: subject, name, [detail])]
+        }
+        if field.key == "mountPath" {
+            let test =
+                subject.printing("{..mountPath}")
+                + " | grep -qE '(^| )\(value.droppingSuffix("/"))/?( |$)'"
+            return [goal(testing: test, of: subject, name, [detail])]
+        }
+        // "two" and "1 GiB" have told the number.
+        let spaced = value.replacing(/^\d+(?=[A-Z])/) { $0.output + " " }
+        let isTold =
+            Int(value) == nil ? spaced != value && comment.hasPart(spaced) : comment.states(value)
+        let untold = isTold && detail.words == [value] ? [] : [detail]
+        return [goal(.has(path: "{\(field.path)}", value: value), of: subject, name, untold)]
+    }
+
+    /// The spellings of one schedule.
+    private static let schedules = [
+        ["* * * * *", "*/1 * * * *"], ["0 * * * *", "0 */1 * * *", "@hourly"],
+        ["0 0 * * *", "@daily", "@midnight"], ["0 0 * * 0", "@weekly"], ["0 0 1 * *", "@monthly"],
+        ["0 0 1 1 *", "@yearly", "@annually"],
+    ]
+    /// With these, a task gives a schedule in words.
+    private static let timeWords = ["every", "each", "hourly", "daily", "midnight", "每"]
+
+    private func imageGoal(for field: ObjectField, of subject: History.Subject, isExact: Bool)
+        -> DraftGoal
+    {
+        let tag = field.imageParts.dropFirst().first
+        let hasTag = isExact || comment.has(field.value) || tag.map(comment.has) == true
+        let image = hasTag ? field.value : field.value.droppingSuffix(":" + (tag ?? ""))
+        let (name, detail) = (
+            texts.runsName(subject, image: image), DraftGoal.Detail(texts.imageWord, image)
+        )
+        let list = field.keys.dropLast().last ?? ""
+        guard list != "containers" || field.keys.contains("jobTemplate") else {
+            return goal(.runs(image: image), of: subject, name, [detail])
+        }
+        return goal(
+            testing: subject.printing("{..\(list)[*].image}")
+                + " | grep -qE '(^|[ /])\(image)([ :]|$)'", of: subject, name, [detail])
+    }
+
+    /// The words may be those of `command` and `args`, or the script of `sh -c`.
+    private func commandGoal(_ script: String, of subject: History.Subject) -> DraftGoal {
+        let plain = #"s/"\]\["/","/g; s/"-c","\([^"]*\)",.*/\1/; s/","/ /g; s/\\"//g"#
+        let escaped = [(">", "\\u003e"), ("<", "\\u003c"), ("&", "\\u0026"), ("\"", "")]
+            .reduce(script) { $0.replacing($1.0, with: $1.1) }
+        return goal(
+            testing: subject.printing("{..command}{..args}")
+                + " | sed '\(plain)' | grep -qF -- \(escaped.shellQuoted)",
+            of: subject, texts.hasName(subject, texts.theCommand(script)))
+    }
+
+    /// That the pod gets variables from a ConfigMap or Secret, and that each which the task names has the key's value there.
+    private func variableGoals(for field: ObjectField, of subject: History.Subject, _ object: Value)
+        -> [DraftGoal]
+    {
+        let isSecret = field.keys.contains { $0.hasPrefix("secret") }
+        let member = isSecret ? "secret" : "configMap"
+        let source = History.Subject(
+            kind: isSecret ? "Secret" : "ConfigMap", namespace: subject.namespace, name: field.value
+        )
+        let origin = goal(
+            testing: subject.printing("{..\(member)Ref.name} {..\(member)KeyRef.name}")
+                + " | grep -qw \(source.name)", of: subject,
+            texts.variablesName(subject, from: "\(source.kind) \(source.name)"),
+            [.init(source.kind, source.name)])
+        let keyField = ObjectField.writable(in: object).first {
+            $0.item == field.item && $0.keys == field.keys.dropLast() + ["key"]
+        }
+        let keys = cluster.cachedObjects(called: member.lowercased() + "s", in: source.namespace)
+            .first { $0.objectName == source.name }?["data"].object?.map(\.name)
+        let variables =
+            keyField.map { [(name: field.item ?? "", key: $0.value)] }
+            ?? (keys ?? []).filter(comment.has).map { (name: $0, key: $0) }
+        return [origin]
+            + variables.map { variable in
+                let wanted =
+                    source.printing("{.data.\(variable.key.replacing(".", with: "\\."))}")
+                    .replacing("$n", with: source.name) + (isSecret ? " | base64 -d" : "")
+                let name = texts.variableName(subject, variable.name, key: variable.key)
+                let details: [DraftGoal.Detail] = [
+                    .init(texts.variableWord, variable.name), .init(texts.keyWord, variable.key),
+                ]
+                let place = "\(subject.kind.lowercased())/$n" + namespaceFlag(subject.namespace)
+                var inside = goal(
+                    testing:
+                        "v=$(kubectl exec \(place) -- printenv \(variable.name)) && [ \"$v\" = \"$(\(wanted))\" ]",
+                    of: subject, name, details, as: { .wait($0) })
+                // Nobody can look into a pod that has finished.
+                inside.substitutes = [keyField].compactMap(\.self).map {
+                    goal(.has(path: "{\($0.path)}", value: $0.value), of: subject, name, details)
+                }
+                return inside
+            }
+    }
+
+    private static func detail(of field: ObjectField) -> DraftGoal.Detail {
+        let (key, value) = (field.key, field.value)
+        let parent = field.keys.dropLast().last ?? ""
+        if ["labels", "annotations", "matchLabels", "selector", "nodeSelector"].contains(parent) {
+            let label =
+                ["labels": "label", "annotations": "annotation"][parent]
+                ?? ObjectField.label(of: field.keys.dropLast().filter { $0 != "matchLabels" })
+            return .init(label, "\(key)=\(value)", words: [key, value])
+        }
+        if let item = field.item, item != value {
+            if key == "effect" { return .init(parent, "\(item):\(value)", words: [item, value]) }
+            return key == "value"
+                ? .init(parent, "\(item)=\(value)", words: [item, value])
+                : .init("\(item): \(parent).\(key)", value, words: [item, value])
+        }
+        return .init(
+            ObjectField.label(of: field.keys), value,
+            words: ["true", "false"].contains(value) ? [key] : [value])
+    }
+
+    private func plainText(of field: ObjectField) -> String {
+        guard !typed.has(field.value), let bytes = Base64.decode(field.value) else {
+            return field.value
+        }
+        return String(decoding: bytes, as: UTF8.self)
+    }
+
+    /// A key of a ConfigMap or Secret; with its value if the task states that.
+    private func dataGoal(for field: ObjectField, of subject: History.Subject, isExact: Bool)
+        -> DraftGoal
+    {
+        let plain = plainText(of: field)
+        guard field.fitsInGoal, !plain.contains(where: { $0.isNewline || $0 == "`" }),
+            comment.has(plain) || isExact && typed.has(plain)
+        else {
+            return goal(
+                testing: subject.printing("{.data}") + " | grep -qF '\"\(field.key)\":'",
+                of: subject, texts.hasName(subject, texts.theKey(field.key)),
+                [.init(texts.keyWord, field.key)])
+        }
+        let pair = "\(field.key)=\(plain)"
+        return goal(
+            .has(path: "{\(field.path)}", value: field.value), of: subject,
+            texts.hasName(subject, pair), [.init("", pair, words: [field.key, plain])])
+    }
+}
