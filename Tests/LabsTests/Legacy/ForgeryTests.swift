@@ -55,7 +55,8 @@ private struct HonestSession {
         for (index, command) in commands.enumerated() {
             let place = recording.position
             // What our own words show is no proof of anything, and not judged.
-            if !command.isEditor, !command.isOwn {
+            let showsTraffic = command.input.joined().contains(/(^|[;&] *)traffic\b/)
+            if !command.isEditor, !command.isOwn, !showsTraffic {
                 // Nor are blank lines below an output.
                 let end = command.output.lastIndex { !$0.allSatisfy(\.isWhitespace) } ?? -1
                 visit(Array(command.output[...end])) { output in
@@ -86,12 +87,18 @@ struct ForgeryTests {
     func oneLine(_ name: String) throws {
         let session = try HonestSession(name)
         var accepted: [String] = []
+        var timed: Set<String> = []
         session.forEachOutput { output, isRejected in
             for index in Self.sample(of: output.indices) {
                 for line in Self.changes(of: output[index]) {
                     var forged = output
                     forged[index] = line
-                    if !isRejected(forged) { accepted.append("\(output[index]) -> \(line)") }
+                    if isRejected(forged) { continue }
+                    if Self.differInTiming(line, output[index]) {
+                        timed.insert(output[index])
+                    } else {
+                        accepted.append("\(output[index]) -> \(line)")
+                    }
                 }
                 var dropped = output
                 dropped.remove(at: index)
@@ -109,11 +116,18 @@ struct ForgeryTests {
             }
         }
         #expect(accepted == [])
+        // If no other time or version is tied to a line's, a slower session could have shown the changed one.
+        #expect(timed.count <= 1, "\(timed.sorted())")
         #expect(!session.recording.hasDeparted)
         try wholeSession(session)
         // The recording says that every state holds; a cluster makes the judge wait for them.
         var judge = Judge(session.lab, on: try RealLab.console(session.lab), texts: Texts(.english))
         #expect(judge.judge(session.commands.map(\.rendered).joined()) == nil)
+    }
+
+    private static func differInTiming(_ line: String, _ other: String) -> Bool {
+        var mask = TimingMask()
+        return mask.firstDifference(claimed: [line], replayed: [other], command: "") == nil
     }
 
     /// All of a short output, some forty lines of a long one: its first, and then one in every few.

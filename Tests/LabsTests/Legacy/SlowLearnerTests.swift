@@ -56,15 +56,19 @@ struct SlowLearnerTests {
             if index == breakIndex {
                 labSession.session.advance(until: { false }, limit: .hours(2))
                 pause(seconds: 1)
-                for line in Self.detours[lab.name + "/" + step.name]?.lines ?? [] {
-                    labSession.play(ConsoleCommand(terminal: "", input: [line]).asTyped(in: step))
-                }
             }
             if breakIndex != nil {
                 let start = screen.text.withLock(\.count)
                 labSession.enter("check", at: labSession.session.control.terminal)
                 let answer = screen.text.withLock { String($0.dropFirst(start)) }
                 expectNoRule(in: answer, of: labSession)
+                let detour = Self.detours[lab.name + "/" + step.name]
+                if let detour, Self.ownText(in: answer).contains(detour.advice) {
+                    for line in detour.lines {
+                        labSession.play(
+                            ConsoleCommand(terminal: "", input: [line]).asTyped(in: step))
+                    }
+                }
             }
             for command in Solution(lab).commands(of: step) {
                 pause(seconds: 3)
@@ -116,18 +120,13 @@ struct SlowLearnerTests {
         }
     }
 
-    /// The steps that a break changes: what `check` then says, and what the learner types.
+    /// The steps that a break before them can change: what `check` then says, and what the learner types.
     private static let detours: [String: (advice: String, lines: [String])] = [
         "11-deployment/steps": (
             "kubectl rollout restart deployment web",
-            [
-                "check", "kubectl rollout restart deployment web",
-                "kubectl rollout status deploy/web",
-            ]
+            ["kubectl rollout restart deployment web", "kubectl rollout status deploy/web"]
         ),
-        "13-node-controller/who": (
-            "DisruptionTarget still", ["check", "kubectl get pods -o yaml"]
-        ),
+        "13-node-controller/who": ("DisruptionTarget still", ["kubectl get pods -o yaml"]),
     ]
 
     /// Chooses the step of each lab that follows the break. `BREAK_SEED=2` chooses other steps.
@@ -163,9 +162,13 @@ struct SlowLearnerTests {
         let index = try #require(lab.steps.firstIndex { $0.name == names[1] })
         let screen = try solve(lab, breakBefore: index)
         guard let advice = Self.detours[place]?.advice else { return }
-        let said = screen.split(separator: "\n").filter { $0.hasPrefix("##") }
-            .flatMap { $0.split(separator: " ").dropFirst() }
-        #expect(said.joined(separator: " ").contains(advice))
+        #expect(Self.ownText(in: screen).contains(advice))
+    }
+
+    /// Kubarium's own lines as one, without their marks.
+    private static func ownText(in screen: String) -> String {
+        screen.split(separator: "\n").filter { $0.hasPrefix("##") }
+            .flatMap { $0.split(separator: " ").dropFirst() }.joined(separator: " ")
     }
 
     @Test("a changed line costs its own step, and none of those that need time")
@@ -295,6 +298,14 @@ struct SlowLearnerTests {
         #expect(log.contains("GET /milk") && !log.contains("GET /tea"))
         open.window.type("kubectl exec a -- sh -c 'echo ready > /usr/share/nginx/html/tea'")
         #expect(open.points == 1)
+    }
+
+    @Test("in a text without stamps, a command counts behind clock in the same line")
+    func behindClock() throws {
+        let open = try OpenLab("goal: did request verb=list resource=nodes")
+        let text = "[root@server4-master ~]$ clock advance 1s"
+        #expect(try judge(text + "; kubectl get nodes\n", open.lab) == nil)
+        #expect(try judge(text + "\n", open.lab) != nil)
     }
 
     @Test("managers may come in another order, but may not be others")

@@ -64,8 +64,10 @@ struct OutputJudge {
             if [.answer, .stamp, .submit].contains(PromptWord(beginning: line.input[0])) {
                 line.input = [""]
             }
-            _ = run(line)
-            return .own
+            let result = run(line)
+            // As at the prompt, a goal may take its value from `draw`, or from what follows `clock` in the line.
+            let isProgram = !line.input[0].isEmpty && PromptWord(beginning: line.input[0]) == nil
+            return isProgram && lab.format > 3 ? .same(result) : .own
         }
         // In releases 1 and 2, a container's shell did not know these words. It still does not
         // behind another command.
@@ -104,12 +106,9 @@ struct OutputJudge {
             (result.output, result.exitCode) = (output, 0)
         }
         // In release 2, `why` told a longer story, and `trace` chose another request and had fewer stations. The
-        // chart of `traffic` shows each pause of the learner. The goals get the replay's output.
-        if isFromPrompt,
-            result.record.runs.contains(where: {
-                ["why", "trace", "traffic"].contains($0.arguments.first)
-            })
-        {
+        // chart of `traffic` shows each pause, in a text from `demo`, too. The goals get the replay's output.
+        let unjudged = isFromPrompt ? ["why", "trace", "traffic"] : ["traffic"]
+        if result.record.runs.contains(where: { unjudged.contains($0.arguments.first ?? "") }) {
             mask.skip(commandAt: result.start)
             return .same(result)
         }

@@ -59,10 +59,18 @@ struct ShownProgress {
         let line = command.input.joined(separator: "\n")
         // This command prints an object only if that was still there.
         if line.contains("--for=delete") { return false }
-        guard hasEndings else { return !Self.looksAtObjects(line) }
+        guard hasEndings else {
+            return !Self.looksAtObjects(line) && !continuesSolution(of: index, command)
+        }
         return index < doneCount(behind: command)
             && CommandWords(line).commands.joined().joined()
                 .contains(where: ["exec", "curl", "wait"].contains)
+    }
+
+    /// Whether `command` follows the last one in the solution of the step at `index`. `demo` does not wait there.
+    private func continuesSolution(of index: Int, _ command: Transcript.Command) -> Bool {
+        let inputs = lab.step(at: index).map(Solution(lab).commands)?.map(\.input) ?? []
+        return zip(inputs, inputs.dropFirst()).contains { $0 == lastInput && $1 == command.input }
     }
 
     /// Guesses, before a line is typed again, that it only reads objects with kubectl.
