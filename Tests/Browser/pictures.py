@@ -67,8 +67,11 @@ class Pictures(PageCase):
 
     def test_the_learners_page(self):
         page = self.web()
-        page.open_lab(23, step=5)
-        page.type("clear; etcdctl --endpoints=https://etcd1:2379 get colour --consistency=s")
+        page.open_lab(23, step=6)
+        page.type("answer blue")
+        page.sees("#task", "twice")
+        page.type("clear")
+        page.run("etcdctl --endpoints=https://etcd1:2379 get colour --consistency=s", "blue")
         page.shows("cut 1")
         save(page, "learner.png")
 
@@ -78,6 +81,7 @@ class Pictures(PageCase):
         with Browser(file.as_uri()) as page:
             page.resize(1280, 720)
             while "begins term 4" not in page.text("#card"):
+                self.assertNotIn("The lab is done", page.text("#card"))
                 page.keys(Keys.SPACE)
             save(page, "projector.png")
 

@@ -88,7 +88,7 @@ class CourseTests(unittest.TestCase):
             teacher.click("#give")
             teacher.execute_script("document.querySelector('#moment-check').value = '! kubectl get cm tea'")
             teacher.click("#moment button", "Open for all")
-            cy.output("moments.02-moment")
+            cy.output("Lab moments/2")
             cy.output(PROMPT)
             self.assertIn("Not yet: ", cy.run("check"))
             cy.run("kubectl delete cm tea")
@@ -97,7 +97,7 @@ class CourseTests(unittest.TestCase):
             di = room.join("Di")
             teacher.choose("#lab", "moments.01-moment")
             teacher.click("#labs button")
-            di.output("moments.01-moment")
+            di.output("Lab moments/1")
             di.output(PROMPT)
             di.run("solution")
             for lab in ["example.01-prices", "moments.01-moment", "example.01-prices"]:

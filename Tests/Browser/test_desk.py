@@ -1,7 +1,5 @@
 """The learner's first minute and panes, and the teacher's overview."""
 
-import re
-
 from browser import Browser
 from case import PageCase
 from selenium.webdriver import ActionChains, Keys
@@ -44,10 +42,11 @@ class DeskTests(PageCase):
         page = self.web()
         page.open_lab(7, step=3)
         page.type("echo mine > note")
-        while "The lab is done" not in page.text("#task"):
-            step = page.text("#heading")
-            page.type("skip")
-            page.sees("#heading", re.escape(step), present=False)
+        page.skip_to(6)
+        page.type("skip")
+        page.sees("#task", "Skip the question")
+        page.click("section:last-child .question button", "403")
+        page.sees("#task", "The lab is done")
         page.open_lab(0)
         page.click("#to-course")
         page.click(".lab[value='7']")

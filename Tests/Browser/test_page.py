@@ -94,6 +94,8 @@ class PageTests(PageCase):
         ann.next_step(9)
         ann.run("kubectl create deployment blog --image=httpd --replicas=2", "created")
         ann.run("kubectl expose deployment blog --port=80", "exposed")
+        ann.sees("#task", "Skip the question")
+        ann.press("Skip the question")
         ann.sees("#task", "The lab is done")
 
     def test_open_pages_go_on_after_the_class_is_killed(self):

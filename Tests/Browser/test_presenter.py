@@ -153,7 +153,7 @@ class PresenterTests(PageCase):
             ann.sees("#poll", "Your answer: red")
             ann.click("#poll input")
             ann.keys("still blue", Keys.ENTER)
-            for learner, answer in zip(others, ["蓝色", "green", "rudeword"], strict=True):
+            for learner, answer in zip(others, ["Blue!", "green", "rudeword"], strict=True):
                 learner.send("vote", answer)
             teacher.sees("#spread", "4 of 4 have answered")
             own, projector = teacher.current_window_handle, teacher.window_handles[-1]
