@@ -25,6 +25,7 @@ OPTIONS = {
     "--lang": (RECORDED, ["--lang", "zh"]),
     "--color": (RECORDED, ["--color", "never"]),
     "--plain-prompt": (RECORDED, ["--plain-prompt"]),
+    "--stamps": (RECORDED, ["--stamps"]),
     "--nodes": (ANNOUNCED, ["--nodes", 4]),
     "--etcd-members": (ANNOUNCED, ["--etcd-members", 3]),
     "--data-dir": (ANNOUNCED, ["--data-dir", "data"]),

@@ -31,6 +31,11 @@ def until(condition):
     return value
 
 
+def step_done(goal: str) -> str:
+    """The pattern of a step's end: the tick of a goal whose name begins so, and the pause behind the result."""
+    return rf"(?s)✓ {goal}.*Enter: next step"
+
+
 class Prompt:
     def __init__(self, words, folder, variables, program=KUBARIUM, columns=400):
         self.keyboard, screen = pty.openpty()

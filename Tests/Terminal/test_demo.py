@@ -12,7 +12,7 @@ class TakeoverTests(InFolder):
 
     def test_the_demonstration_returns_to_its_cluster_from_a_lab_that_the_teacher_has_opened(self):
         prompt = self.prompt("demo", "3")
-        prompt.expect("Downward")
+        prompt.expect("dow.yaml")
         self.take_over(prompt)
         prompt.type("kubectl create configmap mine")
         prompt.type("lab 4")

@@ -6,7 +6,7 @@ import signal
 import subprocess
 import urllib.request
 
-from prompt import KUBARIUM, ROOT, InFolder
+from prompt import KUBARIUM, ROOT, InFolder, step_done
 
 # Debian's own Python sees the modules of Debian's packages.
 PYTHON = "/usr/bin/python3"
@@ -27,17 +27,17 @@ class DoorTests(InFolder):
         self.kubectl(f"apply -f {lab}/crd.yaml")
         self.kubectl("wait --for=condition=Established crd/websites.example.com")
         self.kubectl(f"apply -f {lab}/hello.yaml")
-        prompt.expect("step define done")
+        prompt.expect(step_done("The Website hello exists"))
         controller = self.start(PYTHON, "-u", str(ROOT / "Tests/Terminal/controller.py"))
         self.assertEqual(controller.stdout.readline(), "created hello\n")
-        for step in ["run", "conflict", "watch", "child"]:
+        for goal in ["serves", "recovers", "survives", "brings"]:
             # The client has then been silent for long, and a cut watch is its only connection.
             prompt.type("clock advance 1m")
-            self.assertIn(f"step {step} done", prompt.type("check"))
+            self.assertRegex(prompt.type("check"), step_done(f"The controller {goal}"))
         controller.kill()
         self.assertRegex(controller.stdout.read(), r"(?s)409 Conflict.*410")
         self.kubectl("delete website hello")
-        prompt.expect("24/24 points")
+        prompt.expect("24 of 24 points")
         prompt.leave()
         self.assertIn("passed (24 points)", self.run_program(KUBARIUM, "verify", "37", "proof"))
         lines = (self.folder / "proof").read_text().splitlines(keepends=True)
@@ -47,7 +47,7 @@ class DoorTests(InFolder):
     def test_requests_streams_and_undo(self):
         prompt = self.open("run", "0", "--proof", "proof")
         self.kubectl("run hello --image=nginx")
-        prompt.expect("step run done")
+        prompt.expect(step_done("The pod hello is running"))
         self.assertIn("POST /api/v1/namespaces/default/pods  ->  201", prompt.type("trace"))
         self.assertIn("from outside: kubectl", prompt.type("why pod/hello --all"))
         self.assertRegex(prompt.type("draw request"), "kubectl.*, from outside")

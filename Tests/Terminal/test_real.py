@@ -7,7 +7,7 @@ import socket
 import threading
 import time
 
-from prompt import KUBARIUM, InFolder, until
+from prompt import KUBARIUM, InFolder, step_done, until
 
 PLUGIN = """#!/bin/sh
 echo "$KUBERNETES_EXEC_INFO" | grep -q ExecCredential || exit 3
@@ -82,7 +82,7 @@ class RealClusterTests(InFolder):
         self.assertEqual(self.namespaces(), [])
         prompt.press("y\n")
         self.assertRegex(prompt.expect(r"\]\$ "), "(?s)gives no proof.*Do:")
-        prompt.type("kubectl create -f dow.yaml", until="step create done")
+        prompt.type("kubectl create -f dow.yaml", until=step_done("The pod downward is running"))
         for line, said in [
             ("undo", "cannot be set back"),
             ("clock advance 1h", "cannot be set or stopped"),
@@ -103,13 +103,14 @@ class RealClusterTests(InFolder):
         prompt.expect(r"(?s)(?=.*does not answer).*Unable to connect to the server")
         cable.is_cut = False
         prompt.expect("answers again")
-        prompt.type("kubectl exec downward -- env", until="step environment done")
-        prompt.type("kubectl get pod -o wide", until="step source done")
+        prompt.type("kubectl exec downward -- env", until=step_done("The container has printed its pod"))
+        prompt.type("kubectl get pod -o wide", until=step_done("You have found the node"))
         prompt.type("kubectl exec -it downward -- sh", until="/ # ")
         self.assertEqual(prompt.type("printenv POD_NAME", until="\n"), "downward\n")
         prompt.expect("/ # ")
         prompt.type("hint", until="hint")
-        prompt.type("printenv CONTAINER_MEMORY_LIMIT_KIBIBYTES", until=r"(?s)step process done.*/ # ")
+        done = step_done("The container has printed its memory limit")
+        prompt.type("printenv CONTAINER_MEMORY_LIMIT_KIBIBYTES", until=done + ".*/ # ")
         prompt.type("echo begun; sleep 1; printenv POD_NAME", until="begun")
         prompt.press("\x1a")
         self.assertNotIn("]$ ", prompt.expect("/ # "))
