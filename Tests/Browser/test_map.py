@@ -67,7 +67,10 @@ class MapTests(PageCase):
 
     def test_the_mark_of_a_command_that_skip_has_typed_shows_the_map_after_that_command(self):
         page = self.web()
-        page.open_lab(33, step=4)
+        page.open_lab(33, step=3)
+        page.type("mv kube-scheduler.yaml /etc/kubernetes/manifests/; clock advance 1m")
+        page.next_step(3)
+        page.shows("component/kube-scheduler", "off", present=False)
         page.click(".marks button[title*='kubectl scale']")
         page.shows("component/kube-scheduler", "off")
         page.sees(".controls code", "kubectl scale")
