@@ -53,7 +53,9 @@ class TerminalTests(InFolder):
         prompt = self.open("run", "3", "--proof", "proof")
         prompt.type("kubectl run a --image=nginx; clock advance 20s")
         time.sleep(4)
-        self.assertEqual(prompt.type("kubectl logs a").count('"GET /tea HTTP/1.1" 404'), 1)
+        log = prompt.type("kubectl logs a")
+        self.assertIn("start worker processes", log)
+        self.assertNotIn("/tea", log)
         line = "kubectl exec a -- sh -c 'sleep 2; echo ready > /usr/share/nginx/html/tea' &"
         prompt.type(line, until="✓ Serve it")
         prompt.leave()

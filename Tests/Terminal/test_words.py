@@ -20,7 +20,7 @@ class WordTests(InFolder):
             "```step tea\ndo: Create tea.\ngoal: configmap/tea is there\nname: Create it\n```\n"
         )
         self.variables["KUBARIUM_HOME"] = str(self.folder)
-        command = shlex.join([KUBARIUM, "run", "3", "--proof", "proof"])
+        command = shlex.join([KUBARIUM, "run", "3", "--stamps", "--proof", "proof"])
         prompt = self.prompt("-qf", "copy", "-c", command, program="script", columns=80)
         prompt.expect(PROMPT)
         prompt.press("sleep 500; head -n 1 | wc -c\r")
