@@ -18,6 +18,8 @@ struct ShownProgress {
     private let endings: StepEndings
     /// Whether the text has lines that end steps, and so is a screen of the prompt. `demo --plain` prints none.
     private(set) var hasEndings = false
+    /// Whether the text has exactly the commands of the lab's solution. `demo` waits behind each step, and nowhere else.
+    private var isSolution = false
     private var doneCount = 0
     private var lastInput: [String] = []
 
@@ -31,6 +33,7 @@ struct ShownProgress {
         hasEndings = commands.contains { command in
             doneCount(behind: command) > 0 || command.output.contains { $0.hasPrefix(tick) }
         }
+        isSolution = commands.map(\.input) == lab.steps.flatMap(Solution(lab).commands).map(\.input)
     }
 
     mutating func take(_ command: Transcript.Command) {
@@ -46,7 +49,7 @@ struct ShownProgress {
         if hasEndings { return index < doneCount }
         guard let step = lab.step(at: index) else { return false }
         return Solution(lab).commands(of: step).last?.input == lastInput
-            && !Self.looksAtObjects(command.input.joined(separator: "\n"))
+            && (isSolution || !Self.looksAtObjects(command.input.joined(separator: "\n")))
     }
 
     /// Whether the replay should let the states of the step at `index` come true before `command`,
@@ -59,18 +62,10 @@ struct ShownProgress {
         let line = command.input.joined(separator: "\n")
         // This command prints an object only if that was still there.
         if line.contains("--for=delete") { return false }
-        guard hasEndings else {
-            return !Self.looksAtObjects(line) && !continuesSolution(of: index, command)
-        }
+        guard hasEndings else { return !isSolution && !Self.looksAtObjects(line) }
         return index < doneCount(behind: command)
             && CommandWords(line).commands.joined().joined()
                 .contains(where: ["exec", "curl", "wait"].contains)
-    }
-
-    /// Whether `command` follows the last one in the solution of the step at `index`. `demo` does not wait there.
-    private func continuesSolution(of index: Int, _ command: Transcript.Command) -> Bool {
-        let inputs = lab.step(at: index).map(Solution(lab).commands)?.map(\.input) ?? []
-        return zip(inputs, inputs.dropFirst()).contains { $0 == lastInput && $1 == command.input }
     }
 
     /// Guesses, before a line is typed again, that it only reads objects with kubectl.

@@ -50,7 +50,10 @@ struct TimingMask {
         start: SimulatedInstant = SimulatedInstant(secondsSinceEpoch: 0)
     ) -> Int? {
         var compared = (claimed: claimed, replayed: replayed)
-        if let index = Self.firstDifference(claimed, replayed, command) {
+        if !isFromPrompt, claimed != replayed {
+            compared = (claimed.map(Self.withoutFraction), replayed.map(Self.withoutFraction))
+        }
+        if let index = Self.firstDifference(compared.claimed, compared.replayed, command) {
             guard isFromPrompt else { return index }
             compared = TimingNoise.removed(from: claimed, and: replayed, of: command)
             guard compared != (claimed, replayed),
@@ -66,6 +69,13 @@ struct TimingMask {
         }
         outputs.append(output)
         return nil
+    }
+
+    /// Drops the microseconds from the head of a log line, as in `I0315 22:10:21.758180`. Each look at a step's states
+    /// takes some, and the judge looks more often than `demo`.
+    private static func withoutFraction(_ line: String) -> String {
+        guard line.utf8.dropFirst(14).first == UInt8(ascii: ".") else { return line }
+        return line.replacing(/^([IWE]\d{4} [\d:]{8})\.\d{6}/) { $0.1 }
     }
 
     private static func firstDifference(
