@@ -112,7 +112,8 @@ struct SlowLearnerTests {
     func solution(_ name: String) throws {
         let lab = try RealLab.lab(name)
         let (screen, proof) = try session(of: lab)
-        if !lab.needsStamps { #expect(try judge(screen, lab) == nil) }
+        let finding = lab.needsStamps ? nil : try judge(screen, lab)
+        #expect(finding == nil)
         let workbench = LabWorkbench(library: nil, texts: Self.texts)
         for text in [proof, screen] {
             let judgement = try #require(try ProofJudge(lab, workbench).judgeIfExact(text))
