@@ -18,7 +18,7 @@ struct ShownProgress {
     private let endings: StepEndings
     /// Whether the text has lines that end steps, and so is a screen of the prompt. `demo --plain` prints none.
     private(set) var hasEndings = false
-    /// Whether the text has exactly the commands of the lab's solution. `demo` waits behind each step, and nowhere else.
+    /// Whether the text is the lab's solution, or its beginning. `demo` waits behind each step, and nowhere else.
     private var isSolution = false
     private var doneCount = 0
     private var lastInput: [String] = []
@@ -33,7 +33,8 @@ struct ShownProgress {
         hasEndings = commands.contains { command in
             doneCount(behind: command) > 0 || command.output.contains { $0.hasPrefix(tick) }
         }
-        isSolution = commands.map(\.input) == lab.steps.flatMap(Solution(lab).commands).map(\.input)
+        isSolution = lab.steps.flatMap(Solution(lab).commands).map(\.input)
+            .starts(with: commands.map(\.input))
     }
 
     mutating func take(_ command: Transcript.Command) {
