@@ -72,6 +72,14 @@ struct SmallEditorTests {
         #expect(saved("a\nb: port\n", keys) == "a\nb: Xport\n")
     }
 
+    @Test("a second search begins with an empty field, in which Enter alone repeats the first")
+    func findsAgain() {
+        let first: [Any] = [Key.control("w"), "port", Key.enter, Key.control("w")]
+        let save: [Any] = [Key.enter, "X", Key.control("o"), Key.enter]
+        #expect(saved("a port\nb port\n", first + ["b"] + save) == "a port\nXb port\n")
+        #expect(saved("a port\nb port\n", first + save) == "a port\nb Xport\n")
+    }
+
     @Test("Ctrl-\\ replaces the places that the learner confirms, once around the text")
     func replaces() {
         let start: [Any] = [Key.down, Key.control("\\"), "a", Key.enter, "aa", Key.enter]

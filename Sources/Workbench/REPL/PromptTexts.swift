@@ -187,7 +187,11 @@ struct PromptTexts: Sendable {
             "离开前保存修改吗？Y：保存，N：不保存，^C：留下")
     }
 
-    var askFind: String { choose("Find: ", "查找：") }
+    /// As in nano, Enter alone looks for the `last` text again.
+    func askFind(last: String) -> String {
+        let offer = last.isEmpty ? "" : " [\(last)]"
+        return choose("Find\(offer): ", "查找\(offer)：")
+    }
 
     var askReplacement: String { choose("Replace with: ", "替换为：") }
 

@@ -68,8 +68,8 @@ struct SmallEditor {
             question = .leave
         case .control("o"): (question, answer) = (.save, name)
         case .control("s"): _ = save(as: name)
-        case .control("w"), .control("f"): (question, answer) = (.find, pattern)
-        case .control("\\"): (question, answer) = (.findToReplace, pattern)
+        case .control("w"), .control("f"): (question, answer) = (.find, "")
+        case .control("\\"): (question, answer) = (.findToReplace, "")
         case .control("c"): note = texts.position(cursor.row + 1, of: buffer.lines.count)
         case .control("k"):
             cutLines = (before == key ? cutLines : []) + [buffer.line]
@@ -245,7 +245,7 @@ struct SmallEditor {
         switch question {
         case .save: texts.askSave + answer
         case .leave: texts.askLeave
-        case .find, .findToReplace: texts.askFind + answer
+        case .find, .findToReplace: texts.askFind(last: pattern) + answer
         case .replacement: texts.askReplacement + answer
         case .replace: texts.askReplace
         case nil: note.map { "[ \($0) ]" } ?? ""
