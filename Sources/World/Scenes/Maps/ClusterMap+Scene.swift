@@ -69,17 +69,13 @@ extension ClusterMap {
                             ?? Phrase("no ready pod", "没有就绪的 pod")
                         : .list(Phrase.first(3, of: pods)))
             })
-        if withFilm, let film = film(showsLaterRead: !startsWithFailure) {
+        // In a list of sentences, the answer to a later read would seem to be that to the change.
+        if withFilm, let film = film(showsLaterRead: plot.start == nil) {
             let hops = film.hops.enumerated().map { Figure.text("\($0 + 1). " + $1.caption) }
             figures.append(
                 .box("film", film.title, .plain, SceneMaker.first(Self.hopsMax, of: hops)))
         }
         return Scene(title: Phrase("The cluster", "集群"), figures: figures)
-    }
-
-    /// Whether the film's command has failed. The answer to a later read would seem to be that command's.
-    private var startsWithFailure: Bool {
-        maker.exchanges.last { $0.command == plot.start }?.failure != nil
     }
 
     private static func lines(ofEtcd sides: EtcdSides?) -> [Figure] {
