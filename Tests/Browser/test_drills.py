@@ -79,7 +79,7 @@ class DrillTests(unittest.TestCase):
             ann.sees("#heading", "Task: ")
             ann.click("#task button", "Check my work")
             ann.sees(".xterm-rows", "earned 0 of 10 points")
-            ann.sees(".xterm-rows", "Not yet: ")
+            ann.sees(".xterm-rows", "Not yet reached: ")
             ann.look("building")
             ann.type("skip")
             ann.sees("#text", "One solution")

@@ -101,7 +101,7 @@ class CopyTests(InFolder):
     def test_each_line_of_a_paste_with_words_of_kubarium_runs_in_its_order(self):
         prompt = self.recorded()
         prompt.press("\x1b[200~answer 1\recho $((6 * 7)) > a\recho no > a\rundo\rcheck\rcat a\x1b[201~\r")
-        prompt.expect("(?s)taken back.*Not yet: .*\n42\n")
+        prompt.expect("(?s)taken back.*Not yet reached: .*\n42\n")
         self.finish(prompt)
 
     def test_the_prompt_asks_for_the_proof_if_the_editor_has_saved_a_second_file(self):

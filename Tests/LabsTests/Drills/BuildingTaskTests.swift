@@ -67,7 +67,7 @@ struct BuildingTaskTests {
         #expect(window.type("check").contains(/(?s)and does not: portal can query.*earned 0 of 10/))
         window.type("reset", Self.halfPolicy)
         #expect(
-            window.type("check").contains(/(?s)Not yet: portal cannot.*earned 6 of 10/))
+            window.type("check").contains(/(?s)Not yet reached: portal cannot.*earned 6 of 10/))
         #expect(
             window.type("check --all").contains(
                 /(?s)\[x\] Other pods.*\[ \] portal cannot.*earned 6 of 10/))

@@ -125,6 +125,22 @@ struct BeatsTests {
                 && said.dropLast().last == "Do: Create `tea` again.")
     }
 
+    @Test("a wrong answer to a question with yes or no gets the right one at once")
+    func twoChoices() throws {
+        let learner = try Learner()
+        _ = learner.said(Self.tea, Self.milk, Self.tea)
+        let said = learner.said("answer no")
+        #expect(said.prefix(2).joined().contains("The answer: yes. Nobody deleted it."))
+        #expect(said.contains("Lab 3 is done: 6 of 6 points."))
+    }
+
+    @Test("a prediction that comes after a change is refused as too late")
+    func latePrediction() throws {
+        let learner = try Learner()
+        _ = learner.said(Self.tea, Self.milk, "kubectl create configmap other")
+        #expect(learner.said("answer b").joined().contains("too late for a prediction"))
+    }
+
     @Test("undo goes back to the beat before the command")
     func undo() throws {
         let learner = try Learner()
@@ -167,6 +183,6 @@ struct BeatsTests {
                 uniqueKeysWithValues: lab.steps.map { ($0.name, .done) })
         }
         let last = try #require(labs.last)
-        #expect(LearningPaths(library, book: book).lab(after: last)?.number == next)
+        #expect(LearningPaths(library, book: book).lab(after: last)?.lab.number == next)
     }
 }

@@ -38,19 +38,21 @@ struct CheckTests {
             """)
         #expect(
             said(in: open, after: "check") == [
-                "Not yet: Create tea.", "There is no ConfigMap `tea` in the namespace `default`.",
+                "Not yet reached: Create tea.",
+                "There is no ConfigMap `tea` in the namespace `default`.",
             ])
         #expect(
             said(in: open, after: "kubectl create cm tea --from-literal=price=10", "check") == [
-                "Not yet: The price is 12.", "The ConfigMap `tea` has `price: 10`.",
+                "Not yet reached: The price is 12.", "The ConfigMap `tea` has `price: 10`.",
                 "The price is a text.",
             ])
         let near = ["kubectl patch cm tea -p 'data: {price: \"12\"}'", "kubectl delete secret a"]
         #expect(
             said(in: open, after: near[0], near[1], "check") == [
-                "Not yet: Delete a Secret.", "Your request was answered with 404.",
+                "Not yet reached: Delete a Secret.", "Your request was answered with 404.",
             ])
-        #expect(open.window.type("check").hasPrefix("## step s1 is not done yet\n## Not yet: "))
+        #expect(
+            open.window.type("check").hasPrefix("## step s1 is not done yet\n## Not yet reached: "))
     }
 
     @Test("a broken guard comes first, and a blocked line takes the place of the advice")
@@ -66,7 +68,7 @@ struct CheckTests {
             """)
         #expect(
             said(in: open, after: "kubectl create cm tea", "check") == [
-                "Not yet: Create pot.", "Remove tea first.",
+                "Not yet reached: Create pot.", "Remove tea first.",
             ])
         let lines = said(in: open, after: "kubectl delete cm tea", "check")
         #expect(

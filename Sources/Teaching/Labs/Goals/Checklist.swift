@@ -54,7 +54,7 @@ package struct Checklist {
 
         /// The line that says that it is not met.
         package func headline(_ texts: Texts) -> String {
-            isGuard ? texts.broken(name) : texts.notYet(name)
+            isGuard ? texts.broken(name) : texts.notReached(name)
         }
 
         /// The same with what is there instead, for a report; nil without a gap.

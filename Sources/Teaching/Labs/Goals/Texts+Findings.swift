@@ -13,6 +13,9 @@ extension Texts {
     /// The first line of the answer to `check`.
     package func notYet(_ what: String) -> String { pick("Not yet: ", "尚未达成：") + closed(what) }
 
+    /// A goal's name is a statement, so it must not read as if it were true.
+    func notReached(_ goal: String) -> String { pick("Not yet reached: ", "尚未达成：") + closed(goal) }
+
     func alsoOpen(_ names: [String]) -> String {
         pick("Also open: ", "同样尚未达成：") + closed(names.joined(separator: pick("; ", "；")))
     }

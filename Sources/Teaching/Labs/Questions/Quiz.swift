@@ -88,6 +88,14 @@ package struct Quiz {
         return line.count <= 60 && key.judge(line) != .unclear
     }
 
+    /// Whether the step at `place` has a prediction that can no longer be given, and `value` is one of its choices.
+    package func isTooLate(_ value: String, before place: Int, in view: any ClusterView) -> Bool {
+        guard let index = questions.firstIndex(where: { $0.place == place }),
+            questions[index].kind == .prediction, case .closed = standings[index]
+        else { return false }
+        return AnswerKey(questions[index], in: view).spelling(of: value) != nil
+    }
+
     /// Whether a prediction has been given, and waits for its step.
     package var hasPrediction: Bool {
         standings.contains { if case .predicted = $0 { true } else { false } }
@@ -193,7 +201,8 @@ package struct Quiz {
         if judgement != .right { noteMiss(value, at: question) }
         let number = index == current ? nil : index + 1
         var lines: [String]
-        if case .wrong(let mistake) = judgement, tries == 0 {
+        // Of two choices, only the right one would be left for a second try.
+        if case .wrong(let mistake) = judgement, tries == 0, key.choices.count != 2 {
             standings[index] = .open(asked, tries: 1)
             lines = [
                 texts.notRight + (mistake.map { question.mistakes[$0].reply } ?? ""),
@@ -237,7 +246,8 @@ package struct Quiz {
         if judgement != .right { noteMiss(value, at: question) }
         let lines = verdict(judgement, on: question, key, texts)
         replies[index] =
-            [texts.youPredicted(key.spoken(key.spelling(of: value) ?? value, texts)) + lines[0]] + lines.dropFirst()
+            [texts.youPredicted(key.spoken(key.spelling(of: value) ?? value, texts)) + lines[0]]
+            + lines.dropFirst()
             + (isLate ? [texts.answeredBefore] : [])
         return replies[index] ?? []
     }

@@ -68,10 +68,10 @@ extension Texts {
             + list(pick("These must stay:", "以下各项必须保持不变："), kept)
     }
 
-    /// The way on at a lab's end. `command` opens `lab`.
-    package func nextLab(_ lab: Lab, command: String) -> String {
+    /// The way on at a lab's end. `command` opens `lab`, which is the next one of the `path` with that title.
+    package func nextLab(_ lab: Lab, on path: String?, command: String) -> String {
         pick(
-            "Next: lab \(lab.label), \(lab.title) (type: \(command))",
-            "下一个：实验 \(lab.label)，\(lab.title)（输入 \(command)）")
+            "Next\(path.map { " in \"\($0)\"" } ?? ""): lab \(lab.label), \(lab.title) (type: \(command))",
+            "\(path.map { "“\($0)”路线的" } ?? "")下一个：实验 \(lab.label)，\(lab.title)（输入 \(command)）")
     }
 }

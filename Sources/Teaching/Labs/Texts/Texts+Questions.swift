@@ -36,6 +36,11 @@ extension Texts {
             "no question is open; a prediction closes as soon as you change an object or reach a goal",
             "当前没有待回答的问题；一旦修改了对象或达成了目标，预测即告截止")
     }
+    package var predictionIsLate: String {
+        pick(
+            "You have already begun the step, so it is too late for a prediction. Finish it, and you will see the answer.",
+            "你已经开始做这一步了，现在不能再预测。完成这一步就能看到答案。")
+    }
     func predictionNoted(_ value: String) -> String {
         pick(
             "Noted: \(value). Do the step, and the cluster will show.",

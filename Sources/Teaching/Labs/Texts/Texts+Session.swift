@@ -66,8 +66,8 @@ extension Texts {
     }
     package func noSuchImage(_ name: String) -> String {
         pick(
-            "\(name) is not in Kubarium's registries, though the real ones may have it; images lists what pods can run",
-            "Kubarium 的镜像仓库中没有 \(name)（真实的仓库里可能有）；images 列出可用的镜像")
+            "\(name) is not in Kubarium's registries, though the real ones may have it; `images` lists what pods can run",
+            "Kubarium 的镜像仓库中没有 \(name)（真实的仓库里可能有）；`images` 列出可用的镜像")
     }
     package func mistypedImage(_ name: String, near: String) -> String {
         pick(

@@ -76,8 +76,9 @@ package struct Texts: Sendable {
     }
     package var stampLacksLine: String {
         pick(
-            "a typed line that this stamp names is missing above it (the copy needs all windows of the lab, the oldest first)",
-            "这个 stamp 所记录的一行输入在它上方找不到（副本需要包含该实验的所有窗口，最早的在前）")
+            "a typed line that this stamp names is missing above it (the copy must begin at the lab's first command, with all windows, the oldest first; `kubarium submit N FILE.txt` writes a complete text)",
+            "这个 stamp 所记录的一行输入在它上方找不到（副本必须从该实验的第一条命令开始，并包含所有窗口，最早的在前；`kubarium submit N 文件.txt` 可以生成完整的文本）"
+        )
     }
     package var noCommands: String {
         pick("there is no command in this text", "文本中没有任何命令")

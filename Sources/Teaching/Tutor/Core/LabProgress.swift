@@ -177,6 +177,10 @@ package final class LabProgress: Sendable {
                 active.state.value.scorecard = scorecard
                 return active.settle(texts, in: view)
             }
+            if !scorecard.offersAnswer, quiz.questions.isTooLate(typed, before: stepIndex, in: view)
+            {
+                return .note(texts.predictionIsLate)
+            }
             // After a long output, Kubarium has asked for the goal's value, and not for the question's.
             let isForGoal =
                 !quiz.questions.expectsAnswer

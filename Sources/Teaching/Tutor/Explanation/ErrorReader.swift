@@ -103,12 +103,13 @@ struct ErrorReader {
 
     // MARK: - The shell and its tools
 
-    private static let programs = [
-        "cat", "check", "clock", "crash", "curl", "echo", "env", "etcdctl", "exit", "export",
-        "grep", "heal", "hint", "kubectl", "lab", "labs", "ls", "partition", "printenv", "restart",
-        "terminal",
-        "timeline", "traffic", "vi",
-    ]
+    private static let programs =
+        [
+            "cat", "clock", "crash", "curl", "draw", "echo", "env", "etcdctl", "exit", "export",
+            "grep",
+            "heal", "kubectl", "ls", "partition", "printenv", "restart", "terminal", "timeline",
+            "traffic", "vi",
+        ] + PromptWord.allCases.map(\.rawValue)
 
     private func shell(_ line: String) -> Reason? {
         for ending in [": command not found", ": not found"] where line.hasSuffix(ending) {

@@ -38,9 +38,16 @@ struct SlipFinder {
     /// Why `ended` has failed, if it has. `place` is where the step's first open goal must be reached.
     func slip(behind ended: EndedCommand, place: CommandPlace?) -> Slip? {
         guard ended.command?.isOwn == false, ended.hasFailed else { return nil }
-        return slipOfRequests(in: ended) ?? defaultContainer(in: ended)
-            ?? missingDirectory(in: ended) ?? emptyVariable(in: ended)
-            ?? place.flatMap { wrongPlace(for: resolved($0), after: ended) }
+        let slip =
+            slipOfRequests(in: ended) ?? defaultContainer(in: ended) ?? missingDirectory(in: ended)
+            ?? emptyVariable(in: ended)
+        guard slip == nil, let place else { return slip }
+        let needed = resolved(place)
+        // A pod that the learner has yet to create is no place to go to.
+        if case .pod(let pod, _) = needed, cached(pod) == nil {
+            return wrongPlace(for: nil, after: ended)
+        }
+        return wrongPlace(for: needed, after: ended)
     }
 
     // MARK: - Objects

@@ -34,20 +34,20 @@ struct LearningPaths {
         }
     }
 
-    /// The first lab behind `lab` that is not done, on the learner's path; nil if `lab` ends that path, or is on none.
+    /// The first lab behind `lab` that is not done, and the title of the learner's path; nil if `lab` ends that path, or is on none.
     ///
     /// Of the paths with `lab`, the learner is on the one in which they have left out the fewest labs before it. If
     /// several have equally few, it is the one in which they have come furthest, and then the first.
-    func lab(after lab: Lab) -> Lab? {
+    func lab(after lab: Lab) -> (lab: Lab, path: Phrase)? {
         guard library.names.contains(lab.name) else { return nil }
-        let candidates = paths.compactMap { path -> (missed: Int, place: Int, labs: [Int])? in
+        let candidates = paths.compactMap { path -> (missed: Int, place: Int, path: Path)? in
             guard let place = path.labs.firstIndex(of: lab.number) else { return nil }
-            return (path.labs[..<place].count { !isBegun($0) }, place, path.labs)
+            return (path.labs[..<place].count { !isBegun($0) }, place, path)
         }
-        guard let own = candidates.min(by: { ($0.missed, $1.place) < ($1.missed, $0.place) }) else {
-            return nil
-        }
-        return firstOpen(of: own.labs.dropFirst(own.place + 1))
+        guard let own = candidates.min(by: { ($0.missed, $1.place) < ($1.missed, $0.place) }),
+            let next = firstOpen(of: own.path.labs.dropFirst(own.place + 1))
+        else { return nil }
+        return (next, own.path.title)
     }
 
     /// For each path, a row with its labs and the first of them that is not done. `labs` are all the library's.

@@ -1,5 +1,6 @@
 import Drills
 import Labs
+import Phrases
 import Cluster
 import Session
 import Simulation
@@ -202,10 +203,12 @@ extension LabSession {
     private func waysOn(from lab: Lab) -> [String] {
         let library = workbench.library
         let following = library?.lab(after: lab)
-        let next = library.flatMap { LearningPaths($0, book: book).lab(after: lab) } ?? following
+        let onPath = library.flatMap { LearningPaths($0, book: book).lab(after: lab) }
         return [
-            next.map {
-                texts.nextLab($0, command: $0.name == following?.name ? "next" : "lab \($0.label)")
+            (onPath?.lab ?? following).map {
+                texts.nextLab(
+                    $0, on: onPath?.path.text(in: texts.language),
+                    command: $0.name == following?.name ? "next" : "lab \($0.label)")
             },
             lab.optionalPart.map { texts.offerOptional($0.steps.count) },
         ].compactMap(\.self)
