@@ -1,6 +1,7 @@
 """The manual is true: its examples run, its links lead somewhere, and the files that it names exist."""
 
 import os
+import re
 import subprocess
 import tempfile
 import unittest
@@ -53,9 +54,26 @@ class ManualTests(unittest.TestCase):
     def test_named_files_exist(self):
         self.assert_no_problems(map(Repository(ROOT).missing_files, PAGES))
 
-    def test_the_page_of_labs_lists_every_lab_with_its_title(self):
+    def test_each_lab_is_on_a_path_and_comes_there_after_its_prerequisites(self):
+        needs = {}
+        for lab in ROOT.glob("labs/*/lab.md"):
+            line = re.search(r"^prerequisites: (.*)", lab.read_text(encoding="utf-8"), re.MULTILINE)
+            needs[int(lab.parent.name[:2])] = set(map(int, line[1].split(","))) if line else set()
+        on_paths = set()
+        for row in (ROOT / "labs/paths.txt").read_text(encoding="utf-8").splitlines()[1:]:
+            spans = [list(map(int, word.split("-"))) for word in row.split("|")[2].split()]
+            path = [number for span in spans for number in range(span[0], span[-1] + 1)]
+            on_paths.update(path)
+            for place, number in enumerate(path):
+                self.assertLessEqual(needs[number], set(path[:place]), f"lab {number} in {row}")
+        self.assertEqual(on_paths, set(needs))
+
+    def test_the_page_of_labs_lists_every_lab_with_its_title_minutes_and_prerequisites(self):
         text = (ROOT / "docs/learn/labs.md").read_text(encoding="utf-8")
         for lab in sorted(ROOT.glob("labs/*/lab.md")):
-            title = next(line for line in lab.read_text(encoding="utf-8").splitlines() if line.startswith("# "))[2:]
-            row = f"| {int(lab.parent.name.split('-')[0])} | {title} |"
+            lines = lab.read_text(encoding="utf-8").splitlines()
+            head = dict(line.split(": ", 1) for line in lines[1 : lines.index("---", 1)])
+            title = next(line for line in lines if line.startswith("# "))[2:]
+            cells = [str(int(lab.parent.name.split("-")[0])), title, head["minutes"], head.get("prerequisites")]
+            row = "|" + "".join(f" {cell} |" if cell else " |" for cell in cells)
             self.assertTrue(row in text, f"docs/learn/labs.md lacks the row {row}")
