@@ -43,10 +43,16 @@ struct SmallEditorTests {
         #expect(editor("a\n", ["b", Key.control("x"), Key.control("c")]).isOpen)
     }
 
-    @Test("a new line keeps the indentation, unless a text is pasted")
+    @Test("a new line begins at the margin, as in nano")
     func indentation() {
         let keys: [Any] = [Key.end, Key.enter, "b", Key.control("o"), Key.enter]
-        #expect(saved("  a\n", keys) == "  a\n  b\n")
+        #expect(saved("  a\n", keys) == "  a\nb\n")
+    }
+
+    @Test("Ctrl-K that is held down cuts to the end of the text, and nothing above")
+    func cutsToEnd() {
+        let cuts: [Any] = Array(repeating: Key.control("k"), count: 5)
+        #expect(saved("1\n2\n3\n", [Key.down] + cuts + [Key.control("o"), Key.enter]) == "1\n")
     }
 
     @Test("cut lines come back where they are put")

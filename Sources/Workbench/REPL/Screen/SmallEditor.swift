@@ -32,6 +32,7 @@ struct SmallEditor {
     private var height = 20
     private var pattern = ""
     private var cutLines: [TextBuffer.Line] = []
+    private var hasCutLastLine = false
     private var lastKey: Key?
     /// The last key was a character that came at once behind another: a text is being pasted.
     var isPasting = false
@@ -71,7 +72,10 @@ struct SmallEditor {
         case .control("w"), .control("f"): (question, answer) = (.find, "")
         case .control("\\"): (question, answer) = (.findToReplace, "")
         case .control("c"): note = texts.position(cursor.row + 1, of: buffer.lines.count)
+        // The cursor is on the line above the one that was cut, and a key that is held down must not cut upwards.
+        case .control("k") where before == key && hasCutLastLine: break
         case .control("k"):
+            hasCutLastLine = cursor.row == buffer.lines.count - 1
             cutLines = (before == key ? cutLines : []) + [buffer.line]
             buffer.replace(rows: cursor.row..<cursor.row + 1, with: [])
             cursor.column = 0
@@ -115,10 +119,7 @@ struct SmallEditor {
         case .character(let character): put([[character]])
         case .paste(let lines): put(lines)
         case .tab: put([isPasting ? ["\t"] : [" ", " "]])
-        case .enter:
-            put([
-                [], isPasting ? [] : Array(buffer.line.prefix(cursor.column).prefix { $0 == " " }),
-            ])
+        case .enter: put([[], []])
         case .backspace: put([[]], from: previous)
         case .delete, .control("d"): put([[]], to: next)
         case .up: move(rows: -1)
