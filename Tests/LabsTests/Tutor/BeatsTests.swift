@@ -141,6 +141,17 @@ struct BeatsTests {
         #expect(learner.said("answer b").joined().contains("too late for a prediction"))
     }
 
+    @Test("a state that holds when its step opens is told only when the step is done")
+    func heldState() throws {
+        let open = try OpenLab(
+            "goal: configmap/tea is there",
+            "goal: configmap/milk is there\nname: Milk\ngoal: configmap/tea is there\nname: Still tea"
+        )
+        open.window.host.isTerminal = true
+        #expect(!open.window.type(Self.tea, "").contains("Still tea"))
+        #expect(open.window.type(Self.milk).contains("## ✓ Milk\n## ✓ Still tea\n"))
+    }
+
     @Test("undo goes back to the beat before the command")
     func undo() throws {
         let learner = try Learner()

@@ -50,6 +50,8 @@ struct Beats {
     private var told = Checklist(nil)
     private var toldGoals: Set<Int> = []
     private var toldCount = 0
+    /// The places in the open step's checklist of the states that have held since that step opened. They are no news.
+    private var heldGoals: Set<Int> = []
 
     init(_ lab: Lab) {
         self.lab = lab
@@ -93,6 +95,7 @@ struct Beats {
         // Without a result there is nothing to read, and the lab's end follows its last result at once.
         let isRead = waits && !result.isEmpty && place + 1 < stepCount
         beat = isRead ? .see : .work
+        heldGoals = []
         return events + found + [.stepDone(place, of: lab, goals: goals)] + result
     }
 
@@ -101,14 +104,22 @@ struct Beats {
         beat == .see ? [.pause(.see)] : open(place + 1, standing)
     }
 
+    /// Takes the goals of the step at `place` as they are when the scorecard opens it.
+    mutating func noteStart(of place: Int, _ goals: OpenGoals) {
+        let listed = lab.step(at: place)?.goals.filter(\.isListed) ?? []
+        let pairs = zip(listed, goals.checklist.items).enumerated()
+        heldGoals = Set(pairs.filter { $1.0.state != nil && $1.1.isMet }.map(\.offset))
+    }
+
     /// What has changed in the open step's goals since they were told last.
     mutating func news(of goals: OpenGoals) -> [TutorEvent] {
         guard beat == .work else { return [] }
         let list = goals.checklist
+        heldGoals.subtract(list.items.indices.filter { !list.items[$0].isMet })
         let changed = list.items.enumerated().filter { index, item in
             item.isGuard
                 ? item.isMet != told.items[index].isMet
-                : item.isMet && !toldGoals.contains(index)
+                : item.isMet && !toldGoals.contains(index) && !heldGoals.contains(index)
         }
         let isSame = list.items.elementsEqual(told.items) { $0.isMet == $1.isMet }
         let hasGrown = goals.reached > toldCount

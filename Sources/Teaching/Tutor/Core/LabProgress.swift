@@ -310,10 +310,14 @@ package final class LabProgress: Sendable {
                     instant: entryInstant), of: lab)
         }
         if let goals, lab.format > 1 { closePrediction(ifAdvancedTo: goals) }
+        if let goals, first < scorecard.stepIndex {
+            state.value.beats?.noteStart(of: scorecard.stepIndex, goals)
+        }
         events +=
             first < scorecard.stepIndex ? tell(texts) { $0.afterFinishing($1) } : goOn(wish, texts)
-        return events + .of(TutorEvent.notes, setUp) + .of(sightings.last ?? [], texts)
-            + goalNews(texts)
+        // A line that has counted for a step is not quoted before that step is told.
+        let quoted = told.beat == .work ? sightings.last ?? [] : []
+        return events + .of(TutorEvent.notes, setUp) + .of(quoted, texts) + goalNews(texts)
     }
 
     /// Goes from the step at `place`, which the scorecard has finished, to the next one.
