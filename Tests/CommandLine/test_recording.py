@@ -37,12 +37,27 @@ ROBOT = "kubectl create sa robot\n"
 BIND = "\nkubectl create rolebinding b --role=r --serviceaccount=default:robot"
 HELLO = "kubectl run hello --image=nginx\nsleep 20\n"
 SITE = "kubectl create configmap site --from-literal=color=blue --from-literal=size=big\n"
+ONCE = "\nkubectl create job once --image=busybox -- "
 NODES = "\nkubectl get nodes > nodes.txt"
+
+
+def tick(schedule: str, command: str) -> str:
+    return f"\nkubectl create cronjob tick --schedule='{schedule}' --image=busybox -- {command}"
+
+
+def scaler(kind: str) -> str:
+    return "\n" + apply(
+        "{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: h}, spec: {maxReplicas: 5, "
+        f"scaleTargetRef: {{apiVersion: apps/v1, kind: {kind}, name: web}}}}}}"
+    )
 
 
 def bell(schedule: str, image: str, command: str) -> str:
     return f"kubectl create cronjob bell --schedule='{schedule}' --image={image} -- {command}"
 
+
+BOB = bell("@daily", "busybox:1.36", "echo ring") + "\nkubectl --as bob get secret -o yaml"
+CHORES = tick("*/5 * * * *", "echo hello") + ONCE + "echo done"
 
 CASES = [
     Case(
@@ -59,15 +74,17 @@ CASES = [
     ),
     Case(
         "role",
-        "# Create a ServiceAccount robot.\n" + ROBOT + "# Allow robot to list pods.\n"
-        "kubectl create role reader --verb=list --resource=pods\n"
+        "# Create a ServiceAccount robot.\n" + ROBOT + "# Allow robot to list pods, but not to watch or delete them.\n"
+        "kubectl create role reader --verb=get,list --resource=pods\n"
         "kubectl create rolebinding robot-reads --role=reader --serviceaccount=default:robot",
-        ROBOT + "kubectl create role r --verb=get,list --resource=pods" + BIND,
+        ROBOT + "kubectl create role r --verb=list --resource=pods" + BIND,
         [
             ROBOT + "kubectl create role r --verb='*' --resource=pods" + BIND,
+            ROBOT + "kubectl create role r --verb=list,watch --resource=pods" + BIND,
             ROBOT + "kubectl create role r --verb=list --resource=pods",
         ],
-        has=["robot may do no more than get/list/watch pods"],
+        has=["robot may do no more than get/list/watch pods", "them. Grant no other rights.\n", "## Role reader <"],
+        lacks=["may get pods", "**Hint:** `"],
     ),
     Case(
         "service",
@@ -75,10 +92,16 @@ CASES = [
         + WEB
         + "\nkubectl get pods\nsleep 20\n# Give it a Service called web on port 80, and test it from a pod.\n"
         "kubectl expose deployment web --port=80\n"
-        "kubectl run test --rm -it --image=busybox --restart=Never -- wget -qO- web",
+        "kubectl run test --rm -it --image=busybox --restart=Never -- wget -qO- web\n"
+        "# Autoscale web up to 5 pods.\nkubectl autoscale deploy web --max=5",
         OTHER_WEB + "\nsleep 20\nkubectl expose deploy web --port=80\n"
-        "kubectl run tmp --image=nginx\nsleep 20\nkubectl exec tmp -- curl -s web.default.svc",
-        [WEB + "\nsleep 20\nkubectl expose deploy web --port=80"],
+        "kubectl run tmp --image=nginx\nsleep 20\nkubectl exec tmp -- curl -s web.default.svc" + scaler("Deployment"),
+        [
+            WEB + "\nsleep 20\nkubectl expose deploy web --port=80" + scaler("Deployment"),
+            WEB
+            + "\nsleep 20\nkubectl expose deploy web --port=80\nsleep 5\nkubectl exec deploy/web -- curl -s web"
+            + scaler("StatefulSet"),
+        ],
         lacks=["deploymnet", "pod/test"],
     ),
     Case(
@@ -136,13 +159,20 @@ CASES = [
         "refused",
         "# Now, let a CronJob bell run echo ring in busybox every midnight.\n"
         + bell("0 0 * * *", "busybox", "sh -c 'echo ring'")
-        + "\n# Try to list the Secrets as the user bob.\nkubectl get secrts --as=bob\nkubectl get secrets --as=bob",
-        bell("@daily", "busybox:1.36", "echo ring") + "\nkubectl --as bob get secret -o yaml",
+        + "\n# Try to list the Secrets as the user bob.\nkubectl get secrts --as=bob\nkubectl get secrets --as=bob"
+        + "\n# Let a CronJob tick with busybox print hello every 5 minutes, and a Job once print done."
+        + tick("*/5 * * * *", "echo hello")
+        + ONCE
+        + "echo done",
+        BOB + tick("0,5-59/5 * * * sun-sat", "sh -c 'echo hello'") + ONCE + "sh -c 'printf do; echo ne'",
         [
-            bell("@daily", "busybox", "echo ring") + "\nkubectl get secrets",
-            bell("@daily", "busybox", "sh -c echo ring") + "\nkubectl get secrets --as=bob",
+            bell("@daily", "busybox", "echo ring") + "\nkubectl get secrets" + CHORES,
+            bell("@daily", "busybox", "sh -c echo ring") + "\nkubectl get secrets --as=bob" + CHORES,
+            BOB + tick("5 * * * *", "echo hello") + ONCE + "echo done",
+            BOB + tick("*/5 * * * *", "true") + ONCE + "echo done",
+            BOB + tick("*/5 * * * *", "echo hello") + ONCE + "true",
         ],
-        has=["## Now, let a CronJob"],
+        has=["## CronJob bell <", "`kubectl create cronjob --help`"],
         lacks=["secrts", "Use "],
     ),
     Case(
@@ -164,7 +194,7 @@ CASES = [
         "kubectl create namespace shop\nkubectl config set-context --current --namespace=shop\n"
         + apply("{apiVersion: v1, kind: Secret, metadata: {name: db}, stringData: {password: sesame}}"),
         ["kubectl create ns shop\nkubectl create secret generic db --from-literal=password=sesame"],
-        has=["Use key `password`.", "name: A Secret has the key password"],
+        has=["Use key `password`.", "name: A Secret in shop has the key password"],
     ),
     Case(
         "node",

@@ -29,6 +29,11 @@ struct DraftGoal: Equatable {
             self.text = text
             self.words = words ?? [text]
         }
+
+        /// A whole sentence, which the task gets whatever other texts have told.
+        init(sentence: String) { self.init("", sentence, words: []) }
+
+        var isSentence: Bool { words.isEmpty }
     }
 
     let rule: Rule
@@ -131,6 +136,14 @@ struct Wording {
         text.hasPart(ignoresCase ? phrase.lowercased() : phrase)
     }
 
+    func parts(matching pattern: Regex<Substring>) -> Wording {
+        Wording(text.matches(of: pattern).map { String($0.output) }, ignoresCase: ignoresCase)
+    }
+
+    func without(_ pattern: Regex<Substring>) -> Wording {
+        Wording([text.replacing(pattern, with: " ")], ignoresCase: ignoresCase)
+    }
+
     /// Whether it has the words of a field's name: "readiness probe" for `readinessProbe`, "limit" for `limits`.
     func names(_ key: String) -> Bool {
         has(key)
@@ -149,6 +162,10 @@ struct Wording {
         let words = Self.numbers[number].parts(between: " ")
         return hasAny(of: [value, words[0]]) || hasPart(words[1] + "个")
     }
+
+    /// Words that say nothing by themselves.
+    static let fillers = Set(
+        "a an the it its of to in on at out and which what is called".parts(between: " "))
 
     private static let numbers = [
         "zero 零", "one 一", "two 两", "three 三", "four 四", "five 五", "six 六", "seven 七", "eight 八",

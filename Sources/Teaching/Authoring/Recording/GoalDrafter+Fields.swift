@@ -25,7 +25,9 @@ extension GoalDrafter {
                 texts.hasName(subject, ObjectField.label(of: keys)))
         }
         return stated.flatMap { goals(for: $0, of: subject, object, isExact: before != nil) }
-            + members
+            + stated.compactMap { kindGoal(beside: $0, of: subject, object) } + members
+            + fields.filter { $0.isCommandLine && !stated.contains($0) }
+            .compactMap { outputGoal(for: $0, of: subject) }
     }
 
     private func isNamedMember(_ key: String) -> Bool {
@@ -64,14 +66,7 @@ extension GoalDrafter {
         if field.isCommandLine { return [commandGoal(field.script, of: subject)] }
         let (detail, value) = (Self.detail(of: field), field.value)
         let name = texts.hasName(subject, "\(detail.label) \(detail.text)".trimmed)
-        if field.key == "schedule" {
-            let forms = Self.schedules.first { $0.contains(value) } ?? [value]
-            let test =
-                subject.printing("{.spec.schedule}") + " | grep -qxF"
-                + forms.map { " -e " + $0.shellQuoted }.joined()
-            let isTold = Self.timeWords.contains(where: comment.hasPart)
-            return [goal(testing: test, of: subject, name, isTold ? [] : [detail])]
-        }
+        if field.key == "schedule" { return [scheduleGoal(value, of: subject, name, detail)] }
         if field.isPortOfProbe {
             let port = subject.printing("{.." + field.keys.suffix(3).joined(separator: ".") + "}")
             let names = subject.printing("{..ports[?(@.containerPort==\(value))].name}")
@@ -93,14 +88,37 @@ extension GoalDrafter {
         return [goal(.has(path: "{\(field.path)}", value: value), of: subject, name, untold)]
     }
 
-    /// The spellings of one schedule.
-    private static let schedules = [
-        ["* * * * *", "*/1 * * * *"], ["0 * * * *", "0 */1 * * *", "@hourly"],
-        ["0 0 * * *", "@daily", "@midnight"], ["0 0 * * 0", "@weekly"], ["0 0 1 * *", "@monthly"],
-        ["0 0 1 1 *", "@yearly", "@annually"],
-    ]
-    /// With these, a task gives a schedule in words.
-    private static let timeWords = ["every", "each", "hourly", "daily", "midnight", "每"]
+    /// A reference to an object of the lab includes that object's kind.
+    private func kindGoal(beside field: ObjectField, of subject: History.Subject, _ object: Value)
+        -> DraftGoal?
+    {
+        let path = "{\(field.path.droppingSuffix(".name")).kind}"
+        guard field.key == "name", let kind = try? JSONPath(parsing: path).render(object),
+            written.contains(where: { $0.name == field.value && $0.kind == kind })
+        else { return nil }
+        let label = ObjectField.label(of: field.keys.dropLast() + ["kind"])
+        return goal(
+            .has(path: path, value: kind), of: subject, texts.hasName(subject, "\(label) \(kind)"))
+    }
+
+    /// That the workload prints the words which the teacher's `echo` has, and which the task asks it to print.
+    private func outputGoal(for field: ObjectField, of subject: History.Subject) -> DraftGoal? {
+        let asked = comment.parts(matching: /(?:print|say|echo|write|output|log|打印|输出)[^.;。；]*/)
+        let words = field.script.matches(of: /\b(?:echo|printf) ([^;&|>]*)/)
+            .flatMap { $0.1.split { !$0.isLetter && !$0.isNumber } }.map(String.init)
+            .filter { asked.has($0) && !Wording.fillers.contains($0.lowercased()) }
+        guard !words.isEmpty else { return nil }
+        let name = texts.printsName(subject, words.joined(separator: " "))
+        let search = words.map { " | grep -i " + $0 }.joined() + " >/dev/null"
+        let inCommand = goal(
+            testing: subject.printing("{..command}{..args}") + search, of: subject, name)
+        guard ["Job", "Pod"].contains(subject.kind) else { return inCommand }
+        let log = "kubectl logs \(subject.kind.lowercased())/$n" + namespaceFlag(subject.namespace)
+        var inLog = goal(
+            testing: log + " | tr '\\n' ' '" + search, of: subject, name, as: { .wait($0) })
+        inLog.substitutes = [inCommand]
+        return inLog
+    }
 
     private func imageGoal(for field: ObjectField, of subject: History.Subject, isExact: Bool)
         -> DraftGoal

@@ -73,7 +73,10 @@ extension GoalDrafter {
     private func goals(of grant: Grant, for holder: Value) -> [DraftGoal] {
         let (namespace, all) = (grant.binding.objectNamespace, Self.rights(in: grant.rules))
         let isSampled = all.count > Self.mostRights
-        let wanted = isSampled ? Self.samples.filter { Self.allows(all, $0) } : all
+        let wanted =
+            isSampled
+            ? Self.samples.filter { Self.allows(all, $0) }
+            : grant.isWithdrawn ? all : stated(among: all)
         let told =
             [DraftGoal.Detail(holder.text("kind"), holder.text("name"))]
             + (namespaceFlag(namespace).isEmpty ? [] : [.init("Namespace", namespace)])
@@ -81,7 +84,7 @@ extension GoalDrafter {
             let own: [DraftGoal.Detail] =
                 isSampled
                 ? details(of: grant.objects[1])
-                : [.init(texts.rightWord, "\(right.verb) \(right.resource)")]
+                : untoldVerbs(on: right.resource, among: wanted)
                     + (right.name.map { [.init("resourceName", $0)] } ?? [])
             return DraftGoal(
                 rule: .state(question(right, holder, namespace, isAllowed: !grant.isWithdrawn)),
@@ -89,19 +92,79 @@ extension GoalDrafter {
                 details: told + (grant.isWithdrawn ? [] : own))
         }
         guard !grant.isWithdrawn, !goals.isEmpty else { return goals }
-        let denied = isSampled ? Self.samples.first { !Self.allows(all, $0) } : Self.everything
-        let limit = denied.map { right in
+        func limit(_ right: Right) -> DraftGoal {
             DraftGoal(
                 rule: .keep(question(right, holder, namespace, isAllowed: false)),
-                name: name(of: right, holder, namespace, isAllowed: false))
+                name: name(of: right, holder, namespace, isAllowed: false),
+                details: right != Self.everything && isSampled ? untoldLimit : [])
         }
+        let limits = forbidden(besides: wanted).filter { !Self.allows(all, $0) }.map(limit)
+        let denied = isSampled ? Self.samples.first { !Self.allows(all, $0) } : Self.everything
+        let widest = denied.map { [limit($0)] } ?? []
         guard !isSampled, !namespace.isEmpty, holder.text("kind") != "Group" else {
-            return goals + [limit].compactMap(\.self)
+            return goals + limits + widest
         }
         var only = onlyGoal(for: holder, in: namespace)
-        only.substitutes = [limit].compactMap(\.self)
-        return goals + [only]
+        only.substitutes = widest
+        return goals + limits + [only]
     }
+
+    // MARK: - What the task says
+
+    /// The part of a sentence that forbids something: "not to delete them".
+    private static var denial: Regex<Substring> {
+        /(?:\b(?:not|cannot|never|without)\b|不能|不得|不可|不允许|禁止)(?:(?!\bbut\b)[^.;。；但])*/
+    }
+
+    /// The task without what it forbids, and without "create a Role", which grants nothing.
+    private var permission: Wording {
+        comment.without(Self.denial).without(
+            /create (?:an? |the )?(?:cluster|role|service ?account)/)
+    }
+
+    private var isStrict: Bool { Self.strictWords.contains(where: comment.hasPart) }
+
+    private var untoldLimit: [DraftGoal.Detail] {
+        isStrict ? [] : [.init(sentence: texts.noOtherRights)]
+    }
+
+    /// For each resource, the rights whose verbs the task names; all if it names none of them.
+    private func stated(among rights: [Right]) -> [Right] {
+        let named = rights.filter { Self.names($0.verb, in: permission) }
+        return rights.filter { right in
+            named.contains(right) || !named.contains { $0.resource == right.resource }
+        }
+    }
+
+    private static func names(_ verb: String, in wording: Wording) -> Bool {
+        wording.has(verb) || ["get", "list"].contains(verb) && wording.has("read")
+    }
+
+    private func untoldVerbs(on resource: String, among rights: [Right]) -> [DraftGoal.Detail] {
+        let verbs = rights.filter { $0.resource == resource }.map(\.verb)
+        let isTold = verbs.allSatisfy(permission.has) && resource != "*" && comment.names(resource)
+        return isTold ? [] : [.init(sentence: texts.neededVerbs(verbs, on: resource))]
+    }
+
+    /// What the task forbids. If it names only verbs or only resources, the others are those of `wanted`.
+    private func forbidden(besides wanted: [Right]) -> [Right] {
+        let denial = comment.parts(matching: Self.denial)
+        let verbs = ["get", "list", "watch", "create", "update", "patch", "delete"]
+            .filter { Self.names($0, in: denial) }
+        let resources = Set(
+            wanted.map(\.resource) + ["pods", "secrets", "configmaps", "deployments"]
+        )
+        .filter(denial.has).sorted()
+        return wanted.flatMap { right in
+            (resources.isEmpty ? [right.resource] : resources).flatMap { resource in
+                (verbs.isEmpty ? [right.verb] : verbs).map { Right(verb: $0, resource: resource) }
+            }
+        }.filter { right in
+            !wanted.contains { ($0.verb, $0.resource) == (right.verb, right.resource) }
+        }
+    }
+
+    // MARK: - Asking the server
 
     /// That `holder` may do little more than all its bindings in `namespace` allow.
     private func onlyGoal(for holder: Value, in namespace: String) -> DraftGoal {
@@ -109,7 +172,7 @@ extension GoalDrafter {
             $0.objectNamespace == namespace
                 && $0.list("subjects").contains { Self.user($0) == Self.user(holder) }
         }.flatMap { Self.rights(in: grant($0).rules) }
-        let groups = Self.strictWords.contains(where: comment.hasPart) ? [] : Self.verbGroups
+        let groups = isStrict ? [] : Self.verbGroups
         let verbs = Set(
             rights.flatMap { right in groups.first { $0.contains(right.verb) } ?? [right.verb] }
         ).sorted()
@@ -119,7 +182,8 @@ extension GoalDrafter {
             test: .mayOnly(
                 verbs: verbs, resources: resources))
         return DraftGoal(
-            rule: .state(state), name: texts.noMoreName(holder.text("name"), verbs, resources))
+            rule: .state(state), name: texts.noMoreName(holder.text("name"), verbs, resources),
+            details: untoldLimit)
     }
 
     private static func rights(in rules: [Value]) -> [Right] {

@@ -1,5 +1,6 @@
 import Encoding
 import Labs
+import Simulation
 
 /// Writes a draft as a Markdown lesson, with each step's goals and solution beside its task.
 struct LessonWriter {
@@ -33,13 +34,11 @@ struct LessonWriter {
             let name = Self.name(of: task, besides: names)
             names.append(name)
             blocks.append(
-                "## \(Self.heading(of: step.comments.last ?? step.goals[0].name)) <!-- \(name) -->")
+                "## \(Self.heading(of: step)) <!-- \(name) -->")
             blocks += step.comments.dropLast()
             blocks.append(
                 texts.taskLabel + (untold.isEmpty ? task : texts.task(task, using: untold)))
-            blocks.append(
-                hints(for: step.typedSolution).map { "- " + texts.hintLabel + $0 }.joined(
-                    separator: "\n"))
+            blocks.append("- " + texts.hintLabel + hint(for: step))
             blocks.append(Self.fence("goals", step.goals.flatMap(\.lines)))
             blocks.append(
                 Self.fence(
@@ -75,7 +74,9 @@ struct LessonWriter {
         let earlier = Wording(told, ignoresCase: false)
         var missing: [DraftGoal.Detail] = []
         for detail in goals.flatMap(\.details)
-        where !detail.words.allSatisfy(earlier.has) && !missing.contains(detail) {
+        where (detail.isSentence || !detail.words.allSatisfy(earlier.has))
+            && !missing.contains(detail)
+        {
             missing.append(detail)
         }
         told += missing.flatMap(\.words)
@@ -86,40 +87,42 @@ struct LessonWriter {
         (["```" + kind] + lines + ["```"]).joined(separator: "\n")
     }
 
-    /// The first sentence of `task`, as far as it fits.
-    private static func heading(of task: String) -> String {
-        let clause = task.split(separator: /[;.](?:\s|$)|[；。]|<!--/).first ?? ""
-        var heading = String(clause.prefix(longestHeading))
-        if heading.count < clause.count {
-            heading = (heading.lastIndex(of: " ").map { String(heading[..<$0]) } ?? heading) + " …"
+    /// The first sentence of the task if that is short, or else the first object that the step writes.
+    private static func heading(of step: LabDraft.Step) -> String {
+        let clause = step.comments.last?.split(separator: /[;.](?:\s|$)|[；。]|<!--/).first
+        if let clause, clause.count <= longestHeading { return String(clause) }
+        for command in step.solution {
+            guard
+                let subject = command.writes.map(\.subject).first(where: {
+                    $0.kind != "Namespace" && !step.testPods.contains($0)
+                })
+            else { continue }
+            let name = command.addresses.pattern(ofPod: subject.name).droppingSuffix("-*")
+            return "\(subject.kind) \(name)"
         }
-        return heading.isEmpty ? "…" : heading
+        return step.goals[0].name
     }
-
-    /// Words that a step's name leaves out.
-    private static let fillers = Set(
-        "a an the it its of to in on at out and which what is called".split(separator: " "))
 
     private static func name(of task: String, besides taken: [String]) -> String {
         let name = task.lowercased().split { !($0.isASCII && ($0.isLetter || $0.isNumber)) }
-            .filter { !fillers.contains($0) }.prefix(3).joined(separator: "-")
+            .filter { !Wording.fillers.contains(String($0)) }.prefix(3).joined(separator: "-")
         return name.isEmpty || taken.contains(name) ? "part-\(taken.count + 1)" : name
     }
 
-    /// From the programs that the solution uses to its commands.
-    private func hints(for solution: [[String]]) -> [String] {
-        let commands = solution.filter { !$0[0].hasPrefix("sleep ") }
+    /// The programs that the solution uses, and the goals. Only `solution` shows the commands.
+    private func hint(for step: LabDraft.Step) -> String {
         var programs: [String] = []
-        for command in commands {
-            let words = command[0].withoutNamespaceFlag.split(separator: " ")
+        var manuals: [String] = []
+        for command in step.typedSolution where !command[0].hasPrefix("sleep ") {
+            let line = command[0].withoutNamespaceFlag
+            let words = line.split(separator: " ")
             let isKubectl = ["kubectl", "k"].contains(words.first)
             let program = words.prefix(isKubectl ? 2 : 1).joined(separator: " ")
             if !programs.contains(program) { programs.append(program) }
+            if let manual = line.prefixMatch(of: /k(?:ubectl)? (?:create|set) \w+/) {
+                if !manuals.contains(String(manual.0)) { manuals.append(String(manual.0)) }
+            }
         }
-        let lines = commands.filter { $0.count == 1 }.map { command in
-            command[0].contains("`") ? "`` \(command[0]) ``" : "`\(command[0])`"
-        }
-        return [texts.usePrograms(programs)] + lines
-            + (lines.count < commands.count ? [texts.askSolution] : [])
+        return texts.hint(programs: programs, manuals: manuals, goals: step.goals.map(\.name))
     }
 }

@@ -58,7 +58,15 @@ extension Texts {
     var variableWord: String { pick("variable", "变量") }
     var keyWord: String { pick("key", "键") }
     var fileWord: String { pick("file", "文件") }
-    var rightWord: String { pick("the right to", "权限") }
+    var noOtherRights: String { pick("Grant no other rights.", "不要授予其他权限。") }
+    func neededVerbs(_ verbs: [String], on resource: String) -> String {
+        pick(
+            "The rights on `\(resource)` must include the verb\(verbs.count > 1 ? "s" : "") \(list(verbs)).",
+            "对 `\(resource)` 的权限必须包含动词 \(list(verbs))。")
+    }
+    private func list(_ words: [String]) -> String {
+        words.map { "`\($0)`" }.joined(separator: pick(", ", "、"))
+    }
 
     func task(_ task: String, using details: [DraftGoal.Detail]) -> String {
         let hasEnd = task.last.map(".!?。！？".contains) == true
@@ -68,28 +76,35 @@ extension Texts {
         pick("  added to its task: ", "  已在任务后补充：") + use(details)
     }
     private func use(_ details: [DraftGoal.Detail]) -> String {
-        let list = details.map { "\($0.label) `\($0.text)`".trimmed }.joined(
-            separator: pick(", ", "、"))
-        return pick("Use \(list).", "请使用：\(list)。")
+        let list = details.filter { !$0.isSentence }.map { "\($0.label) `\($0.text)`".trimmed }
+            .joined(separator: pick(", ", "、"))
+        let first = list.isEmpty ? [] : [pick("Use \(list).", "请使用：\(list)。")]
+        return (first + details.filter(\.isSentence).map(\.text)).joined(separator: pick(" ", ""))
     }
     func taskOfGoals(_ names: [String]) -> String {
         names.map { $0 + pick(".", "。") }.joined(separator: pick(" ", ""))
     }
-    func usePrograms(_ programs: [String]) -> String {
-        let list = programs.map { "`\($0)`" }.joined(separator: pick(", ", "、"))
-        return pick("One way uses \(list).", "一种做法是使用 \(list)。")
-    }
-    var askSolution: String {
-        pick("`solution` also shows the text to write.", "`solution` 还会显示要写的文本。")
+    /// `manuals` are the commands whose help is worth reading.
+    func hint(programs: [String], manuals: [String], goals: [String]) -> String {
+        let help = list(manuals.map { $0 + " --help" })
+        return pick("One way uses \(list(programs)). ", "一种做法是使用 \(list(programs))。")
+            + (manuals.isEmpty ? "" : pick("See \(help). ", "参见 \(help)。"))
+            + pick("The goals: ", "目标：") + taskOfGoals(goals)
+            + pick(" `solution` shows the commands.", "`solution` 会显示完整的命令。")
     }
 }
 
 /// The names of recorded goals.
 extension Texts {
     private func about(_ subject: History.Subject, _ english: String, _ chinese: String) -> String {
-        pick(
-            "\(subject.kind) \(subject.name) \(english)",
-            "\(subject.kind) \(subject.name) \(chinese)")
+        "\(title(subject)) \(pick(english, chinese))"
+    }
+    /// `ConfigMap hours in library`; without `isNamed`, `ConfigMap in library`.
+    private func title(_ subject: History.Subject, isNamed: Bool = true) -> String {
+        let object = subject.kind + (isNamed ? " " + subject.name : "")
+        return namespaceFlag(subject.namespace).isEmpty
+            ? object
+            : pick("\(object) in \(subject.namespace)", "\(subject.namespace) 中的 \(object)")
     }
     func existsName(_ subject: History.Subject) -> String { about(subject, "exists", "存在") }
     func goneName(_ subject: History.Subject) -> String { about(subject, "is gone", "已删除") }
@@ -105,6 +120,9 @@ extension Texts {
     }
     func hasName(_ subject: History.Subject, _ thing: String) -> String {
         about(subject, "has \(thing)", "具有 \(thing)")
+    }
+    func printsName(_ subject: History.Subject, _ words: String) -> String {
+        about(subject, "prints \(words)", "输出 \(words)")
     }
     func lacksName(_ subject: History.Subject, _ thing: String) -> String {
         about(subject, "no longer has \(thing)", "不再有 \(thing)")
@@ -132,7 +150,8 @@ extension Texts {
         var parts = names.map { $0.trimmingPrefix(about(subject, "", "")) }
         let last = parts.count > 1 ? pick(" and ", "，并且") + parts.removeLast() : ""
         let article = subject.kind.first.map("AEIO".contains) == true ? "An" : "A"
-        return pick("\(article) \(subject.kind) ", "某个 \(subject.kind) ")
+        let object = title(subject, isNamed: false)
+        return pick("\(article) \(object) ", "某个 \(object) ")
             + parts.joined(separator: pick(", ", "，")) + last
     }
 
@@ -157,8 +176,8 @@ extension Texts {
     }
     func theValue(_ word: String, of subject: History.Subject) -> String {
         pick(
-            "the \(word) of \(subject.kind) \(subject.name)",
-            "\(subject.kind) \(subject.name) 的 \(word)")
+            "the \(word) of \(title(subject))",
+            "\(title(subject)) 的 \(word)")
     }
     /// It does not give the names away.
     func theNames(only: Bool) -> String {
@@ -204,8 +223,8 @@ extension Texts {
     func fromPod(_ name: String) -> String { pick("\(name), inside a pod", "在 Pod 内\(name)") }
     func findName(_ word: String, of subject: History.Subject) -> String {
         pick(
-            "Find the \(word) of \(subject.kind) \(subject.name)",
-            "找到 \(subject.kind) \(subject.name) 的 \(word)")
+            "Find the \(word) of \(title(subject))",
+            "找到 \(title(subject)) 的 \(word)")
     }
     func lookName(_ resource: String, name: String) -> String {
         if resource.hasSuffix("reviews") { return pick("Ask the server about rights", "向服务器询问权限") }
