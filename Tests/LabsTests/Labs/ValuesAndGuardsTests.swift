@@ -265,7 +265,7 @@ struct ValuesAndGuardsTests {
             "goal: configmap/tea is there\nname: Tea\ngoal: `echo no` prints *yes*\nname: Yes")
         open.window.type(Self.tea)
         #expect(!open.window.type("kubectl delete configmap tea").contains("##"))
-        #expect(open.window.type("check").contains("Not yet: Tea"))
+        #expect(open.window.type("check").contains("Not yet reached: Tea"))
         #expect(open.window.type("check --all").contains("contains yes"))
     }
 

@@ -103,13 +103,20 @@ struct ExplanationTests {
                 "Error from server (AlreadyExists): error when creating \"dow.yaml\": pods \"downward\" already exists"
             ],
             says: [
-                "the pod downward is there already; if it is wrong, delete it first and create it again: kubectl delete pod downward"
+                "the pod downward is there already; a second one needs another name; if it is wrong, delete it first and create it again: kubectl delete pod downward"
+            ]),
+        Try(
+            "kubectl scale blog --replicas=2",
+            ["error: the server doesn't have a resource type \"blog\""],
+            says: [
+                "the cluster has no kind of object called blog",
+                "if blog is a deployment, put the kind before the name: kubectl scale deployment blog",
             ]),
         Try(
             "kubectl create deployment web --image=nginx -n shop",
             ["error: failed to create deployment: deployments.apps \"web\" already exists"],
             says: [
-                "the deployment web is there already; if it is wrong, delete it first and create it again: kubectl delete deployment web -n shop"
+                "the deployment web is there already; a second one needs another name; if it is wrong, delete it first and create it again: kubectl delete deployment web -n shop"
             ]),
         Try(
             "kubectl describe hello", ["error: the server doesn't have a resource type \"hello\""],

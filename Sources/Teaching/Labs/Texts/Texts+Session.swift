@@ -123,7 +123,9 @@ extension Texts {
         pick("\(file) is what you hand in", "请提交文件 \(file)")
     }
     package var ownClusterAgain: String {
-        pick("this is your own cluster again, as you left it", "已回到你自己的集群，状态与离开时相同")
+        pick(
+            "this is your own cluster again, as you left it; another exit leaves Kubarium",
+            "已回到你自己的集群，状态与离开时相同；再输入一次 exit 即可退出 Kubarium")
     }
     package var exitBringsBack: String {
         pick("exit brings back your own cluster", "exit 可回到你自己的集群")

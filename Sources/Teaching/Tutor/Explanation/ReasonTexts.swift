@@ -38,7 +38,7 @@ extension Texts {
         case .execWithoutDashes:
             "put -- between the pod and the command: kubectl exec POD -- COMMAND"
         case .missingKind(let verb, let name):
-            "if \(name) is a pod, put the kind before the name: kubectl \(verb) pod \(name)"
+            "if \(name) is a \(usualKind(verb)), put the kind before the name: kubectl \(verb) \(usualKind(verb)) \(name)"
         case .fileWithoutFlag(let verb, let file):
             "put -f before the name of a file: kubectl \(verb) -f \(file)"
         case .immutablePod(let name, let namespace):
@@ -59,8 +59,9 @@ extension Texts {
         case .noSuchNamespace(let name):
             "the namespace \(name) does not exist; kubectl create namespace \(name) makes it"
         case .alreadyExists(let kind, let name, let namespace):
-            "the \(kind) \(name) is there already; if it is wrong, delete it first and create it "
-                + "again: " + deletion(kind, name, namespace)
+            "the \(kind) \(name) is there already; a second one needs another name; "
+                + "if it is wrong, delete it first and create it again: "
+                + deletion(kind, name, namespace)
         case .noSuchFile(let name, let near):
             "there is no file \(name) here; ls shows what there is" + meant(near)
         case .forbidden(let user, let action): "\(user) may not do this: \(action)"
@@ -120,6 +121,12 @@ extension Texts {
         return isChinese ? "；是不是想用 \(words)？" : "; did you mean \(words)?"
     }
 
+    /// The kind that a beginner most often means behind this subcommand of kubectl.
+    private func usualKind(_ verb: String) -> String {
+        ["autoscale", "expose", "rollout", "scale"].contains(where: verb.hasPrefix)
+            ? "deployment" : "pod"
+    }
+
     private func deletion(_ kind: String, _ name: String, _ namespace: String?) -> String {
         "kubectl delete \(kind) \(name)" + (namespace.map { " -n \($0)" } ?? "")
     }
@@ -171,7 +178,7 @@ extension Texts {
         case .nameOutsidePod(let name): "Service 的名称只能在 Pod 里解析；如果 \(name) 是 Service，在这里请用它的地址"
         case .execWithoutDashes: "Pod 和命令之间要写 --：kubectl exec POD -- 命令"
         case .missingKind(let verb, let name):
-            "如果 \(name) 是 Pod，名称前面要写类型：kubectl \(verb) pod \(name)"
+            "如果 \(name) 是 \(usualKind(verb))，名称前面要写类型：kubectl \(verb) \(usualKind(verb)) \(name)"
         case .fileWithoutFlag(let verb, let file): "文件名前面要写 -f：kubectl \(verb) -f \(file)"
         case .immutablePod(let name, let namespace):
             "Pod 的这一部分不能修改；请先删除 Pod，再重新创建：" + deletion("pod", name, namespace)
@@ -188,7 +195,7 @@ extension Texts {
         case .noSuchNamespace(let name):
             "命名空间 \(name) 不存在；用 kubectl create namespace \(name) 创建"
         case .alreadyExists(let kind, let name, let namespace):
-            "\(kind) \(name) 已经存在；如果建错了，先删除它再重新创建：" + deletion(kind, name, namespace)
+            "\(kind) \(name) 已经存在；再建一个需要换名称；如果建错了，先删除它再重新创建：" + deletion(kind, name, namespace)
         case .noSuchFile(let name, let near): "这里没有文件 \(name)；用 ls 查看有哪些文件" + meant(near)
         case .forbidden(let user, let action): "\(user) 没有权限：\(action)"
         case .noKubeconfig: "kubectl 在这里找不到 kubeconfig；如果在别的机器上，用 exit 回到主节点"

@@ -107,8 +107,11 @@ struct EventPrinter {
             return isMarkdown
                 ? PlainMarkdown.lines(texts.hint("").trimmed + "\n" + text) : [texts.hint(text)]
         case .labDone(let lab, _, _, _) where lab.isOptional: return [texts.optionalDone]
-        case .labDone(let lab, let points, let understanding, _) where isForTerminal:
+        case .labDone(let lab, let points, let understanding, let open) where isForTerminal:
+            // A learner who has answered nothing does not want the questions.
+            let isAnswering = understanding?.understood ?? 0 > 0 && !open.isEmpty
             return [texts.labEnd(lab, points: points, understanding)]
+                + (isAnswering ? [texts.stillOpen(open)] : [])
         case .labDone(let lab, let points, let understanding, let open):
             return [
                 texts.labDone(lab, points: points), understanding.map(texts.summary) ?? "",
