@@ -25,6 +25,9 @@ package final class LabProgress: Sendable {
         var waits = false
         /// How many goals of the open step were reached at the last look; nil before the first.
         var reached: Int? = 0
+        /// How many of them stood above the first open one. Unlike `goals`, a look between two commands leaves it
+        /// alone, so that a replay gives the same hints.
+        var reachedInOrder = 0
         /// Whether the learner has been told that the open step is behind their work.
         var hasSaidStillOpen = false
         var entryInstant = SimulatedInstant(secondsSinceEpoch: 0)
@@ -37,7 +40,7 @@ package final class LabProgress: Sendable {
 
     private var help: HelpLog { state.value.help }
     private var ledger: ReceiptLedger { state.value.ledger }
-    private var quiz: LabQuiz { state.value.quiz }
+    var quiz: LabQuiz { state.value.quiz }
 
     /// `spent` has the keys of the help that was used before, as in a recording.
     package init(_ simulation: Simulation, spent: [String] = []) {
@@ -97,8 +100,9 @@ package final class LabProgress: Sendable {
         quiz.ask(before: 0, in: view)
         state.value.hints = StepHints()
         state.value.reached = 0
+        state.value.reachedInOrder = 0
         state.value.hasSaidStillOpen = false
-        state.value.beats = Beats(lab)
+        beats = Beats(lab)
         // A replay does not ask for the `introduction`.
         _ = tell(texts) { $0.open(0, $1) }
         return .of(TutorEvent.notes, lines)
@@ -289,6 +293,7 @@ package final class LabProgress: Sendable {
         let sightings = (first...scorecard.stepIndex).map { scorecard.takeSightings(ofStep: $0) }
         state.value.scorecard = scorecard
         state.value.goals = goals
+        state.value.reachedInOrder = goals?.checklist.reachedInOrder ?? 0
         var events: [TutorEvent] = []
         for place in first..<scorecard.stepIndex {
             let name = lab.steps[place].name
@@ -311,7 +316,7 @@ package final class LabProgress: Sendable {
         }
         if let goals, lab.format > 1 { closePrediction(ifAdvancedTo: goals) }
         if let goals, first < scorecard.stepIndex {
-            state.value.beats?.noteStart(of: scorecard.stepIndex, goals)
+            beats?.noteStart(of: scorecard.stepIndex, goals)
         }
         events +=
             first < scorecard.stepIndex ? tell(texts) { $0.afterFinishing($1) } : goOn(wish, texts)
@@ -346,6 +351,7 @@ package final class LabProgress: Sendable {
         _ = scorecard.takeOpeningLines(texts)
         state.value.scorecard = scorecard
         state.value.goals = nil
+        state.value.reachedInOrder = 0
         _ = leave(before.stepIndex, of: before.lab, texts, in: view)
         _ = tell(texts) { $0.afterFinishing($1) }
         return before
@@ -431,61 +437,13 @@ package final class LabProgress: Sendable {
         }
     }
 
-    /// The step that is being told, and its beat. That step is the one before the open step while its result is shown.
-    var told: (place: Int, beat: Beat) {
-        state.value.beats.map { ($0.place, $0.beat) } ?? (0, .work)
+    var beats: Beats? {
+        get { state.value.beats }
+        set { state.value.beats = newValue }
     }
 
-    private func tell(_ texts: Texts, _ body: (inout Beats, Beats.Standing) -> [TutorEvent])
-        -> [TutorEvent]
-    {
-        guard var beats = state.value.beats, let lab else { return [] }
-        beats.waits = waits
-        defer { state.value.beats = beats }
-        let standing = Beats.Standing(
-            question: { self.quiz.questions.text(before: $0, texts) },
-            ending: { self.ending(of: lab) })
-        return body(&beats, standing)
-    }
-
-    /// Ends a pause as far as `wish` says. Returns nothing if the lab goes on waiting, or has not waited.
-    func goOn(_ wish: Beats.Wish?, _ texts: Texts) -> [TutorEvent] {
-        guard let wish, case let events = tell(texts, { $0.goOn(wish, $1) }), !events.isEmpty
-        else { return [] }
-        return events + goalNews(texts)
-    }
-
-    /// Goes on to the task once the question that stands alone has its answer.
-    func goOnAfterAnswer(_ texts: Texts) -> [TutorEvent] {
-        let (place, beat) = told
-        let isSettled = beat == .predict && quiz.questions.text(before: place, texts).isEmpty
-        return goOn(isSettled || beat == .see ? .nextBeat : nil, texts)
-    }
-
-    private func goalNews(_ texts: Texts) -> [TutorEvent] {
-        guard let goals = state.value.goals, lab?.format != 1 else { return [] }
-        return tell(texts) { beats, _ in beats.news(of: goals) }
-    }
-
-    /// What is shown when a lab is opened: its title, its introduction, and the beginning of its first step.
-    func introduction(_ texts: Texts) -> [TutorEvent] {
-        guard let lab else { return [] }
-        return [.labOpened(lab, step: nil)] + .lesson(lab.introduction)
-            + tell(texts) { $0.open(0, $1) }
-    }
-
-    /// Tells the open step again, with the goals that are reached. Its question stands alone only if the learner `hasJustCome`.
-    func task(_ texts: Texts, in view: any ClusterView, hasJustCome: Bool = false) -> [TutorEvent] {
-        guard let lab else { return [] }
-        guard step != nil else { return [ending(of: lab)] }
-        if lab.format > 1 { review(texts, in: view) }
-        let opening = tell(texts) { beats, standing in
-            beats.waits = beats.waits && hasJustCome
-            return beats.open(stepIndex, standing)
-        }
-        return [.labOpened(lab, step: stepIndex)] + .lesson(stepIndex == 0 ? lab.introduction : "")
-            + opening + goalNews(texts)
-    }
+    /// The open step's goals when they were last looked at.
+    var lastGoals: OpenGoals? { state.value.goals }
 
     // MARK: - Hints and requests
 
@@ -493,8 +451,8 @@ package final class LabProgress: Sendable {
     package func nextHint(_ texts: Texts, in view: any ClusterView) -> [TutorEvent] {
         guard let lab else { return .note(texts.noLab) }
         guard let step else { return .note(texts.noHint) }
-        let checklist = state.value.scorecard?.marks?.checklist ?? state.value.goals?.checklist
-        let reached = (step.hasNamedGoals ? checklist?.reachedInOrder : state.value.reached) ?? 0
+        let inOrder = scorecard?.marks?.checklist.reachedInOrder ?? state.value.reachedInOrder
+        let reached = step.hasNamedGoals ? inOrder : state.value.reached ?? 0
         let hints = state.value.hints
         guard let next = hints.next(of: step, in: lab, reached: reached, view) else {
             return .note(texts.noHint)
