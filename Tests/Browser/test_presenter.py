@@ -91,6 +91,8 @@ class PresenterTests(PageCase):
         for lab, language, size in [("23", "en", (1920, 1080)), ("21", "zh", (1366, 680)), ("0", "en", (1024, 768))]:
             page = self.file(lab, language)
             page.resize(*size)
+            # The map follows a new size in the next frame, and the survey would not wait for that.
+            page.execute_async_script("requestAnimationFrame(() => requestAnimationFrame(arguments[0]))")
             small, shares = page.execute_script(SURVEY)
             self.assertEqual(small, [], lab)
             self.assertGreater(min(shares, default=1), 0.5, lab)
