@@ -258,7 +258,7 @@ struct QuizTests {
         #expect(learner.type("undo", "answer #1 medium", Self.cup).contains("step cup done"))
         #expect(
             learner.type("kubectl create namespace a", "answer yes").contains(
-                "no question is open"))
+                "too late for a prediction"))
         #expect(
             learner.labSession.progress.understanding
                 == Understanding(understood: 0, questions: 4, hints: 0))
