@@ -171,7 +171,8 @@ private struct RecordingPaths {
             target = .folder(place)
             taken.append(place + "/lab.md")
         } else {
-            target = url.pathExtension == "md" ? .file(word) : .pair(lesson: beside, transcript: word)
+            target =
+                url.pathExtension == "md" ? .file(word) : .pair(lesson: beside, transcript: word)
         }
         if let path = taken.first(where: FileManager.default.fileExists) {
             throw Failure("\(path) exists already; name a new file, or the folder of a course")

@@ -37,7 +37,8 @@ struct Reply {
             // A filter may have removed the words by which `line:` tells the lines apart.
             return !fact.namesLines && part.origin.runs.isDisjoint(with: given)
         }
-        let plain = text.parts(between: "\n", omittingEmpty: true) + turn.variables(readBy: sources ?? [])
+        let read = turn.variables(readBy: sources ?? [])
+        let plain = text.parts(between: "\n", omittingEmpty: true) + read
         lines = (plain + plain.flatMap(Self.decodings)).filter(fact.lineFilter(in: view))
         isIncomplete = turn.hasVisit || turn.record.passed.lost.map(isFromSource) == true
         mayBeCounted = fact.lineMarks.isEmpty
