@@ -115,6 +115,17 @@ class InFolder(unittest.TestCase):
         self.variables |= {"KUBARIUM_HOME": str(ROOT), "KUBARIUM_STATE": f"{folder.name}/state"}
         self.variables |= {"KUBECONFIG": f"{folder.name}/config", "TMPDIR": folder.name}
 
+    def use_tea_lab(self):
+        """Replaces the labs with lab 3, whose one step asks for a ConfigMap named tea."""
+        for folder in ["labs/03-tea", "transcripts"]:
+            (self.folder / folder).mkdir(parents=True)
+        (self.folder / "transcripts/03-tea.txt").touch()
+        (self.folder / "labs/03-tea/lab.md").write_text(
+            "title: Tea\nformat: 4\nseed: 3\npoints: 1\n\nText.\n\n"
+            "```step tea\ndo: Create tea.\ngoal: configmap/tea is there\nname: Create it\n```\n"
+        )
+        self.variables["KUBARIUM_HOME"] = str(self.folder)
+
     def ended_with_test(self, process):
         self.addCleanup(process.communicate)
         self.addCleanup(process.kill)

@@ -17,14 +17,7 @@ class CopyTests(InFolder):
 
     def setUp(self):
         super().setUp()
-        for folder in ["labs/03-tea", "transcripts"]:
-            (self.folder / folder).mkdir(parents=True)
-        (self.folder / "transcripts/03-tea.txt").touch()
-        (self.folder / "labs/03-tea/lab.md").write_text(
-            "title: Tea\nformat: 4\nseed: 3\npoints: 1\n\nText.\n\n"
-            "```step tea\ndo: Create tea.\ngoal: configmap/tea is there\nname: Create it\n```\n"
-        )
-        self.variables["KUBARIUM_HOME"] = str(self.folder)
+        self.use_tea_lab()
 
     def recorded(self):
         command = shlex.join([KUBARIUM, "run", "3", "--stamps"])

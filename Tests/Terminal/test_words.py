@@ -12,14 +12,7 @@ class WordTests(InFolder):
     needs_kubectl = False
 
     def test_enter_skips_a_wait_and_a_recording_of_the_screen_earns_its_points(self) -> None:
-        for folder in ["labs/03-tea", "transcripts"]:
-            (self.folder / folder).mkdir(parents=True)
-        (self.folder / "transcripts/03-tea.txt").touch()
-        (self.folder / "labs/03-tea/lab.md").write_text(
-            "title: Tea\nformat: 4\nseed: 3\npoints: 1\n\nText.\n\n"
-            "```step tea\ndo: Create tea.\ngoal: configmap/tea is there\nname: Create it\n```\n"
-        )
-        self.variables["KUBARIUM_HOME"] = str(self.folder)
+        self.use_tea_lab()
         command = shlex.join([KUBARIUM, "run", "3", "--stamps", "--proof", "proof"])
         prompt = self.prompt("-qf", "copy", "-c", command, program="script", columns=80)
         prompt.expect(PROMPT)
