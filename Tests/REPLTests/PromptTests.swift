@@ -201,7 +201,8 @@ struct PromptTests {
     @Test("Ctrl-Z stops the command, and fg lets it go on")
     func suspends() throws {
         try withTerminal([]) { terminal, _ in
-            terminal.send("sh -c 'echo be$((1+1))gun; sleep 12; echo en$((1+1))ded'\r")
+            // At the instant pace, a short sleep can end before the key arrives.
+            terminal.send("sh -c 'echo be$((1+1))gun; sleep 14400; echo en$((1+1))ded'\r")
             try terminal.expect("be2gun")
             terminal.send("\u{1a}")
             try terminal.expect("Stopped")
