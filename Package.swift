@@ -23,10 +23,10 @@ let settings: [SwiftSetting] =
 func optimization(of name: String, at path: String) -> [SwiftSetting] {
     // Labs spend most of their time in these modules.
     let hot = ["API", "Encoding", "Machine", "Raft", "Simulation"]
-    // Optimizing these takes less time than it saves in the tests.
+    // Optimizing these takes less time than it saves in the tests. That does not hold for Userland.
     let warm = [
         "APIServer", "Client", "Drills", "Etcd", "JQ", "Kubelet", "Labs", "PKI", "Patterns",
-        "Phrases", "PodNetwork", "Userland",
+        "Phrases", "PodNetwork",
     ]
     if buildMode == "quick" {
         // The flag overrides that build's `-Onone`. It compiles faster than `-O`, and runs as fast.
