@@ -5,7 +5,6 @@ package enum BenchmarkSuite {
     package static let benchmarks: [Benchmark] =
         [
             ClusterBenchmarks.start, ClusterBenchmarks.thousandPods, ClusterBenchmarks.history,
-            ClusterBenchmarks.day,
             ClusterBenchmarks.get, ClusterBenchmarks.post, ClusterBenchmarks.deployment,
             ClusterBenchmarks.event,
         ] + HTTPSBenchmarks.all + MicroBenchmarks.all + EtcdBenchmarks.all

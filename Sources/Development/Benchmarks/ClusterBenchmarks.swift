@@ -129,18 +129,6 @@ enum ClusterBenchmarks {
         return pod
     }
 
-    /// The cost of advancing the clock: leases, heartbeats, and the components that watch them.
-    static let day = Benchmark("a day of an idle cluster", aim: "1 s") {
-        let cluster = try Cluster(simulation: Simulation(seed: 1))
-        try cluster.boot()
-        let time = try Stopwatch.median(of: 5) {
-            try cluster.simulation.run { [simulation = cluster.simulation] in
-                try await simulation.sleep(for: .hours(24))
-            }
-        }
-        return Measurement(median: time, note: "three nodes; 24 hours of the cluster's time")
-    }
-
     /// A GET of a pod by a component: network, authentication, authorization, storage.
     static let get = Benchmark("GET of a pod in process") {
         let cluster = try Cluster(simulation: Simulation(seed: 1))

@@ -20,7 +20,7 @@ struct CommandBenchmarks {
                 ["run", "0", "--no-state"], input: "for i in $(seq 10000); do echo $i; n=$i; done\n"
             )
         }
-        return idle + busy + sessions + [
+        return jumps + sessions + [
             loop, verify, grade("console texts", areProofs: false),
             grade("proofs", areProofs: true), search,
         ]
@@ -55,78 +55,6 @@ struct CommandBenchmarks {
         orders: \(orders)
         """
 
-    /// What time costs with an etcd of several members.
-    private var idle: [Benchmark] {
-        [
-            cost(
-                of: "idle: an hour of the profile ha", 1, .idleDay,
-                in: ["prompt", "--profile", "ha"], after: "", "1h"),
-            cost(of: "idle: an hour of lab 23", 1, .idleDay, in: ["run", "23"], after: "", "1h"),
-        ]
-    }
-
-    /// What time costs beside something that keeps working or failing.
-    private var busy: [Benchmark] {
-        func pod(_ rest: String) -> String { "kubectl run p \(rest)\nsleep 5\n" }
-        let start = Unit(name: "starts", typed: nil)
-        let idleDay = Unit.idleDay
-        let crashingDay = Unit(
-            name: "days without it", typed: pod("--image=busybox -- false") + "clock advance 24h\n")
-        return [
-            cost(
-                of: "busy: a minute with dd", 3, start,
-                after: pod("--image=busybox -- dd if=/dev/zero of=/dev/null"), "1m"),
-            cost(
-                of: "busy: a minute with a shell's loop", 3, start,
-                after: pod("--image=busybox -- sh -c 'while true; do :; done'"), "1m"),
-            cost(
-                of: "busy: a day in ImagePullBackOff", 5, idleDay, after: pod("--image=ngimx"),
-                "24h"),
-            cost(
-                of: "busy: a day in CrashLoopBackOff", 5, idleDay,
-                after: pod("--image=busybox -- false"),
-                "24h"),
-            cost(
-                of: "busy: a day with an hourly CronJob", 2, idleDay,
-                after: "kubectl create cronjob c --image=busybox --schedule=@hourly -- date\n",
-                "24h"),
-            cost(
-                of: "busy: a day in CrashLoopBackOff with metrics-server", 2, crashingDay,
-                in: ["prompt", "--addons", "metrics-server"],
-                after: pod("--image=busybox -- false"), "24h"),
-            cost(
-                of: "busy: an hour of lab 29's monitoring", 2, idleDay, in: ["run", "29"],
-                after: String(repeating: "skip\n", count: 9), "1h"),
-        ]
-    }
-
-    /// What a cost is compared with: a start, or what `typed` adds to it.
-    private struct Unit {
-        let name: String
-        let typed: String?
-
-        static let idleDay = Unit(name: "idle days", typed: "clock advance 24h\n")
-    }
-
-    /// What `span` of the cluster's time adds to a session in which `setUp` was typed.
-    private func cost(
-        of name: String, _ aim: Int, _ unit: Unit, in command: [String] = ["prompt"],
-        after setUp: String, _ span: String
-    ) -> Benchmark {
-        @Sendable func time(_ command: [String], _ input: String) throws -> Duration {
-            try Benchmark("", runs: 3, note: "") { try run(command + ["--no-state"], input: input) }
-                .measure().median
-        }
-        return Benchmark(name, aim: "\(aim) \(unit.name)") {
-            let start = try time(["prompt"], "")
-            let one = try unit.typed.map { try time(["prompt"], $0) - start } ?? start
-            let cost = max(
-                .zero, try time(command, setUp + "clock advance \(span)\n") - time(command, setUp))
-            return Measurement(
-                median: cost, note: "\((cost / one * 10).rounded() / 10) \(unit.name)")
-        }
-    }
-
     /// How the cost of a session grows with its length.
     private var sessions: [Benchmark] {
         [growth(of: "at the prompt", ["prompt"]), growth(of: "in a lab", ["run", "3"])]
@@ -152,7 +80,7 @@ struct CommandBenchmarks {
     }
 
     /// Runs `body` with a new folder, and removes that afterwards.
-    private func withFolder<Result>(_ body: (URL) throws -> Result) throws -> Result {
+    func withFolder<Result>(_ body: (URL) throws -> Result) throws -> Result {
         let folder = FileManager.default.temporaryDirectory.appendingPathComponent(
             "kubarium-bench-\(UUID().uuidString)")
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
@@ -214,7 +142,7 @@ struct CommandBenchmarks {
     ///
     /// - Throws: Unless it exits with 0.
     @discardableResult
-    private func run(_ arguments: [String], input: String = "", state: URL? = nil) throws -> Data {
+    func run(_ arguments: [String], input: String = "", state: URL? = nil) throws -> Data {
         let process = Process()
         let typed = Pipe()
         let screen = Pipe()
