@@ -145,10 +145,10 @@ class PointsTests(InFolder):
         self.assertEqual([last_points(shown), self.submitted()], [10, 10])
 
     def test_a_command_that_makes_the_replay_too_slow_says_so_and_undo_takes_it_back(self):
-        shown = self.kubarium("run", 39, typed=["clock advance 9h", "undo", "true"])
-        self.assertRegex(
-            shown, r"(?s)## judging this attempt may now take too long.*taken back \(1\): clock advance 9h"
-        )
+        # A watcher of Leases prevents the skipping of their renewals.
+        slow = "kubectl get leases -A -w > /dev/null & clock advance 9h"
+        shown = self.kubarium("run", 39, typed=[slow, "undo", "true"])
+        self.assertRegex(shown, r"(?s)## judging this attempt may now take too long.*taken back \(1\): kubectl get")
         self.assertEqual(shown.count("too long"), 1)
 
     def test_a_proof_that_the_state_folder_cannot_take_is_kept_elsewhere_and_submit_finds_it(self):

@@ -162,7 +162,8 @@ struct PromptTests {
     func keyboardSignals() throws {
         try withTerminal([]) { terminal, _ in
             let lines = [
-                "cat /dev/zero > /dev/null", "yes > /dev/null", "clock advance 8000h",
+                "cat /dev/zero > /dev/null", "yes > /dev/null",
+                "kubectl run a --image=jpetazzo/clock; clock advance 8000h",
                 "kubectl get nodes -w", "while true; do :; done",
             ]
             for line in lines {

@@ -44,6 +44,7 @@ package struct AddOnContainer: Sendable {
         _ message: String,
         _ fields: KeyValuePairs<String, any CustomStringConvertible & Sendable> = [:]
     ) async {
+        Routine.turn?.expire()
         let pairs = fields.map { " \($0)=\(GoText.quoted($1.description))" }
         try? await process.error.write(
             "\(CivilTime(simulation.now).rfc3339) \(message)\(pairs.joined())\n")
@@ -63,17 +64,15 @@ package struct AddOnContainer: Sendable {
         await HTTPServer(simulation, tls: tls, handler).serve(listener)
     }
 
-    /// Runs `body` now and then once in each `period`, until the task is cancelled.
-    ///
-    /// It is `SideWork`, so `body` must use no heartbeat and write no object.
-    package func every(_ period: Duration, _ body: () async -> Void) async throws(CancellationError)
+    /// Runs `body` now and then once in each `period`, as a `Routine`, until the task is cancelled.
+    package func every(_ period: Duration, as kind: Routine.Kind = .poll, _ body: () async -> Void)
+        async throws(CancellationError)
     {
-        await SideWork.declared.run {
-            var next = simulation.now
-            repeat {
-                next = simulation.now.advanced(by: max(period, .seconds(1)))
-                await body()
-            } while (try? await simulation.sleep(until: max(next, simulation.now))) != nil
+        let pause = Confined(simulation, period)
+        await Routine(simulation, kind, every: pause.value).run(startingNow: true) {
+            let next = simulation.now.advanced(by: max(period, .seconds(1)))
+            await body()
+            pause.value = max(.zero, simulation.now.duration(to: next))
         }
         throw CancellationError()
     }

@@ -12,7 +12,7 @@ import Userland
 /// ```
 ///   kubectl top, autoscaler ─▶ API server ─(APIService)─▶ metrics-server ─▶ kubelet /metrics/resource
 /// ```
-/// The scrapes are a `Routine`: an idle cluster skips those whose figures nobody reads.
+/// The scrapes are a `Routine`. After skipped ones, a CPU figure is the average over a longer window.
 ///
 /// Upstream: kubernetes-sigs/metrics-server.
 /// Differs: metrics-server answers only the API server, and a node's CPU is the sum of its containers'.
@@ -67,17 +67,11 @@ struct MetricsServer: Sendable {
             certificateChain: try Identity.selfMade(
                 for: "localhost", addresses: [], container.simulation
             ).chain, requestsClientCertificate: true)
-        let pause = Confined(container.simulation, period)
-        let scraping = Routine(
-            container.simulation, .sample, longestPause: period, every: pause.value)
         try await loops.run(beside: [
             {
-                await SideWork.declared.run {
-                    await scraping.run(startingNow: true) {
-                        pause.value = await scrapeNodes(every: period)
-                    }
+                try await container.every(period, as: .heartbeat) {
+                    for node in nodes.list() { await scrape(node) }
                 }
-                throw CancellationError()
             },
             {
                 try await container.serve(on: port, tls: tls) { request, connection in
@@ -88,18 +82,11 @@ struct MetricsServer: Sendable {
                                 chain: connection.tlsSession?.peerCertificateChain ?? [],
                                 now: container.simulation.now)) != nil
                         else { throw .unauthorized }
-                        return .json(try answer(request, from: scraping))
+                        return .json(try answer(request))
                     } catch { return .json(error.value, status: error.code) }
                 }
             },
         ])
-    }
-
-    /// Scrapes all nodes once, and returns what is left of `period`.
-    private func scrapeNodes(every period: Duration) async -> Duration {
-        let next = container.simulation.now.advanced(by: max(period, .seconds(1)))
-        for node in nodes.list() { await scrape(node) }
-        return max(.zero, container.simulation.now.duration(to: next))
     }
 
     private func scrape(_ node: Node) async {
@@ -115,8 +102,6 @@ struct MetricsServer: Sendable {
             scrapes.value[name] = read(samples, after: scrapes.value[name])
         } catch {
             scrapes.value[name] = nil
-            // Each failure gets its line in the log.
-            Routine.turn?.expire()
             await container.log("Failed to scrape node", ["err": "\(error)", "node": name])
         }
     }
@@ -149,12 +134,11 @@ struct MetricsServer: Sendable {
 
     // MARK: - The API
 
-    private func answer(_ request: HTTPRequest, from scraping: Routine) throws(Status) -> Value {
+    private func answer(_ request: HTTPRequest) throws(Status) -> Value {
         let info = RequestInfo(method: request.method, path: request.path)
         guard request.method == "GET", FormFields(request)["watch"] == nil else {
             throw .methodNotAllowed
         }
-        if !info.resource.isEmpty { scraping.noteRead() }
         switch info.resource {
         case "nodes":
             return try select(nodes.list(), info, FormFields(request)) {

@@ -33,6 +33,11 @@ extension SimulatedInstant {
     var milliseconds: Int { Int(nanosecondsSinceEpoch / 1_000_000) }
 }
 
+extension Duration {
+    /// At least a second, the shortest period of `AddOnContainer.every`.
+    var milliseconds: Int { max(1000, Int(nanoseconds / 1_000_000)) }
+}
+
 extension Node {
     /// `ADDRESS:PORT` of its kubelet.
     var kubeletAddress: String {

@@ -10,6 +10,9 @@ package struct SeriesStore: Sendable {
         let value: Double?
     }
 
+    /// How long points are kept.
+    package static let retention = 6 * 3_600_000
+
     /// By the metric's name.
     private var series: [String: [Labels: [Point]]] = [:]
     /// The series that each source wrote last.
@@ -22,12 +25,18 @@ package struct SeriesStore: Sendable {
     package var allLabels: [Labels] { series.values.flatMap(\.keys).sorted() }
 
     /// Stores what a target or a rule reports now; its series that are missing become stale.
-    package mutating func write(_ samples: [Sample], from source: String, at time: Int) {
+    ///
+    /// If the source reports once in each `interval`, the points that it has skipped are filled in.
+    package mutating func write(
+        _ samples: [Sample], from source: String, at time: Int, every interval: Int? = nil
+    ) {
         let reported = Set(samples.map(\.labels))
         for labels in current[source, default: []].subtracting(reported) {
             append(Point(time: time, value: nil), to: labels)
         }
-        for sample in samples { append(Point(time: time, value: sample.value), to: sample.labels) }
+        for sample in samples {
+            append(Point(time: time, value: sample.value), to: sample.labels, every: interval)
+        }
         current[source] = reported.isEmpty ? nil : reported
     }
 
@@ -43,14 +52,40 @@ package struct SeriesStore: Sendable {
         }
     }
 
-    private mutating func append(_ point: Point, to labels: Labels) {
+    /// The times between `last` and `now` at which a report was due, as far as their points would be kept.
+    package static func skippedTimes(from last: Int, to now: Int, every interval: Int)
+        -> StrideTo<Int>
+    {
+        let forgotten = max(0, now - retention - last) / interval
+        return stride(from: last + (forgotten + 1) * interval, to: now - interval / 2, by: interval)
+    }
+
+    private mutating func append(_ point: Point, to labels: Labels, every interval: Int? = nil) {
         let name = labels[Labels.name]
-        if let last = series[name]?[labels]?.last,
-            last.time > point.time || last.time == point.time && last.value != nil
-        {
-            return
+        if let last = series[name]?[labels]?.last {
+            if last.time > point.time || last.time == point.time && last.value != nil { return }
+            if let interval,
+                case let skipped = Self.points(between: last, and: point, every: interval),
+                !skipped.isEmpty
+            {
+                series[name, default: [:]][labels, default: []] += skipped
+            }
         }
         series[name, default: [:]][labels, default: []].append(point)
+    }
+
+    /// A value that has grown did so evenly, and a count stays a whole number. A value that has fallen did so at the
+    /// end, because each fall of a counter means a restart.
+    private static func points(between first: Point, and last: Point, every interval: Int)
+        -> [Point]
+    {
+        guard let start = first.value, let end = last.value else { return [] }
+        let isCount = start == start.rounded() && end == end.rounded()
+        return skippedTimes(from: first.time, to: last.time, every: interval).map { time in
+            guard end > start else { return Point(time: time, value: start) }
+            let growth = (end - start) * Double(time - first.time) / Double(last.time - first.time)
+            return Point(time: time, value: start + (isCount ? growth.rounded(.down) : growth))
+        }
     }
 
     /// The points in `span` of each series that matches, sorted by labels.

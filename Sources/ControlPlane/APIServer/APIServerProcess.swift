@@ -308,9 +308,10 @@ package final class APIServerProcess: APITransport {
         context.record(
             "authorization",
             decision.reason.isEmpty ? "allowed" : decision.reason)
-        if info.concernsRoutines, SideWork.current != .declared {
+        if info.concernsHeartbeats {
+            await simulation.awaitFreshHeartbeats()
+        } else if info.mayChangeRoutines {
             simulation.stir()
-            if info.concernsHeartbeats, Routine.turn == nil { simulation.noteLook() }
         }
         if let rival = disturbances.takeRival(of: info) { await rival() }
         if let response = try await aggregator.respond(context) { return response }

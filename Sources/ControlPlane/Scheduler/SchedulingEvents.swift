@@ -86,7 +86,9 @@ final class SchedulingEvents: Sendable {
                 while let message = try? await outbox.next() { await write(message) }
             }
             group.addTask { [self] in
-                while (try? await client.simulation.rest(for: Self.quietTime)) != nil { finish() }
+                while (try? await client.simulation.awaitPoll(after: Self.quietTime)) != nil {
+                    finish()
+                }
             }
         }
     }

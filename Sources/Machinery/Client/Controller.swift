@@ -6,10 +6,8 @@ package enum ReconcileResult: Sendable {
     case done
     /// Look again after this time, for a deadline that no event announces.
     case requeue(after: Duration)
-    /// The same for a controller that always looks again, which is `SideWork`.
+    /// The same for a controller that always looks again. A steady cluster skips these looks.
     case poll(every: Duration)
-    /// Look again after this time, to repeat what was done at `last`; see `SideWork.repetition`.
-    case `repeat`(after: Duration, last: SimulatedInstant)
 }
 
 /// Brings the actual state in line with one object's desired state; called until they match.
@@ -89,12 +87,7 @@ package struct Controller: Sendable {
                 queue.add(name, after: delay)
             case .poll(let period):
                 delay = period
-                SideWork.$current.withValue(.watched) { queue.add(name, after: delay) }
-            case .repeat(let after, let last):
-                delay = after
-                SideWork.$current.withValue(.repetition(last: last)) {
-                    queue.add(name, after: delay)
-                }
+                queue.add(name, after: delay, isPoll: true)
             }
             simulation.history.waits(for: "its timer of \(Int(delay.inSeconds.rounded(.up))) s")
         } catch {

@@ -8,7 +8,7 @@ enum Defaults {
     static let renewDeadline: Duration = .seconds(10)
     static let retryPeriod: Duration = .seconds(2)
     /// How often a leader renews its Lease. Upstream renews every `retryPeriod`; here that would be
-    /// 70% of an idle cluster's writes, and advancing the clock would take twice as long.
+    /// 70% of an idle cluster's writes.
     static let renewPeriod: Duration = .seconds(5)
     /// The maximum jitter that candidates add to `retryPeriod`, so that they do not all retry at
     /// once. Upstream: `JitterFactor`.

@@ -156,10 +156,10 @@ package final class LeaderElector: Sendable {
 
     private func acquire() async throws(CancellationError) {
         await note(.info, 257, "attempting to acquire leader lease \(description)...")
-        while await !tryToHold() {
-            let factor = 1 + jitter.double(in: 0..<Defaults.retryJitter)
-            try await simulation.sleep(for: Defaults.retryPeriod * factor)
-        }
+        let attempts = Routine(
+            simulation,
+            every: Defaults.retryPeriod * (1 + self.jitter.double(in: 0..<Defaults.retryJitter)))
+        while await !attempts.takeTurn({ await tryToHold() }) { try await attempts.awaitTurn() }
         tell("became leader")
         await note(.info, 271, "successfully acquired lease \(description)")
     }

@@ -53,11 +53,14 @@ package final class WorkQueue<Name: Hashable & Sendable>: Sendable {
         workers.wakeOne()
     }
 
-    package func add(_ name: Name, after delay: Duration) {
+    /// Adds a name after `delay`. If the look `isPoll`, a steady cluster prolongs the delay.
+    package func add(_ name: Name, after delay: Duration, isPoll: Bool = false) {
         guard delay > .zero else { return add(name) }
         state.value.totals.retries += 1
         simulation.spawn("work queue delay") { [self, cause = Cause.current] in
-            do { try await simulation.sleep(for: delay) } catch { return }
+            do {
+                try await isPoll ? simulation.awaitPoll(after: delay) : simulation.sleep(for: delay)
+            } catch { return }
             Cause.$current.withValue(cause) { add(name) }
         }
     }

@@ -62,7 +62,13 @@ package struct SignedTokenKey: Sendable {
             let key = try? Curve25519.Signing.PublicKey(rawRepresentation: publicKey),
             key.isValidSignature(signature, for: Array("\(parts[0]).\(parts[1])".utf8))
         else { return nil }
-        return Base64.decodeURL(parts[1])
+        return unverifiedClaims(of: token)
+    }
+
+    /// The claims of `token`, whoever has signed it.
+    package static func unverifiedClaims(of token: String) -> [UInt8]? {
+        let parts = token.split(separator: ".", omittingEmptySubsequences: false)
+        return parts.count == 3 ? Base64.decodeURL(parts[1]) : nil
     }
 
     /// Whether the holder of `publicKey` has signed `token`.

@@ -31,21 +31,20 @@ package enum Defaults {
     /// Unit: boxes; with fewer, the `Inventory` does not look for freed ones.
     static let boxesBeforeSweep = 1_024
 
-    /// How long only routines and housekeeping must have run before turns are skipped. It covers a
-    /// kubelet's longest period between two syncs of a pod, and a reload by the program in the pod.
+    /// How long nothing must have changed before a cluster is steady. It covers a kubelet's longest period between
+    /// two syncs of a pod, and a reload by the program in the pod.
     static let settleTime = Duration.seconds(150)
-    /// How long before the end of an idle span polls run again: longer than their longest period.
-    static let pollLead = Duration.seconds(95)
-    /// How long before the end of an idle span heartbeats run again; a `Routine` adds its period.
-    /// etcd keeps old revisions for up to ten minutes, and none of those may be a skipped one.
-    static let heartbeatLead = Duration.seconds(605)
-
-    /// The longest pause of `SideWork`; it covers a kubelet's longest back-off.
-    static let sidePause = Duration.seconds(310)
-    /// How long other components may react to side work and still count as such.
-    static let sideEcho = Duration.seconds(60)
-    /// How long nothing must have stirred before watched work counts as side work: about two longest pauses.
-    static let calmTime = Duration.seconds(600)
+    /// How long after a person's last input a cluster does not become steady, except in a jump.
+    static let attentionTime = Duration.minutes(15)
+    /// How long before the end of a typed wait all periodic work runs again. It covers two of etcd's compactions,
+    /// and a rate over five minutes.
+    static let leadTime = Duration.seconds(310)
+    /// How long a catch-up lasts. It covers `heartbeatTime`, and the five ticks after which etcd ends expired leases.
+    static let catchUpTime = Duration.seconds(1)
+    /// How long the polls of a catch-up wait for its heartbeats.
+    static let heartbeatTime = Duration.milliseconds(250)
+    /// The time between two catch-ups while programs run in a steady cluster.
+    static let catchUpPeriod = Duration.minutes(5)
 
     /// Unit: entries of the `History`; starting a pod takes about twenty.
     static let historyEntries = 12_000

@@ -32,7 +32,7 @@ package final class Simulation: Sendable {
     /// The contents of the files of all machines and containers.
     package let fileBytes = ByteBudget()
     let executor = SimulationExecutor()
-    private struct State {
+    struct State {
         var now: SimulatedInstant
         var timers = TimerQueue()
         var streams: [String: RandomStream] = [:]
@@ -48,23 +48,12 @@ package final class Simulation: Sendable {
         var onCheckpoint: (@Sendable () -> Void)?
         var jobsSinceCheckpoint = 0
         var jobs = 0
-        /// When the last ordinary timer fired, or the driver last had the chance to change something.
-        var idleSince = SimulatedInstant.distantFuture
-        /// From when on `watched` work counts as side work.
-        var calmFrom = SimulatedInstant(nanosecondsSinceEpoch: .min)
-        /// When somebody last read a heartbeat, or was in a position to.
-        var lastLook = SimulatedInstant.distantFuture
-        /// Set while only side timers have caused the present jobs: the end of their echo.
-        var echoUntil: SimulatedInstant?
-        var lastSkippedHeartbeat: SimulatedInstant?
-        var skipsIdleTurns = true
+        var steadiness = Steadiness()
         var skippedTurns = 0
         var skippedTicks = 0
         var examined = 0
-        /// When the routines will have overwritten all that their skipped turns left stale.
-        var freshFrom = SimulatedInstant(nanosecondsSinceEpoch: .min)
     }
-    private let state: Confined<State>
+    let state: Confined<State>
 
     /// A world at `start` in which everything random follows from `seed`.
     ///
@@ -129,58 +118,13 @@ package final class Simulation: Sendable {
 
     /// Suspends the calling task until `instant`.
     package func sleep(until instant: SimulatedInstant) async throws(CancellationError) {
-        try await sleep(until: instant, purposeOfSleep(until: instant))
-    }
-
-    /// What the current task's timer means for an idle cluster.
-    func purposeOfSleep(until end: SimulatedInstant) -> Timer.Purpose {
-        if case .repetition(let last)? = SideWork.current { return .repetition(last: last) }
-        if let side = SideWork.current, side == .declared || now >= state.value.calmFrom,
-            end <= now.advanced(by: Defaults.sidePause), TypedWork.current == nil
-        {
-            return .side(echoUntil: end.advanced(by: Defaults.sideEcho))
-        }
-        if Routine.turn != nil { return .housekeeping }
-        guard let echo = state.value.echoUntil, end <= echo, TypedWork.current == nil else {
-            return .ordinary
-        }
-        return .side(echoUntil: echo)
-    }
-
-    /// Says that the current task reads a heartbeat, or changes what a `Routine` does; see `SideWork`.
-    package func stir() {
-        guard Routine.turn == nil else { return }
-        beginIdleSpan()
-        state.value.calmFrom = now.advanced(by: Defaults.calmTime)
-    }
-
-    /// Says that somebody reads a heartbeat, or could do so unnoticed; see `SideWork.repetition`.
-    package func noteLook() { state.value.lastLook = now }
-
-    /// The driver may have done anything since the last run.
-    private func beginRun() {
-        stir()
-        noteLook()
-    }
-
-    /// When the latest skipped heartbeat would have ended.
-    package var lastSkippedHeartbeat: SimulatedInstant? { state.value.lastSkippedHeartbeat }
-
-    private func beginIdleSpan() {
-        state.value.idleSince = now
-        state.value.echoUntil = nil
-    }
-
-    /// Like `sleep`, for housekeeping: the cluster still counts as idle when the task wakes.
-    ///
-    /// The task must neither read heartbeats nor change what a `Routine` does.
-    package func rest(for duration: Duration) async throws(CancellationError) {
-        try await sleep(until: now.advanced(by: duration), .housekeeping)
+        let isForPerson = TypedWork.current != nil && Routine.turn == nil
+        try await isForPerson ? sleepWithLead(until: instant) : sleep(until: instant, .ordinary)
     }
 
     /// Suspends the calling task until it is cancelled.
     package func waitUntilCancelled() async {
-        while (try? await rest(for: .hours(24))) != nil {}
+        try? await WaitQueue(self).wait()
     }
 
     func sleep(until instant: SimulatedInstant, _ purpose: Timer.Purpose)
@@ -270,7 +214,6 @@ package final class Simulation: Sendable {
             }
         }
         let end = now.advanced(by: limit)
-        beginRun()
         try executor.drive {
             defer { checkpoint() }
             while outcome.value == nil {
@@ -287,7 +230,6 @@ package final class Simulation: Sendable {
                 }
                 if nextTimer ?? .distantFuture > now, isGivenUp() { throw giveUp() }
                 skipTicks(before: end)
-                skipIdleTurns(before: end)
                 let next = nextTimer
                 if next == nil, state.value.outsideSources > 0 {
                     executor.awaitForeignJob()
@@ -319,7 +261,6 @@ package final class Simulation: Sendable {
         executor.drive {
             defer { checkpoint() }
             if !admittingOnce { executor.admitArrivals() }
-            beginRun()
             while true {
                 // An answer for which time stands still comes from outside, too.
                 runInstant(admitting: !admittingOnce || isTimeHeld, until: isDone)
@@ -329,7 +270,6 @@ package final class Simulation: Sendable {
                     continue
                 }
                 skipTicks(before: instant)
-                skipIdleTurns(before: instant)
                 let next = nextTimer
                 guard keepsPace(until: min(next ?? instant, instant)) else { continue }
                 guard let next, next <= instant else { break }
@@ -342,11 +282,8 @@ package final class Simulation: Sendable {
         }
     }
 
-    /// Finishes the current instant. If the driver stopped among skipped turns, as after Ctrl-C, it
-    /// also advances until the routines have overwritten what those left stale.
-    package func settle() {
-        advance(to: max(now, state.value.freshFrom, state.value.wallClock?() ?? now))
-    }
+    /// Finishes the current instant.
+    package func settle() { advance(to: max(now, state.value.wallClock?() ?? now)) }
 
     /// Ties the clock to `wallClock` from now on, for programs that talk to a real cluster: `run` and
     /// `advance` wait for it, and `settle` catches up with it.
@@ -365,15 +302,6 @@ package final class Simulation: Sendable {
         return false
     }
 
-    /// Whether the turns of a `Routine` and the ticks of a `Ticker` may be skipped; tests compare both ways.
-    package var skipsIdleTurns: Bool {
-        get { state.value.skipsIdleTurns }
-        set { state.value.skipsIdleTurns = newValue }
-    }
-
-    /// How many turns have been skipped since the start.
-    package var skippedTurns: Int { state.value.skippedTurns }
-
     /// How many ticks their shortcuts have taken since the start.
     package var skippedTicks: Int { state.value.skippedTicks }
 
@@ -388,10 +316,18 @@ package final class Simulation: Sendable {
 
     /// The instant of the next timer, if there is one; of the next step in endless work.
     package var nextTimer: SimulatedInstant? {
-        let timer = state.value.timers.nextInstant()
+        let timer = nextDue
         guard isInEndlessWork else { return timer }
         let step = now.advanced(by: Defaults.endlessStep)
         return min(timer ?? step, step)
+    }
+
+    /// When the next timer fires, or a steady cluster needs its periodic work.
+    private var nextDue: SimulatedInstant? {
+        let steadiness = state.value.steadiness
+        let timer = state.value.timers.first(periodicUpTo: steadiness.horizon)?.instant
+        guard steadiness.alarm < timer ?? .distantFuture else { return timer }
+        return max(now, steadiness.alarm)
     }
 
     /// How many jobs the busiest instant has had so far, to be compared with what one may have.
@@ -449,7 +385,7 @@ package final class Simulation: Sendable {
         if !executor.hasReadyJobs {
             if state.value.work.isSuspicious { _ = executor.endCensus() }
             // A timer that is due now belongs to the same instant.
-            if (state.value.timers.nextInstant() ?? .distantFuture) > now { state.value.work.end() }
+            if (nextDue ?? .distantFuture) > now { state.value.work.end() }
         } else if state.value.work.isSuspicious {
             let tasks = executor.endCensus()
             guard let culprit = state.value.work.accuse(at: now, tasks: tasks) else { return }
@@ -482,12 +418,12 @@ package final class Simulation: Sendable {
             return
         }
         let next = state.value.timers.firstBesideTicks()?.instant ?? end
-        let quiet = now..<max(now, min(next, end))
+        let steadiness = state.value.steadiness
+        let quiet = now..<max(now, min(next, end, steadiness.alarm, steadiness.horizon))
         while let entry = state.value.timers.firstTick(), quiet.contains(entry.instant),
             case .tick(let ticker) = entry.timer.purpose, ticker.shortcut(entry.instant, quiet)
         {
             move(to: entry.instant)
-            beginIdleSpan()
             state.value.timers.remove(first: entry)
             state.value.timers.insert(
                 entry.timer, at: entry.instant.advanced(byNanoseconds: ticker.periodNanoseconds))
@@ -495,41 +431,16 @@ package final class Simulation: Sendable {
         }
     }
 
-    private func skipIdleTurns(before end: SimulatedInstant) {
-        let since = state.value.idleSince
-        guard now >= since.advanced(by: Defaults.settleTime), skipsIdleTurns,
-            !executor.hasReadyJobs,
-            case .routine? = state.value.timers.first()?.timer.purpose
-        else { return }
-        let lastLook = state.value.lastLook
-        let until = max(now, min(end, state.value.timers.nextLook(after: lastLook) ?? end))
-        // Taken out of the state, because a routine's `pause` may read the simulation.
-        var timers = exchange(&state.value.timers, with: TimerQueue())
-        let routines = timers.skipTurns(in: since...until)
-        state.value.timers = timers
-        for routine in routines {
-            guard let skipped = routine.applySkipped() else { continue }
-            state.value.skippedTurns += skipped.count
-            if routine.kind == .heartbeat {
-                state.value.lastSkippedHeartbeat = max(
-                    lastSkippedHeartbeat ?? skipped.end, skipped.end)
-            }
-            state.value.freshFrom = max(
-                state.value.freshFrom, skipped.end.advanced(byNanoseconds: routine.leadNanoseconds))
-        }
-    }
-
     private func fireTimers(of instant: SimulatedInstant) {
         if state.value.jobsSinceCheckpoint >= Defaults.jobsPerCheckpoint { checkpoint() }
         if instant > now { move(to: instant) }
-        var echo = SimulatedInstant?.none
-        var endsIdleSpan = false
-        while let timer = state.value.timers.popDue(at: instant) {
-            if case .side(let end) = timer.purpose { echo = max(echo ?? end, end) }
-            endsIdleSpan = endsIdleSpan || timer.endsIdleSpan
+        if state.value.steadiness.alarm <= instant {
+            stayBusy(until: state.value.steadiness.takeAlarm(at: instant))
+        }
+        let horizon = state.value.steadiness.horizon
+        while let timer = state.value.timers.popDue(at: instant, periodicUpTo: horizon) {
             timer.end(fired: true)
         }
-        if endsIdleSpan { beginIdleSpan() } else { state.value.echoUntil = echo }
     }
 }
 

@@ -7,8 +7,7 @@
 ///   ticks          ·    ·    ·    ·    ●    ·    ·    ●        · shortcut   ● the task wakes
 ///   other timers          │            │              │ the driver's target
 /// ```
-/// Unlike a `Routine`, a ticker needs no idle cluster, and leaves nothing stale. It is ordinary work, so no turn
-/// of a routine is skipped while a ticker runs.
+/// A shortcut changes no result, so the cluster need not be steady for it. A steady cluster does not tick at all.
 package final class Ticker: Sendable {
     /// Does the tick at `instant` without starting or waking a task; returns false, and changes nothing, if it cannot.
     ///

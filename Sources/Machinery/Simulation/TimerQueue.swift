@@ -15,22 +15,19 @@ struct TimerQueue {
         }
     }
 
-    /// The timers that end an idle span have a heap of their own, so that their first is at hand.
+    /// Periodic timers have heaps of their own, so that a steady cluster can pass them by.
     private var ordinary = Heap<Entry>()
-    private var others = Heap<Entry>()
-    /// Those of `others` that wait for a repetition.
-    private var repetitions = Heap<Entry>()
+    /// Those of routines and polls.
+    private var turns = Heap<Entry>()
     /// Those of `Ticker`s.
     private var ticks = Heap<Entry>()
     private var nextSequence: UInt64 = 0
 
-    /// The instant of the first timer that has not been cancelled.
-    mutating func nextInstant() -> SimulatedInstant? { first()?.instant }
-
-    /// The first timer that has not been cancelled.
-    mutating func first() -> Entry? {
-        guard let tick = firstTick() else { return firstBesideTicks() }
-        return min(tick, firstBesideTicks() ?? tick)
+    /// The first timer that has not been cancelled. Periodic timers after `horizon` do not count.
+    mutating func first(periodicUpTo horizon: SimulatedInstant) -> Entry? {
+        let entry = Self.first(of: &ordinary)
+        guard let periodic = firstPeriodic(), periodic.instant <= horizon else { return entry }
+        return Self.earlier(periodic, entry)
     }
 
     /// The first timer of a `Ticker`.
@@ -38,21 +35,16 @@ struct TimerQueue {
 
     /// The first timer that belongs to no `Ticker`.
     mutating func firstBesideTicks() -> Entry? {
-        let other = Self.first(of: &others)
-        guard let entry = Self.first(of: &ordinary) else { return other }
-        return min(entry, other ?? entry)
+        Self.earlier(Self.first(of: &ordinary), Self.first(of: &turns))
     }
 
-    /// The instant of the first timer whose task may look at a heartbeat, if the last look was at `lastLook`.
-    mutating func nextLook(after lastLook: SimulatedInstant) -> SimulatedInstant? {
-        var next = Self.first(of: &ordinary)?.instant
-        for entry in repetitions.unordered where !entry.timer.isCancelled {
-            guard case .repetition(let last) = entry.timer.purpose, last <= lastLook else {
-                continue
-            }
-            next = min(next ?? entry.instant, entry.instant)
-        }
-        return next
+    private mutating func firstPeriodic() -> Entry? {
+        Self.earlier(Self.first(of: &turns), firstTick())
+    }
+
+    private static func earlier(_ left: Entry?, _ right: Entry?) -> Entry? {
+        guard let left, let right else { return left ?? right }
+        return min(left, right)
     }
 
     private static func first(of heap: inout Heap<Entry>) -> Entry? {
@@ -64,34 +56,41 @@ struct TimerQueue {
     }
 
     mutating func insert(_ timer: Timer, at instant: SimulatedInstant) {
-        insert(Entry(instant: instant, sequence: nextSequence, timer: timer))
+        let entry = Entry(instant: instant, sequence: nextSequence, timer: timer)
         nextSequence += 1
-    }
-
-    mutating func insert(_ entry: Entry) {
-        switch entry.timer.purpose {
+        switch timer.purpose {
         case .ordinary: ordinary.insert(entry)
+        case .poll, .routine: turns.insert(entry)
         case .tick: ticks.insert(entry)
-        case .housekeeping, .side, .repetition, .routine: others.insert(entry)
         }
-        if entry.timer.isRepetition { repetitions.insert(entry) }
     }
 
     /// Takes the first timer that is due at `instant`.
-    mutating func popDue(at instant: SimulatedInstant) -> Timer? {
-        guard let entry = first(), entry.instant <= instant else { return nil }
+    mutating func popDue(at instant: SimulatedInstant, periodicUpTo horizon: SimulatedInstant)
+        -> Timer?
+    {
+        guard let entry = first(periodicUpTo: horizon), entry.instant <= instant else { return nil }
         remove(first: entry)
         return entry.timer
     }
 
-    /// Removes the entry that `first()` has just returned.
+    /// Takes the periodic timers that are due before `end`, in their order.
+    mutating func removePeriodic(before end: SimulatedInstant) -> [Entry] {
+        var entries: [Entry] = []
+        while let entry = firstPeriodic(), entry.instant < end {
+            remove(first: entry)
+            entries.append(entry)
+        }
+        return entries
+    }
+
+    /// Removes `entry`, which must be the first of its heap.
     mutating func remove(first entry: Entry) {
         switch entry.timer.purpose {
         case .ordinary: ordinary.removeMin()
+        case .poll, .routine: turns.removeMin()
         case .tick: ticks.removeMin()
-        case .housekeeping, .side, .repetition, .routine: others.removeMin()
         }
-        while let oldest = repetitions.min, oldest <= entry { repetitions.removeMin() }
     }
 }
 
@@ -106,19 +105,12 @@ final class Timer: @unchecked Sendable {
         case over(fired: Bool)
     }
 
-    /// What a timer means for an idle cluster.
+    /// What the task waits for. A steady cluster fires only ordinary timers.
     enum Purpose {
-        /// The task may do anything.
         case ordinary
-        /// The task neither reads heartbeats nor changes what routines do.
-        case housekeeping
-        /// The same for `SideWork`, and for what it causes until then.
-        case side(echoUntil: SimulatedInstant)
-        /// The task does again what it did at `last`; see `SideWork.repetition`.
-        case repetition(last: SimulatedInstant)
-        /// The task takes a turn of the routine.
+        /// The next pass of a loop; see `Simulation.awaitPoll`.
+        case poll
         case routine(Routine)
-        /// The task does a tick that the ticker's shortcut has refused, and may do anything.
         case tick(Ticker)
     }
 
@@ -132,16 +124,6 @@ final class Timer: @unchecked Sendable {
         self.executor = executor
         self.purpose = purpose
     }
-
-    /// Whether the cluster is no longer idle when the task wakes.
-    var endsIdleSpan: Bool {
-        switch purpose {
-        case .ordinary, .repetition, .tick: true
-        case .housekeeping, .side, .routine: false
-        }
-    }
-
-    var isRepetition: Bool { if case .repetition = purpose { true } else { false } }
 
     var isCancelled: Bool {
         if case .over(fired: false) = state { true } else { false }

@@ -34,18 +34,16 @@ package final class WaitQueue: Sendable {
 
     /// Like `wait`, but returns false after `duration` if nobody woke the task.
     ///
-    /// With a `routine`, the time limit is that routine's next turn, which may be skipped.
-    package func wait(for duration: Duration, of routine: Routine? = nil)
+    /// If the wait `isPoll`, a steady cluster prolongs `duration`, as in `Simulation.awaitPoll`.
+    package func wait(for duration: Duration, isPoll: Bool = false)
         async throws(CancellationError) -> Bool
     {
         let turn = Timer(simulation.executor)
         waiting.value.append(turn)
         let alarm = simulation.spawn("wait limit") { [simulation] in
-            let end = simulation.now.advanced(by: duration)
             do {
-                try await simulation.sleep(
-                    until: end,
-                    routine.map { .routine($0) } ?? simulation.purposeOfSleep(until: end))
+                try await isPoll
+                    ? simulation.awaitPoll(after: duration) : simulation.sleep(for: duration)
             } catch { return }
             turn.expire()
         }

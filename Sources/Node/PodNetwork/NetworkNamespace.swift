@@ -170,15 +170,9 @@ package final class NetworkNamespace: Sendable {
         if Peek.isActive {
             return network.simulation.random("ports of checks").int(in: 61_000..<65_536)
         }
-        Routine.turn?.onSkip { [self] in useEphemeralPorts($0.count) }
-        defer { useEphemeralPorts(1) }
-        return state.value.nextEphemeralPort
-    }
-
-    private func useEphemeralPorts(_ count: Int) {
-        let ports = 32_768...60_999
-        let used = state.value.nextEphemeralPort - ports.lowerBound + count
-        state.value.nextEphemeralPort = ports.lowerBound + used % ports.count
+        let port = state.value.nextEphemeralPort
+        state.value.nextEphemeralPort = port == 60_999 ? 32_768 : port + 1
+        return port
     }
 
     package func owns(_ address: IPv4Address) -> Bool {

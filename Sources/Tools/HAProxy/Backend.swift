@@ -90,7 +90,7 @@ final class Backend: Sendable {
                     + (usable.isEmpty
                         ? "[ALERT]    (\(process.id)) : backend '\(proxy.name)' has no server available!\n"
                         : ""))
-        } while (try? await process.simulation.sleep(for: server.interval)) != nil
+        } while (try? await process.simulation.awaitPoll(after: server.interval)) != nil
     }
 
     /// Why the check fails; nil if it passes.

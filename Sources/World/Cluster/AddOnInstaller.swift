@@ -68,7 +68,7 @@ struct AddOnInstaller: Sendable {
             }
         }
         if let name = profile.defaultStorageClass { try await makeDefault(name, client) }
-        try await cluster.simulation.sleep(for: profile.age)
+        try await cluster.simulation.jump(to: cluster.simulation.now.advanced(by: profile.age))
     }
 
     private func makeDefault(_ name: String, _ client: KubeClient) async throws(ClusterError) {

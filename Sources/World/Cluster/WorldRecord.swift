@@ -99,7 +99,8 @@ struct WorldRecord: Hashable {
             record.newest = simulation.now
             // An etcd that does not answer now may do so in a minute.
             try? await record.write(to: etcd)
-            guard (try? await simulation.sleep(for: Defaults.worldRecordInterval)) != nil else {
+            guard (try? await simulation.awaitPoll(after: Defaults.worldRecordInterval)) != nil
+            else {
                 return
             }
         }

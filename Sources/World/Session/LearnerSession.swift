@@ -224,6 +224,7 @@ package final class LearnerSession {
         if case .outside = input { return }
         answers.noteInput()
         programs.lookForEdits()
+        simulation.noteInput()
     }
 
     /// Ignores files that cannot be written: the learner's machine may supply anything.

@@ -65,7 +65,7 @@ struct ClockProgram: Program {
         let end = process.simulation.now.advanced(by: duration)
         control.skipsUntil = end
         defer { control.skipsUntil = nil }
-        do { try await process.simulation.sleep(until: end) } catch { return 130 }
+        do { try await process.simulation.jump(to: end) } catch { return 130 }
         return await show(process)
     }
 }

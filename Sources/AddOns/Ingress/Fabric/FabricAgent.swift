@@ -76,7 +76,7 @@ struct FabricConfiguration: Sendable {
 /// configuration while the controller is away.
 enum FabricAgent {
     static let healthPort = 8081
-    /// How long the controller keeps a request open while nothing changes. A longer wait would not count as `SideWork`.
+    /// How long the controller keeps a request open while nothing changes.
     static let patience = Duration.seconds(240)
 
     static func run(_ container: AddOnContainer) async throws {
@@ -91,14 +91,12 @@ enum FabricAgent {
                 }
             },
             {
-                try await SideWork.$current.withValue(.declared) {
-                    try await follow(container) { configuration in
-                        let read = try configuration.read()
-                        secrets.value = read.secrets
-                        proxy.take(read.plan, pods: read.pods)
-                        await proxy.listen()
-                        isConfigured.value = true
-                    }
+                try await follow(container) { configuration in
+                    let read = try configuration.read()
+                    secrets.value = read.secrets
+                    proxy.take(read.plan, pods: read.pods)
+                    await proxy.listen()
+                    isConfigured.value = true
                 }
             },
         ])

@@ -30,13 +30,7 @@ enum FabricController {
         if process.arguments.dropFirst().first == "controller" {
             let provisioner = FabricProvisioner(container, loops, objects, behind: service)
             start(provisioner)
-            return try await loops.run(beside: [
-                {
-                    try await SideWork.$current.withValue(.declared) {
-                        try await provisioner.answerAgents()
-                    }
-                }
-            ])
+            return try await loops.run(beside: [{ try await provisioner.answerAgents() }])
         }
         let proxy = GatewayProxy(container, secret: objects.secrets.get)
         defer { proxy.close() }

@@ -15,8 +15,6 @@ struct PrometheusServer: Sendable {
     private let requests: Confined<MetricFamily>
     private let reloads: Mailbox<Void>
 
-    /// Unit: milliseconds.
-    private static let retention = 6 * 3_600_000
     private var now: SimulatedInstant { container.simulation.now }
 
     init(_ container: AddOnContainer) {
@@ -35,10 +33,10 @@ struct PrometheusServer: Sendable {
         try load()
         await container.log("Server is ready to receive web requests.")
         try await together([
-            { try await container.serve(on: 9090) { request, _ in answer(request) } },
+            { try await container.serve(on: 9090) { request, _ in await answer(request) } },
             {
                 try await container.every(.hours(1)) {
-                    store.value.forget(before: now.milliseconds - Self.retention)
+                    store.value.forget(before: now.milliseconds - SeriesStore.retention)
                 }
             },
             { while !Task.isCancelled { try await workUntilReload() } },
@@ -55,19 +53,25 @@ struct PrometheusServer: Sendable {
         var tasks: [@Sendable () async throws -> Void] = [{ _ = try await reloads.next() }]
         for job in configuration.value.jobs {
             tasks.append {
-                try await container.every(job.interval) { await job.scrape(into: store, container) }
+                try await container.every(job.interval, as: .heartbeat) {
+                    await job.scrape(into: store, container)
+                }
             }
         }
         for group in configuration.value.groups {
             tasks.append {
-                try await container.every(group.interval) { group.evaluate(store, at: now) }
+                var last = now
+                try await container.every(group.interval) {
+                    group.evaluate(store, after: last, upTo: now)
+                    last = now
+                }
             }
         }
         try await together(tasks)
         store.value.endAll(at: now.milliseconds)
     }
 
-    private func answer(_ request: HTTPRequest) -> HTTPResponse {
+    private func answer(_ request: HTTPRequest) async -> HTTPResponse {
         switch request.path {
         case "/", "/graph":
             return .text(
@@ -88,6 +92,7 @@ struct PrometheusServer: Sendable {
             reloads.send(())
             return .text("")
         default:
+            await container.simulation.awaitFreshHeartbeats()
             let response = PrometheusAPI(
                 store: store.value, configuration: configuration.value, now: now.milliseconds,
                 form: FormFields(request)

@@ -10,6 +10,9 @@ struct RuleGroup: Sendable {
     let interval: Duration
     let rules: [Rule]
 
+    /// Unit: milliseconds. Older evaluations are not made up for, because their queries would miss deleted points.
+    private static let longestReview = SeriesStore.retention - 3_600_000
+
     init(_ entry: Value, file: String, every interval: Duration, _ simulation: Simulation) throws {
         name = try entry.having("name interval rules")["name"].string ?? ""
         self.file = file
@@ -17,10 +20,25 @@ struct RuleGroup: Sendable {
         rules = try (entry["rules"].array ?? []).map { try Rule($0, simulation) }
     }
 
-    func evaluate(_ store: Confined<SeriesStore>, at now: SimulatedInstant) {
+    /// Evaluates the rules at `now`. If a steady cluster has skipped evaluations since `last`, those come first, so
+    /// an alert fires at its time.
+    func evaluate(
+        _ store: Confined<SeriesStore>, after last: SimulatedInstant, upTo now: SimulatedInstant
+    ) {
+        let skipped = SeriesStore.skippedTimes(
+            from: last.milliseconds, to: now.milliseconds, every: interval.milliseconds)
+        for time in skipped where time >= now.milliseconds - Self.longestReview {
+            evaluate(store, at: SimulatedInstant(nanosecondsSinceEpoch: Int64(time) * 1_000_000))
+        }
+        evaluate(store, at: now)
+    }
+
+    private func evaluate(_ store: Confined<SeriesStore>, at now: SimulatedInstant) {
         for (index, rule) in rules.enumerated() {
             let samples = rule.evaluate(store.value, at: now)
-            store.value.write(samples, from: "\(file) \(name) \(index)", at: now.milliseconds)
+            store.value.write(
+                samples, from: "\(file) \(name) \(index)", at: now.milliseconds,
+                every: interval.milliseconds)
         }
     }
 

@@ -112,7 +112,7 @@ struct ScrapeJob: Sendable {
                 samples[index].labels[name] = value
             }
         }
-        store.value.write(samples, from: target.key, at: time)
+        store.value.write(samples, from: target.key, at: time, every: interval.milliseconds)
         return target
     }
 }

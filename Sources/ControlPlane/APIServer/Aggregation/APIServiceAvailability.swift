@@ -55,15 +55,11 @@ final class APIServiceAvailability: ServerController {
     func run() async {
         await withTaskGroup(of: Void.self) { group in
             group.addTask { [self] in
-                await SideWork.declared.run {
-                    await follower.run { () async throws(Status) in try await self.reconcile() }
-                }
+                await follower.run { () async throws(Status) in try await self.reconcile() }
             }
             group.addTask { [self] in
-                await Routine(registry.simulation, every: Self.recheck).run {
-                    if aggregator.remoteServices.isEmpty { return }
-                    Routine.turn?.expire()
-                    follower.wake()
+                while (try? await registry.simulation.awaitPoll(after: Self.recheck)) != nil {
+                    if !aggregator.remoteServices.isEmpty { follower.wake() }
                 }
             }
         }

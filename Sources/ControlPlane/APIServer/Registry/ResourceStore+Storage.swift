@@ -90,10 +90,8 @@ extension ResourceStore {
             return try await put(object, key: key, revision: revision, operation)
         } catch { throw Status(error) }
         guard response.succeeded else { return nil }
-        if let turn = Routine.turn {
-            if store.isShared || !cache.hasOnlyLevelBasedWatchers { turn.expire() }
-            turn.onSkip { [feed] in feed.skip(revisions: $0.count) }
-        }
+        // The leases of a real etcd expire by the wall clock, and others may watch its keys.
+        if store.isShared { Routine.turn?.expire() }
         return StoredObject.served(served, revision: response.revision)
     }
 

@@ -17,7 +17,8 @@ struct Compactor: Sendable {
     func run() async {
         var before: Int64 = 0
         while true {
-            do { try await simulation.rest(for: APIServerDefaults.compactionInterval) } catch {
+            do { try await simulation.awaitPoll(after: APIServerDefaults.compactionInterval) } catch
+            {
                 return
             }
             if before > 0 {

@@ -76,7 +76,7 @@ struct IdentityLease: Sendable {
                     options: DeleteOptions(), user: .apiServer)
             }
             let period = APIServerDefaults.identityCollectionPeriod
-            do { try await registry.simulation.rest(for: period) } catch { return }
+            do { try await registry.simulation.awaitPoll(after: period) } catch { return }
         }
     }
 

@@ -41,7 +41,7 @@ struct KubernetesService: Sendable {
 
     /// Looks again every ten seconds: somebody may have deleted it.
     func run() async {
-        await Routine(registry.simulation, every: .seconds(10)).run {
+        await Routine(registry.simulation, .heartbeat, every: .seconds(10)).run {
             let services = GroupVersionResource(group: "", version: "v1", resource: "services")
             if configuration.hasPeers
                 || registry.cached(services, namespace: "default", name: "kubernetes") == nil

@@ -175,9 +175,6 @@ final class CacheFeed: Sendable {
         if let last = events.last { reach(last.keyValue.modRevision) }
     }
 
-    /// Counts the revisions of skipped heartbeats, for which etcd sends no events.
-    func skip(revisions: Int) { state.value.revision += Int64(revisions) }
-
     private func reach(_ revision: Int64) {
         state.value.revision = max(state.value.revision, revision)
         progress.wakeAll()
@@ -260,10 +257,10 @@ final class CacheFeed: Sendable {
         await Routine(simulation, every: APIServerDefaults.bookmarkPeriod).run {
             for cache in state.value.order {
                 cache.sendBookmarks(bookmark(for: cache.resource))
-                guard !cache.hasOnlyLevelBasedWatchers else { continue }
-                // A user's watch may wait for a later run of a CronJob, and anything may follow.
-                simulation.noteLook()
-                Routine.turn?.expire()
+                // A user who watches heartbeats would miss the skipped ones.
+                if cache.resource.resource.holdsHeartbeats, !cache.hasOnlyLevelBasedWatchers {
+                    Routine.turn?.expire()
+                }
             }
         }
     }

@@ -149,6 +149,8 @@ struct HorizontalReconciler: Reconciler {
         ].settle(
             proposed, current: current, autoscaler, now: client.simulation.now)
         if settled.isStabilized {
+            // A later poll will scale, although nothing else changes.
+            client.simulation.stir()
             report.set(
                 "AbleToScale", true, "ScaleDownStabilized",
                 "recent recommendations were higher than current one, applying the highest recent "

@@ -125,9 +125,7 @@ struct CronJobReconciler: Reconciler {
                     + ".spec.startingDeadlineSeconds or check clock skew")
         }
         if let due { try await start(&job, due, jobs) }
-        let delay = now.duration(to: next) + Defaults.cronDelay
-        return job.lastScheduleTime.map { .repeat(after: delay, last: $0) }
-            ?? .requeue(after: delay)
+        return .requeue(after: now.duration(to: next) + Defaults.cronDelay)
     }
 
     private func start(

@@ -53,8 +53,6 @@ final class NodeLifecycle: Sendable {
 
     private func run() async {
         await Routine(simulation, every: self.options.nodeMonitorPeriod).run(startingNow: true) {
-            // In an idle cluster every node either renews its lease or is marked already.
-            if let skipped = simulation.lastSkippedHeartbeat { restartGracePeriods(at: skipped) }
             var nodes = informers.nodes.list()
             for index in nodes.indices {
                 do throws(Status) { try await look(at: &nodes[index]) } catch {
@@ -62,7 +60,6 @@ final class NodeLifecycle: Sendable {
                 }
             }
             forgetGone()
-            Routine.turn?.onSkip { [self] in restartGracePeriods(at: $0.end) }
             // `NoSchedule` taints come first: they follow the conditions at once.
             do { try await simulation.sleep(for: Defaults.nodeEvictionPeriod) } catch { return }
             await taint(nodes)

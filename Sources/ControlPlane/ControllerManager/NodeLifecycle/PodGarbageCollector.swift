@@ -35,7 +35,8 @@ struct PodGarbageCollector: Sendable {
         informers.nodes.onChange { _ in reasons.send(()) }
         await withTaskGroup(of: Void.self) { group in
             group.addTask {
-                while (try? await client.simulation.rest(for: Defaults.podCollectionPeriod)) != nil
+                while (try? await client.simulation.awaitPoll(after: Defaults.podCollectionPeriod))
+                    != nil
                 {
                     reasons.send(())
                 }

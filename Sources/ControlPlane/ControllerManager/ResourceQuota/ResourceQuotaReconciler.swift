@@ -84,7 +84,7 @@ struct ResourceQuotaReconciler: Reconciler {
                 throw error
             }
         }
-        return .requeue(after: Defaults.quotaResyncPeriod)
+        return .poll(every: Defaults.quotaResyncPeriod)
     }
 
     /// The resources that a quota with these names is about; custom ones are asked for only if a

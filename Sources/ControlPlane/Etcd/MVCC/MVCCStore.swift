@@ -46,10 +46,4 @@ struct MVCCStore: Sendable {
         log.drop(dropped)
         return dropped
     }
-
-    /// Counts `count` puts to `key` without storing them; they would be compacted before any read.
-    mutating func skipPuts(to key: Key, count: Int64) {
-        revision += count
-        if let current = index.current(key) { log.raiseVersion(at: current, by: count) }
-    }
 }

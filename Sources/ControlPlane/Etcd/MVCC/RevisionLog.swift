@@ -42,11 +42,6 @@ struct RevisionLog: Sendable {
         return records[position].keyValue
     }
 
-    /// Counts `count` more writes in the version of the record at `revision`.
-    mutating func raiseVersion(at revision: Revision, by count: Int64) {
-        records[firstIndex(notBefore: revision)].keyValue.version += count
-    }
-
     /// The position of the first record that is not before `revision`.
     func firstIndex(notBefore revision: Revision) -> Int {
         // Most readers want something recent, most often the very last.

@@ -78,20 +78,6 @@ final class CommitQueue: Sendable {
         if let refusal = state.value.refusals.removeValue(forKey: number) { throw refusal }
     }
 
-    /// Records `change` in the heartbeat that made it, so that its repetitions can be skipped.
-    ///
-    /// A disk and any watcher beside the API server's need every write.
-    func record(_ change: StateChange, in turn: Routine.Turn) {
-        guard turn.kind == .heartbeat, disk == nil, watchable.watcherCount <= 1,
-            change.records.count == 1, let key = change.records.first?.keyValue.key
-        else { return turn.expire() }
-        turn.onSkip { [self] skipped in
-            watchable.skipPuts(to: key, count: Int64(skipped.count))
-            state.value.header.raftIndex += Int64(skipped.count)
-            state.value.header.revision = watchable.published
-        }
-    }
-
     /// Waits until everything that was written so far is safe, or refused.
     ///
     /// - Throws: Why nothing is served any more, if so.

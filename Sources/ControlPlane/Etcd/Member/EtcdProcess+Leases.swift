@@ -65,7 +65,7 @@ extension EtcdProcess {
                     }
                 }
                 do {
-                    try await simulation.rest(for: simulation.now.duration(to: lease.expiry))
+                    try await simulation.sleep(until: lease.expiry)
                 } catch { return }
             }
         }

@@ -150,7 +150,6 @@ package final class EtcdProcess: ProcessBacked {
         if outcome.change.isEmpty {
             try await commits.settle()
         } else {
-            if let turn = Routine.turn { commits.record(outcome.change, in: turn) }
             try await commits.commit(outcome.change)
         }
         return try outcome.answer.get()

@@ -52,12 +52,6 @@ final class WatchableStore: Sendable {
         for watcher in state.value.watchers { watcher.deliver(records, of: revision) }
     }
 
-    /// Counts puts that no watcher needs to see.
-    func skipPuts(to key: Key, count: Int64) {
-        machine.value.store.skipPuts(to: key, count: count)
-        state.value.published += count
-    }
-
     /// Puts the store back to `contents`, of which everything has been published.
     func restore(_ contents: DiskContents) throws(EtcdError) {
         machine.value = try EtcdStateMachine(restoring: contents, now: simulation.now)

@@ -201,7 +201,6 @@ package final class ActorRegistry: Sendable {
         start = with(Klog.$output, log, start)
         start = with(TypedWork.$current, nil, start)
         start = with(Cause.$current, nil, start)
-        start = with(SideWork.$current, nil, start)
         start = with(GapLog.$script, nil, start)
         start = with(Peek.$current, nil, start)
         return start()

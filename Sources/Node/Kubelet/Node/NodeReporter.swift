@@ -95,7 +95,7 @@ struct NodeReporter: Sendable {
 
     /// Writes the node's status until the task is cancelled.
     ///
-    /// Two routines share the work, because only one that always does the same can be skipped.
+    /// A poll writes each change, and a heartbeat repeats an unchanged status.
     func reportStatus() async {
         guard (try? await context.informers.waitUntilSynced()) != nil else { return }
         let written = Confined<SimulatedInstant?>(simulation, nil)
@@ -131,7 +131,7 @@ struct NodeReporter: Sendable {
     private func repeatStatus(_ written: Confined<SimulatedInstant?>) async {
         let period = Defaults.nodeStatusReportFrequency
         let pause = Confined(simulation, period)
-        await Routine(simulation, .heartbeat, longestPause: period, every: pause.value).run {
+        await Routine(simulation, .heartbeat, every: pause.value).run {
             let now = simulation.now
             let age = written.value?.duration(to: now) ?? .zero
             pause.value = age < period ? period - age : Defaults.nodeStatusUpdateFrequency
@@ -140,10 +140,8 @@ struct NodeReporter: Sendable {
                 if status.isSameButForHeartbeats(as: node.status), await write(status, over: node) {
                     written.value = now
                     pause.value = period
-                    return
                 }
             }
-            Routine.turn?.expire()
         }
     }
 

@@ -202,9 +202,7 @@ final class ProbeManager: Sendable {
                     guard (try? await paused.wait()) != nil else { return }
                 }
             }
-            // A command may do anything that its pod may; a request only reaches a server.
-            let rest = { await self.rest(for: period, key) }
-            guard await probe.exec == nil ? SideWork.watched.run(rest) : rest() else { return }
+            guard await rest(for: period, key) else { return }
         }
     }
 

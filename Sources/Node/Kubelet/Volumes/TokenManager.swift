@@ -1,5 +1,6 @@
 import API
 import Client
+import PKI
 import Simulation
 
 /// Tokens of service accounts for pods, asked for once and again before they expire.
@@ -15,6 +16,8 @@ final class TokenManager: Sendable {
     private struct Entry {
         var token: String
         var renewAt: SimulatedInstant
+        /// When a steady cluster has to renew the token. That is later if the API server has extended its life.
+        var renewAtLatest: SimulatedInstant
     }
     private let client: KubeClient
     private let entries: Confined<[Key: Entry]>
@@ -32,14 +35,20 @@ final class TokenManager: Sendable {
             podUID: pod.metadata.uid, audience: wanted.audience ?? "",
             expirationSeconds: wanted.expirationSeconds)
         let known = entries.value[key]
-        Routine.turn?.expire(at: known?.renewAt ?? now)
-        if let known, now < known.renewAt { return known.token }
+        if let known, now < known.renewAt {
+            client.simulation.expectChange(at: known.renewAtLatest)
+            return known.token
+        }
         do {
             let status = try await request(pod, wanted)
             let end = CivilTime(rfc3339: status.expirationTimestamp)?.instant ?? now
             let life = max(now.duration(to: end), .seconds(1))
-            entries.value[key] = Entry(
-                token: status.token, renewAt: now.advanced(by: min(life * 4 / 5, .hours(24))))
+            let validity = max(now.duration(to: Self.expiry(of: status.token) ?? end), life)
+            let entry = Entry(
+                token: status.token, renewAt: now.advanced(by: min(life * 4 / 5, .hours(24))),
+                renewAtLatest: now.advanced(by: validity * 4 / 5))
+            entries.value[key] = entry
+            client.simulation.expectChange(at: entry.renewAtLatest)
             return status.token
         } catch {
             // An old token that still holds is better than none.
@@ -50,6 +59,14 @@ final class TokenManager: Sendable {
 
     func forget(podUID: String) {
         for key in entries.value.keys.filter({ $0.podUID == podUID }) { entries.value[key] = nil }
+    }
+
+    /// The claim `exp` of a token.
+    private static func expiry(of token: String) -> SimulatedInstant? {
+        guard let bytes = SignedTokenKey.unverifiedClaims(of: token),
+            let seconds = (try? JSONParser.parse(bytes))?["exp"].int
+        else { return nil }
+        return SimulatedInstant(secondsSinceEpoch: Int64(seconds))
     }
 
     private func request(

@@ -168,7 +168,7 @@ package final class CPUGroup: Sendable {
     @Sendable private func measureDemand() async {
         repeat {
             state.value.recent = .zero
-            try? await simulation.rest(for: .seconds(1))
+            try? await simulation.sleep(for: .seconds(1))
             let cpus = state.value.recent.inSeconds
             // Work that waits for its share would use a whole CPU.
             let isHeldBack = state.value.busyUntil >= simulation.now

@@ -75,6 +75,7 @@ package final class ProcessTable: Sendable {
         parent: Int = 0,
         isInBackground: Bool = false, isSystem: Bool = false
     ) -> RunningProcess {
+        simulation.noteWork()
         let id = takeID(isSystem: isSystem)
         let process = Process(
             id: id, parent: parent, arguments: arguments, environment: environment,

@@ -123,7 +123,7 @@ struct EtcdComponent: Component {
     /// - Throws: When the member is no longer one of its cluster.
     private func waitForRemoval(of disk: Int) async throws {
         repeat {
-            try await cluster.simulation.sleep(for: .seconds(1))
+            try await cluster.simulation.awaitPoll(after: .seconds(1))
         } while cluster.stackedEtcd?.isRemoved(disk) == false
         throw ComponentExit(
             line: Self.line(

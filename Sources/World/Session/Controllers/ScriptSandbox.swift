@@ -24,9 +24,7 @@ struct ScriptSandbox: Sendable {
         // The caller is a task of a cluster, whose task-local values must not reach the other simulation.
         TypedWork.$current.withValue(nil) {
             Cause.$current.withValue(nil) {
-                SideWork.$current.withValue(nil) {
-                    Peek.$current.withValue(nil) { simulate(script, named: name, input: input) }
-                }
+                Peek.$current.withValue(nil) { simulate(script, named: name, input: input) }
             }
         }
     }

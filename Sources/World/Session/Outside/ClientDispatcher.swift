@@ -52,6 +52,8 @@ package final class ClientDispatcher {
     package func serve(_ session: LearnerSession, until isDone: () -> Bool = { false }) {
         if self.session !== session { change(to: session) }
         if !session.calls.open.isEmpty { lastSign = session.simulation.now }
+        // Only a recorded read makes the heartbeats fresh.
+        if session.simulation.isSteady { forgetReads() }
         var hasTaken = false
         for _ in 0..<Defaults.clientInputsAtOnce {
             session.simulation.settle()

@@ -20,7 +20,6 @@ package final class TrafficGenerator: Sendable {
     /// How many requests are sent after a change, and then stand for the steady stretch.
     private static let patternLength = 5 * TrafficRecord.requestsPerSecond
     private static let shortestPause: Duration = .seconds(1)
-    /// With longer pauses the checks would not count as `SideWork`.
     private static let longestPause: Duration = .minutes(5)
 
     private struct State {
@@ -51,7 +50,7 @@ package final class TrafficGenerator: Sendable {
         state.value.task = TypedWork.apart {
             Peek.$current.withValue(nil) {
                 simulation.spawn("traffic") { [self] in
-                    await SideWork.declared.run { await run(client) }
+                    await run(client)
                 }
             }
         }
@@ -103,7 +102,7 @@ package final class TrafficGenerator: Sendable {
         if isSteady {
             let pause = state.value.pause
             state.value.pause = min(max(pause * 2, Self.shortestPause), Self.longestPause)
-            _ = try await alarms.wait(for: pause)
+            _ = try await alarms.wait(for: pause, isPoll: true)
         }
         let record = state.value.record
         let request = max(record.count, record.request(dueFrom: simulation.now))

@@ -1,0 +1,293 @@
+import Cluster
+import Simulation
+import TestSupport
+import Testing
+
+@testable import Session
+
+@Suite("A steady cluster", .contained)
+struct SteadyClusterTests {
+    private func open(
+        seed: UInt64 = 1, on topology: Topology = Topology(nodeCount: 2), skips: Bool = true
+    ) throws -> SessionConsole {
+        let simulation = Simulation(seed: seed)
+        simulation.skipsIdleTurns = skips
+        return SessionConsole(try LearnerSession(.init(simulation: simulation, topology: topology)))
+    }
+
+    /// What `looks` print after `lines`, with skipped turns and without them.
+    private func bothWays(
+        _ lines: [String], looks: [String], seed: UInt64 = 1,
+        on topology: Topology = Topology(nodeCount: 2)
+    ) throws -> (fast: [String], slow: [String]) {
+        func play(skips: Bool) throws -> [String] {
+            let console = try open(seed: seed, on: topology, skips: skips)
+            for line in lines { console.type(line) }
+            #expect((console.session.simulation.skippedTurns > 300) == skips)
+            return looks.flatMap { console.type($0) }
+        }
+        return (try play(skips: true), try play(skips: false))
+    }
+
+    private func expectNear(_ outputs: (fast: [String], slow: [String]), by share: Double) throws {
+        try #require(outputs.fast.count == outputs.slow.count && !outputs.slow.isEmpty)
+        for (fastLine, slowLine) in zip(outputs.fast, outputs.slow) {
+            let fast = try #require(Double(fastLine))
+            let slow = try #require(Double(slowLine))
+            #expect(slow > 0 && abs(fast - slow) <= slow * share)
+        }
+    }
+
+    private static let mayReadAll =
+        "kubectl create clusterrolebinding all --clusterrole=cluster-admin --serviceaccount=default:default"
+
+    /// Prints the age in seconds of the oldest renewal of a Lease.
+    private static let oldestRenewal =
+        #"t=$(kubectl get leases -A -o jsonpath="{range .items[*]}{.spec.renewTime}{\"\n\"}{end}" | sort | head -1); echo $(( $(date +%s) - $(date -d $t +%s) ))"#
+
+    private func expectFresh(_ ages: [String]) throws {
+        #expect(!ages.isEmpty)
+        for age in ages { #expect(try #require(Int(age)) <= 11) }
+    }
+
+    // MARK: - Objects and logs
+
+    /// Commands after which a cluster is steady, has something to do now and then, or runs a program all the time.
+    private static let ingredients = [
+        "kubectl create deployment web --image=nginx --replicas=2",
+        "kubectl create service clusterip web --tcp=80",
+        "kubectl create quota q --hard=pods=50",
+        "kubectl run nap --image=busybox -- sleep 1700",
+        "kubectl create job once --image=busybox -- date",
+        "kubectl create cronjob hourly --image=busybox --schedule='45 * * * *' -- date",
+        "kubectl get pods -w -o name > pods.log &",
+        "kubectl run typo --image=ngimx",
+        "kubectl create deployment crash --image=busybox -- sh -c 'sleep 7; false'",
+        "kubectl run tick --image=busybox -- sh -c 'while sleep 41; do date; done'",
+        #"kubectl run probed --image=nginx --overrides='{"spec":{"containers":[{"name":"c","image":"nginx","readinessProbe":{"httpGet":{"port":80},"periodSeconds":20}}]}}'"#,
+        "kubectl run greedy --restart=Never --image=busybox -- sh -c 'sleep 1300; fallocate -l 85G /big; sleep 9999'",
+        "(sleep 1500; kubectl cordon server5-node1) &",
+    ]
+
+    private static let looks = [
+        "kubectl get pods -A -o custom-columns=:.metadata.name,:.status.phase,:.status.reason,:..restartCount",
+        "kubectl get nodes,deployments,jobs,endpointslices -A",
+        "kubectl get leases -A -o custom-columns=:.metadata.name,:.spec.holderIdentity,:.spec.leaseTransitions",
+        "kubectl get events -A -o custom-columns=:.involvedObject.name,:.reason | sort -u",
+        "kubectl logs tick; kubectl logs probed | wc -l; sort -u pods.log",
+    ]
+
+    @Test("a jump leaves the objects and logs that the slow way leaves", arguments: 1...UInt64(6))
+    func objects(seed: UInt64) throws {
+        var random = SeededGenerator(seed: seed)
+        let topology = Topology(nodeCount: Int.random(in: 2...4, using: &random))
+        let lines =
+            Self.ingredients.filter { _ in Bool.random(using: &random) }
+            + ["clock advance \(Int.random(in: 2400...7200, using: &random))s"]
+        let (fast, slow) = try bothWays(lines, looks: Self.looks, seed: seed, on: topology)
+        #expect(slow.contains { $0.contains("kube-scheduler") })
+        #expect(fast == slow)
+    }
+
+    @Test("a jump of three control planes changes no leader and no endpoint")
+    func highAvailability() throws {
+        let looks =
+            Self.looks + [
+                "kubectl get endpoints kubernetes",
+                "etcdctl endpoint status -w json | jq '.[].Status | .leader, .raftTerm'",
+            ]
+        let (fast, slow) = try bothWays(
+            [Self.ingredients[9], "clock advance 70m"], looks: looks,
+            on: Profile(builtIn: "ha").topology)
+        #expect(fast == slow)
+    }
+
+    @Test("a jump compacts the history of etcd")
+    func compaction() throws {
+        let console = try open()
+        console.type(
+            "r=$(kubectl create configmap a -o jsonpath={.metadata.resourceVersion}); clock advance 1h"
+        )
+        #expect(
+            console.type("etcdctl get /registry --rev=$r").contains {
+                $0.contains("has been compacted")
+            })
+    }
+
+    @Test(
+        "a jump of half a year runs about as many jobs as a jump of two days",
+        arguments: ["default", "ha"])
+    func cost(profile: String) throws {
+        let console = try open(
+            on: profile == "ha" ? Profile(builtIn: profile).topology : Topology())
+        func jobs(of line: String) -> Int {
+            let before = console.session.simulation.jobs
+            console.type(line)
+            return console.session.simulation.jobs - before
+        }
+        console.type("kubectl create deployment web --image=nginx; clock advance 48h")
+        #expect(jobs(of: "clock advance 4400h") < jobs(of: "clock advance 48h") * 5 / 4)
+    }
+
+    @Test("the control plane's certificates end during a jump, at their time")
+    func certificates() throws {
+        let console = try open()
+        console.type("clock advance 8759h")
+        #expect(
+            console.type("kubectl get nodes --no-headers").allSatisfy { $0.contains(" Ready ") })
+        console.type("clock advance 80m")
+        let failures = console.type(
+            "crictl logs $(crictl ps -a -q --name kube-apiserver | head -1) 2>&1 | grep -m1 expired"
+        )
+        #expect(failures.first?.hasPrefix("E0314 22:10:0") == true)
+    }
+
+    // MARK: - Who reads a heartbeat
+
+    @Test("a command finds the Leases renewed after a jump, and after its own sleep during a jump")
+    func afterWait() throws {
+        let console = try open()
+        console.type("(sleep 9000; \(Self.oldestRenewal) > age) &")
+        console.type("clock advance 5h; \(Self.oldestRenewal) >> age")
+        try expectFresh(console.type("cat age"))
+        #expect(console.session.simulation.skippedTurns > 9000)
+    }
+
+    @Test("a program in a pod finds the Leases renewed and its token valid")
+    func fromPod() throws {
+        let console = try open()
+        console.type(Self.mayReadAll)
+        console.type(
+            "kubectl run reader --image=bitnami/kubectl --command -- bash -c 'while sleep 7000; do \(Self.oldestRenewal); done'"
+        )
+        console.type("clock advance 9h")
+        try expectFresh(console.type("kubectl logs reader"))
+    }
+
+    @Test("a token with a short life is renewed in time")
+    func shortToken() throws {
+        let console = try open()
+        console.type(
+            #"kubectl run reader --image=busybox --overrides='{"spec":{"containers":[{"name":"c","image":"busybox","command":["sh","-c","while sleep 3600; do md5sum /t/token; done"],"volumeMounts":[{"name":"t","mountPath":"/t"}]}],"volumes":[{"name":"t","projected":{"sources":[{"serviceAccountToken":{"path":"token","expirationSeconds":3000}}]}}]}}'"#
+        )
+        console.type("clock advance 250m")
+        #expect(console.type("kubectl logs reader | sort -u | wc -l") == ["4"])
+    }
+
+    @Test(
+        "a watcher of Leases gets every renewal",
+        arguments: [
+            "kubectl get leases -n kube-node-lease --watch-only",
+            "etcdctl watch --prefix /registry/leases/kube-node-lease",
+        ])
+    func watchers(command: String) throws {
+        let console = try open()
+        console.type(command + " > seen &")
+        console.type("clock advance 20m")
+        let count = console.type("grep -acE '^(/registry.*/)?server5-node1' seen")
+        #expect(try #require(count.last.flatMap { Int($0) }) >= 120)
+    }
+
+    @Test("a watcher of nodes gets an unchanged status every five minutes")
+    func nodeStatus() throws {
+        let console = try open()
+        console.type("kubectl get node server5-node1 --watch-only --no-headers > seen &")
+        console.type("clock advance 62m")
+        #expect(console.type("wc -l < seen") == ["12"])
+    }
+
+    // MARK: - Measurements
+
+    @Test("the API server's counters grow during a jump as they do the slow way")
+    func counters() throws {
+        let look =
+            #"kubectl get --raw /metrics | awk '/^apiserver_request_total.*"leases".*"PUT"/ { print $2 }'"#
+        try expectNear(bothWays(["clock advance 2h"], looks: [look]), by: 0.01)
+    }
+
+    private static let monitored = [
+        "addons metrics-server prometheus; kubectl apply -f metrics-server.yaml",
+        "sed -i 's/_interval: [0-9]*s/_interval: 1m/g' prometheus.yaml",
+        "kubectl create deployment hog --image=busybox -- sh -c 'while :; do :; done'",
+        "kubectl set resources deployment hog --requests=cpu=100m --limits=cpu=200m",
+    ]
+
+    private static func query(_ expression: String) -> String {
+        "curl -s localhost:30090/api/v1/query --data-urlencode 'query=\(expression)' | jq -r '.data.result[].value[1]'"
+    }
+
+    @Test(
+        "time series and `kubectl top` have the values of the slow way, also in the middle of a jump"
+    )
+    func series() throws {
+        let cpu = #"container_cpu_usage_seconds_total{container="busybox"}"#
+        let looks = [
+            Self.query("count_over_time(up[2h])"), Self.query("min_over_time(up[1h])"),
+            Self.query("sum(rate(\(cpu)[5m] offset 1h))"), Self.query("sum(increase(\(cpu)[90m]))"),
+            "kubectl top pods --no-headers | awk '{ print $2 + 0 }'",
+        ]
+        let lines = Self.monitored + ["kubectl apply -f prometheus.yaml", "clock advance 130m"]
+        try expectNear(bothWays(lines, looks: looks), by: 0.02)
+    }
+
+    @Test("an alert that depends on the time fires during a jump, at its time")
+    func alert() throws {
+        let lines =
+            Self.monitored + [
+                #"sed -i "s/expr: up == 0/expr: vector(time()) > $(date +%s) + 1800/; s/for: 30s/for: 20m/" prometheus.yaml"#,
+                "kubectl apply -f prometheus.yaml", "clock advance 90m",
+            ]
+        let looks = ["pending", "firing"].map {
+            Self.query(#"count_over_time(ALERTS{alertstate="\#($0)"}[2h])"#)
+        }
+        try expectNear(bothWays(lines, looks: looks), by: 0.06)
+    }
+
+    @Test("an autoscaler scales down five minutes after the load has ended, also during a jump")
+    func autoscaler() throws {
+        let lines =
+            Self.monitored + [
+                "kubectl autoscale deployment hog --cpu=50% --max=3; sleep 120",
+                "kubectl patch hpa hog --type=json -p '[{\"op\":\"replace\",\"path\":\"/spec/metrics/0/resource/target/averageUtilization\",\"value\":900}]'",
+                "start=$(date +%s); clock advance 50m",
+            ]
+        let look =
+            "echo $(( $(date -d $(kubectl get hpa hog -o jsonpath={.status.lastScaleTime}) +%s) - start ))"
+        try expectNear(bothWays(lines, looks: [look]), by: 0.06)
+    }
+
+    // MARK: - Replays
+
+    @Test(
+        "a replay skips the same turns as the session, whose clock moved in other steps",
+        arguments: 1...UInt64(3))
+    func replay(seed: UInt64) throws {
+        var random = SeededGenerator(seed: seed)
+        let live = try open(seed: seed)
+        let session = live.session
+        func pause(upTo seconds: Int) {
+            for _ in 0..<40 {
+                session.simulation.advance(
+                    to: session.simulation.now.advanced(
+                        by: .milliseconds(Int.random(in: 1...seconds * 50, using: &random))))
+                session.simulation.settle()
+            }
+        }
+        for line in Self.ingredients.shuffled(using: &random).prefix(3) {
+            live.type(line)
+            pause(upTo: 3600)
+        }
+        session.feed(.line("clock advance 9h"), to: "")
+        pause(upTo: 9000)
+        session.feed(.interrupt, to: "")
+        #expect(session.simulation.skippedTurns > 1000)
+        let replay = try LearnerSession(
+            .init(simulation: Simulation(seed: seed), topology: Topology(nodeCount: 2)))
+        replay.replay(session.inputLog)
+        let look = ConsoleCommand(
+            terminal: "", input: ["etcdctl endpoint hashkv; \(Self.oldestRenewal)"])
+        let output = SessionConsole(session).run(look).output
+        #expect(output == SessionConsole(replay).run(look).output)
+        try expectFresh(output.suffix(1))
+    }
+}
