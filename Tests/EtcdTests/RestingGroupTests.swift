@@ -43,7 +43,7 @@ struct RestingGroupTests {
         var random = SeededGenerator(seed: seed)
         let bed = try Testbed([1, 3, 3, 5][Int(seed % 4)])
         let simulation = bed.simulation
-        simulation.skipsIdleTurns = rests
+        simulation.skipsPeriodicWork = rests
         let seen = Confined<[String]>(simulation, [])
         let note: @Sendable (String) -> Void = {
             seen.value.append("\(simulation.now) \($0) \(bed.all.map(\.details))")

@@ -44,7 +44,7 @@ package struct AddOnContainer: Sendable {
         _ message: String,
         _ fields: KeyValuePairs<String, any CustomStringConvertible & Sendable> = [:]
     ) async {
-        Routine.turn?.expire()
+        Routine.turn?.stir()
         let pairs = fields.map { " \($0)=\(GoText.quoted($1.description))" }
         try? await process.error.write(
             "\(CivilTime(simulation.now).rfc3339) \(message)\(pairs.joined())\n")

@@ -34,8 +34,8 @@ extension SimulatedInstant {
 }
 
 extension Duration {
-    /// At least a second, the shortest period of `AddOnContainer.every`.
-    var milliseconds: Int { max(1000, Int(nanoseconds / 1_000_000)) }
+    /// The period that `AddOnContainer.every` makes of it, which is at least a second.
+    var periodMilliseconds: Int { max(1000, Int(nanoseconds / 1_000_000)) }
 }
 
 extension Node {

@@ -10,7 +10,7 @@ package struct SeriesStore: Sendable {
         let value: Double?
     }
 
-    /// How long points are kept.
+    /// How long points are kept. Unit: milliseconds.
     package static let retention = 6 * 3_600_000
 
     /// By the metric's name.
@@ -32,7 +32,7 @@ package struct SeriesStore: Sendable {
     ) {
         let reported = Set(samples.map(\.labels))
         for labels in current[source, default: []].subtracting(reported) {
-            append(Point(time: time, value: nil), to: labels)
+            append(Point(time: time, value: nil), to: labels, every: interval)
         }
         for sample in samples {
             append(Point(time: time, value: sample.value), to: sample.labels, every: interval)
@@ -60,7 +60,7 @@ package struct SeriesStore: Sendable {
         return stride(from: last + (forgotten + 1) * interval, to: now - interval / 2, by: interval)
     }
 
-    private mutating func append(_ point: Point, to labels: Labels, every interval: Int? = nil) {
+    private mutating func append(_ point: Point, to labels: Labels, every interval: Int?) {
         let name = labels[Labels.name]
         if let last = series[name]?[labels]?.last {
             if last.time > point.time || last.time == point.time && last.value != nil { return }
@@ -74,12 +74,13 @@ package struct SeriesStore: Sendable {
         series[name, default: [:]][labels, default: []].append(point)
     }
 
-    /// A value that has grown did so evenly, and a count stays a whole number. A value that has fallen did so at the
-    /// end, because each fall of a counter means a restart.
+    /// A value that has grown did so evenly, and a count stays a whole number. A value that has fallen or ended
+    /// did so at the end, because each fall of a counter means a restart.
     private static func points(between first: Point, and last: Point, every interval: Int)
         -> [Point]
     {
-        guard let start = first.value, let end = last.value else { return [] }
+        guard let start = first.value else { return [] }
+        let end = last.value ?? start
         let isCount = start == start.rounded() && end == end.rounded()
         return skippedTimes(from: first.time, to: last.time, every: interval).map { time in
             guard end > start else { return Point(time: time, value: start) }

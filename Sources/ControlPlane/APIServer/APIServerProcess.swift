@@ -230,7 +230,7 @@ package final class APIServerProcess: APITransport {
         if let turn = Routine.turn, request.method != "GET", !context.info.isReview,
             turn.kind != .heartbeat || response.status != 200
         {
-            turn.expire()
+            turn.stir()
         }
         registry.metrics.end(context, status: response.status)
         if Peek.isActive { return response }

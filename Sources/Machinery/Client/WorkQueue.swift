@@ -53,7 +53,7 @@ package final class WorkQueue<Name: Hashable & Sendable>: Sendable {
         workers.wakeOne()
     }
 
-    /// Adds a name after `delay`. If the look `isPoll`, a steady cluster prolongs the delay.
+    /// Adds a name after `delay`. With `isPoll`, the delay lasts until the next catch-up if the cluster is steady.
     package func add(_ name: Name, after delay: Duration, isPoll: Bool = false) {
         guard delay > .zero else { return add(name) }
         state.value.totals.retries += 1

@@ -1,9 +1,9 @@
 /// A periodic loop, such as the renewal of a Lease, whose turns a steady cluster skips (`Steadiness`).
 ///
 /// After skipped turns, the routine takes one turn at once. Code that runs in a turn says what else must hold:
-/// `Turn.onSkip` keeps a counter right, and `Turn.expire` prevents the skipping.
+/// `Turn.onSkip` keeps a counter right, and `Turn.stir` prevents the skipping.
 ///
-/// A loop that needs neither, and whose requests change nothing, can wait with `Simulation.awaitPoll`.
+/// A loop without counters, log lines or writes can wait with `Simulation.awaitPoll`.
 package final class Routine: Sendable {
     /// The turn that the current task is running, if any.
     @TaskLocal package static var turn: Turn?
@@ -43,10 +43,12 @@ package final class Routine: Sendable {
         }
 
         /// Declares that a turn at `instant` or later would act differently.
-        package func expire(at instant: SimulatedInstant) { simulation.expectChange(at: instant) }
+        package func expectChange(at instant: SimulatedInstant) {
+            simulation.expectChange(at: instant)
+        }
 
         /// Declares that this turn has done something that a skipped turn would lack, such as writing a log line.
-        package func expire() { simulation.stir() }
+        package func stir() { simulation.stir() }
     }
 
     let kind: Kind
@@ -79,7 +81,7 @@ package final class Routine: Sendable {
             // The polls of a catch-up would not wait for such a heartbeat.
             if kind == .heartbeat, turn.start.duration(to: simulation.now) > Defaults.heartbeatTime
             {
-                turn.expire()
+                turn.stir()
             }
         }
         return await Self.$turn.withValue(turn) { await body() }

@@ -16,7 +16,7 @@ extension Simulation {
         try await sleepWithLead(until: end)
     }
 
-    /// Like `sleep`, in a loop that only looks for changes. A steady cluster prolongs the wait.
+    /// Like `sleep`, in a loop that only looks for changes. In a steady cluster, the wait lasts until the next catch-up.
     ///
     /// - Throws: `CancellationError` as soon as the task is cancelled.
     package func awaitPoll(after duration: Duration) async throws(CancellationError) {
@@ -58,7 +58,7 @@ extension Simulation {
     package var isSteady: Bool { now > state.value.steadiness.horizon }
 
     /// Whether the turns of a `Routine` and the ticks of a `Ticker` may be skipped; tests compare both ways.
-    package var skipsIdleTurns: Bool {
+    package var skipsPeriodicWork: Bool {
         get { state.value.steadiness.isEnabled }
         set { state.value.steadiness.isEnabled = newValue }
     }

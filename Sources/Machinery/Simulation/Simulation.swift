@@ -414,7 +414,8 @@ package final class Simulation: Sendable {
 
     /// Offers each tick before the next other timer to its shortcut, until one is refused.
     private func skipTicks(before end: SimulatedInstant) {
-        guard state.value.timers.firstTick() != nil, skipsIdleTurns, !executor.hasReadyJobs else {
+        guard state.value.timers.firstTick() != nil, skipsPeriodicWork, !executor.hasReadyJobs
+        else {
             return
         }
         let next = state.value.timers.firstBesideTicks()?.instant ?? end

@@ -34,7 +34,7 @@ package final class WaitQueue: Sendable {
 
     /// Like `wait`, but returns false after `duration` if nobody woke the task.
     ///
-    /// If the wait `isPoll`, a steady cluster prolongs `duration`, as in `Simulation.awaitPoll`.
+    /// With `isPoll`, the time limit is that of `Simulation.awaitPoll`.
     package func wait(for duration: Duration, isPoll: Bool = false)
         async throws(CancellationError) -> Bool
     {

@@ -45,7 +45,7 @@ package struct KubeletLog: Sendable {
     }
 
     func write(_ line: String) {
-        Routine.turn?.expire()
+        Routine.turn?.stir()
         target?.lines.send(line)
     }
 

@@ -185,7 +185,7 @@ package final class KubeletProcess: Sendable {
         let pause = Confined(context.simulation, Duration.zero)
         await Routine(context.simulation, every: pause.value).run(startingNow: true) {
             if hasURL {
-                Routine.turn?.expire()
+                Routine.turn?.stir()
                 fromURL = await sources.readURL() ?? fromURL
             }
             let changes = staticPods.replace(with: sources.readFiles() + fromURL, seen: timestamp)

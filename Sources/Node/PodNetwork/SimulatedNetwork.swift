@@ -278,7 +278,7 @@ package final class SimulatedNetwork: Sendable {
     ) async throws(SocketError) -> Connection {
         let port = source.ephemeralPort()
         // `tcpdump` must see the connections of all turns.
-        if !captures.isEmpty { Routine.turn?.expire() }
+        if !captures.isEmpty { Routine.turn?.stir() }
         var waited = Duration.zero
         while waited < Defaults.connectTimeout {
             var path = PacketPath(from: source, port: port, to: remote, .tcp)

@@ -106,7 +106,8 @@ package final class KubeProxyProcess: Sendable {
                     if proxier.isDue(after: written.time.duration(to: simulation.now)) {
                         write(numbers: written.numbers, zone: written.zone)
                     } else if host.network.rules(of: host).hasOtherWriters {
-                        Routine.turn?.expire(at: written.time.advanced(by: Defaults.fullSyncPeriod))
+                        Routine.turn?.expectChange(
+                            at: written.time.advanced(by: Defaults.fullSyncPeriod))
                     }
                 }
             }

@@ -114,6 +114,8 @@ extension LabSession {
             // Disconnect the terminals in the forked process, so that output of background jobs
             // does not reach the web page.
             for terminal in session.openTerminals { terminal.onShown(nil) }
+            // The check that a replay repeats follows an input, and so finds the heartbeats fresh.
+            session.simulation.noteInput()
             let console = console(with: [])
             let reasons = states.map { state -> String? in
                 guard case .differs(let reason) = console.holds(state) else { return nil }

@@ -191,7 +191,7 @@ package final class LearnerSession {
             control.language = language
         case .client(let sent):
             note(input, for: name)
-            calls.take(sent, entry: isInScript ? nil : log.entries.count - 1)
+            calls.take(sent, entry: isInScript ? nil : newestInputIndex)
         case .courseTypes(let begins):
             note(input, for: name)
             home.noteCourseTypes(begins, nextCommand: simulation.history.nextID)
@@ -222,9 +222,14 @@ package final class LearnerSession {
         log.append(input, terminal: name)
         // A proof leaves out the workspace's unread files, so their entries must cause nothing.
         if case .outside = input { return }
+        simulation.noteInput()
         answers.noteInput()
         programs.lookForEdits()
-        simulation.noteInput()
+    }
+
+    /// The position of the newest input in `inputLog`. Entries that the cluster has asked for may follow it.
+    package var newestInputIndex: Int {
+        log.entries.lastIndex { !$0.input.isAskedFor } ?? -1
     }
 
     /// Ignores files that cannot be written: the learner's machine may supply anything.

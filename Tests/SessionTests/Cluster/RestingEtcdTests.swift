@@ -29,7 +29,7 @@ struct RestingEtcdTests {
     private func expectSameBytes(_ lines: [String], seed: UInt64, on topology: Topology) throws {
         func play(rests: Bool) throws -> [String] {
             let simulation = Simulation(seed: seed)
-            simulation.skipsIdleTurns = rests
+            simulation.skipsPeriodicWork = rests
             let console = SessionConsole(
                 try LearnerSession(.init(simulation: simulation, topology: topology)))
             let output = lines.flatMap { console.type($0) }

@@ -11,7 +11,7 @@ struct SteadyClusterTests {
         seed: UInt64 = 1, on topology: Topology = Topology(nodeCount: 2), skips: Bool = true
     ) throws -> SessionConsole {
         let simulation = Simulation(seed: seed)
-        simulation.skipsIdleTurns = skips
+        simulation.skipsPeriodicWork = skips
         return SessionConsole(try LearnerSession(.init(simulation: simulation, topology: topology)))
     }
 
@@ -102,6 +102,17 @@ struct SteadyClusterTests {
         #expect(fast == slow)
     }
 
+    @Test("a node that is switched off is noticed during a jump, after a long grace period")
+    func gracePeriod() throws {
+        let lines = [
+            "sed -i '/- kube-controller-manager$/a\\    - --node-monitor-grace-period=10m' /etc/kubernetes/manifests/kube-controller-manager.yaml",
+            "sleep 60; power off server5-node1; start=$(date +%s); clock advance 1h",
+        ]
+        let look =
+            "echo $(( $(date -d $(kubectl get node server5-node1 -o jsonpath={.status.conditions[0].lastTransitionTime}) +%s) - start ))"
+        try expectNear(bothWays(lines, looks: [look]), by: 0.02)
+    }
+
     @Test("a jump compacts the history of etcd")
     func compaction() throws {
         let console = try open()
@@ -119,7 +130,7 @@ struct SteadyClusterTests {
         arguments: ["default", "ha"])
     func cost(profile: String) throws {
         let console = try open(
-            on: profile == "ha" ? Profile(builtIn: profile).topology : Topology())
+            on: profile == "ha" ? Profile(builtIn: profile).topology : .document)
         func jobs(of line: String) -> Int {
             let before = console.session.simulation.jobs
             console.type(line)
@@ -263,7 +274,8 @@ struct SteadyClusterTests {
         arguments: 1...UInt64(3))
     func replay(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)
-        let live = try open(seed: seed)
+        let topology = Topology(nodeCount: 2, etcdMembers: seed == 1 ? 3 : 1)
+        let live = try open(seed: seed, on: topology)
         let session = live.session
         func pause(upTo seconds: Int) {
             for _ in 0..<40 {
@@ -281,8 +293,7 @@ struct SteadyClusterTests {
         pause(upTo: 9000)
         session.feed(.interrupt, to: "")
         #expect(session.simulation.skippedTurns > 1000)
-        let replay = try LearnerSession(
-            .init(simulation: Simulation(seed: seed), topology: Topology(nodeCount: 2)))
+        let replay = try open(seed: seed, on: topology).session
         replay.replay(session.inputLog)
         let look = ConsoleCommand(
             terminal: "", input: ["etcdctl endpoint hashkv; \(Self.oldestRenewal)"])

@@ -26,7 +26,7 @@ struct RuleGroup: Sendable {
         _ store: Confined<SeriesStore>, after last: SimulatedInstant, upTo now: SimulatedInstant
     ) {
         let skipped = SeriesStore.skippedTimes(
-            from: last.milliseconds, to: now.milliseconds, every: interval.milliseconds)
+            from: last.milliseconds, to: now.milliseconds, every: interval.periodMilliseconds)
         for time in skipped where time >= now.milliseconds - Self.longestReview {
             evaluate(store, at: SimulatedInstant(nanosecondsSinceEpoch: Int64(time) * 1_000_000))
         }
@@ -38,7 +38,7 @@ struct RuleGroup: Sendable {
             let samples = rule.evaluate(store.value, at: now)
             store.value.write(
                 samples, from: "\(file) \(name) \(index)", at: now.milliseconds,
-                every: interval.milliseconds)
+                every: interval.periodMilliseconds)
         }
     }
 

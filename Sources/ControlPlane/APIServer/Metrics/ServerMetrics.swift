@@ -114,7 +114,7 @@ final class ServerMetrics: Sendable {
         _ question: WebhookMetrics.Question, _ outcome: WebhookMetrics.Outcome,
         since instant: SimulatedInstant
     ) {
-        Routine.turn?.expire()
+        Routine.turn?.stir()
         state.value.webhooks.count(question, outcome, seconds: seconds(since: instant))
     }
 

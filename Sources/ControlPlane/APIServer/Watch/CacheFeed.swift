@@ -259,7 +259,7 @@ final class CacheFeed: Sendable {
                 cache.sendBookmarks(bookmark(for: cache.resource))
                 // A user who watches heartbeats would miss the skipped ones.
                 if cache.resource.resource.holdsHeartbeats, !cache.hasOnlyLevelBasedWatchers {
-                    Routine.turn?.expire()
+                    Routine.turn?.stir()
                 }
             }
         }

@@ -95,6 +95,8 @@ final class NodeLifecycle: Sendable {
         let grace =
             ready == nil ? options.nodeStartupGracePeriod : options.nodeMonitorGracePeriod
         let silence = known.lastSign.duration(to: now)
+        // A grace period may be longer than a cluster needs to become steady.
+        if silence > Defaults.noticedSilence, ready?.status != "Unknown" { simulation.stir() }
         if silence > grace, ready?.status != "Unknown" {
             let silent = node
             node = try await simulation.reconcile(
@@ -136,7 +138,7 @@ final class NodeLifecycle: Sendable {
             if wanted == present { continue }
             if wanted != nil, present == nil {
                 let zone = ZoneEvictions.zone(of: node)
-                Routine.turn?.expire()
+                Routine.turn?.stir()
                 if !evictions.value.takeTurn(in: zone, now: now) { wanted = nil }
             }
             if wanted == present { continue }

@@ -102,7 +102,7 @@ extension KubeletContext {
                 by: max(configuration.pressureTransitionPeriod, Defaults.evictionPeriod)),
             simulation.now <= end
         else { return false }
-        Routine.turn?.expire(at: end)
+        Routine.turn?.expectChange(at: end)
         return true
     }
 

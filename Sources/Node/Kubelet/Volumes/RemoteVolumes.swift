@@ -85,7 +85,7 @@ struct RemoteVolumes: Sendable {
         await Routine(client.simulation, every: .seconds(10)).run {
             let names = (try? files.list(Self.registry)) ?? []
             guard names != reported else { return }
-            Routine.turn?.expire()
+            Routine.turn?.stir()
             let name = configuration.nodeName
             let known = try? await client.get(CSINode.self, name: name)
             var node = known ?? CSINode(name: name)

@@ -222,11 +222,12 @@ package final class TutorCore {
     /// Applies the newest entry of the recording to the lab. Live input and a replay both pass through here.
     private func follow(_ input: SessionInput, at name: String) -> [TutorEvent] {
         var events: [TutorEvent] = []
-        progress.entryInstant = session.inputLog.last?.instant ?? session.simulation.now
+        let index = session.newestInputIndex
+        progress.entryInstant = index < 0 ? session.simulation.now : session.inputLog[index].instant
         switch input {
         case .line, .endOfFile:
             guard let terminal = session.existingTerminal(name) else { return [] }
-            follower.typed(input, at: terminal, index: session.inputLog.count - 1)
+            follower.typed(input, at: terminal, index: index)
         case .lab(let name):
             if let lab = known?.name == name ? known : try? workbench.library?.lab(name) {
                 events = begin(lab)
@@ -234,9 +235,8 @@ package final class TutorCore {
         case .labFile:
             // Move the start of the lab and of the step past the entry that adds a lab's file, so
             // that `reset` keeps the file.
-            let count = session.inputLog.count
-            if labStart?.index == count - 1 { labStart?.index = count }
-            if stepStart?.index == count - 1 { stepStart?.index = count }
+            if labStart?.index == index { labStart?.index = index + 1 }
+            if stepStart?.index == index { stepStart?.index = index + 1 }
         case .commandFinished: events = judgeCommand(at: name)
         case .word(ExamEntry.judgement.rawValue): events = check(hasNews: false)
         case .word(ExamEntry.review.rawValue): beginReview()
