@@ -15,7 +15,8 @@ import Simulation
 ///
 /// The caller must ensure that only one instance runs (`LeaderElector`).
 ///
-/// Differs: of upstream's forty or so controllers, only those of `ControllerName` run.
+/// Differs: of upstream's forty or so controllers, only those of `ControllerName` run. None deletes old
+/// CertificateSigningRequests.
 package final class ControllerManagerProcess: Sendable {
     package let name = "kube-controller-manager"
     private let client: KubeClient

@@ -58,9 +58,7 @@ package final class WorkQueue<Name: Hashable & Sendable>: Sendable {
         guard delay > .zero else { return add(name) }
         state.value.totals.retries += 1
         simulation.spawn("work queue delay") { [self, cause = Cause.current] in
-            do {
-                try await isPoll ? simulation.awaitPoll(after: delay) : simulation.sleep(for: delay)
-            } catch { return }
+            do { try await simulation.sleep(for: delay, isPoll: isPoll) } catch { return }
             Cause.$current.withValue(cause) { add(name) }
         }
     }

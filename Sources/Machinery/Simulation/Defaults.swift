@@ -43,6 +43,8 @@ package enum Defaults {
     static let catchUpTime = Duration.seconds(1)
     /// How long the polls of a catch-up wait for its heartbeats.
     static let heartbeatTime = Duration.milliseconds(250)
+    /// After this time without the start of a program, the next start is a change. It covers a kubelet's longest back-off.
+    static let calmTime = Duration.minutes(6)
     /// The time between two catch-ups while programs run in a steady cluster.
     static let catchUpPeriod = Duration.minutes(5)
 

@@ -23,6 +23,11 @@ extension Simulation {
         try await sleep(until: now.advanced(by: duration), .poll)
     }
 
+    /// Waits with `awaitPoll` if `isPoll`, and otherwise with `sleep`.
+    package func sleep(for duration: Duration, isPoll: Bool) async throws(CancellationError) {
+        try await isPoll ? awaitPoll(after: duration) : sleep(for: duration)
+    }
+
     /// Says that something has changed, to which routines may react.
     package func stir() { stayBusy(until: now.advanced(by: Defaults.settleTime)) }
 
@@ -32,10 +37,10 @@ extension Simulation {
         state.value.steadiness.expectChange(at: instant)
     }
 
-    /// Says that a program runs. In a steady cluster, the routines then look at its results within five minutes.
+    /// Says that a program starts. After a long calm that is a change, and otherwise a catch-up follows within minutes.
     package func noteWork() {
         guard Peek.current != .unrecorded else { return }
-        state.value.steadiness.noteWork(at: now)
+        if state.value.steadiness.noteWork(at: now) { stir() }
     }
 
     /// Waits for a catch-up if the cluster is steady. Call it before reading what a heartbeat has stored.

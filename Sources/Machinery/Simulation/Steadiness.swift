@@ -11,8 +11,9 @@
 /// ```
 /// Periodic work goes on with a *catch-up*: each loop that is overdue takes one turn, the heartbeats first.
 ///
-/// Differs: a skipped renewal makes no revision in etcd. While a program runs in a steady cluster, Prometheus, Fluentd,
-/// metrics-server and the autoscaler look at it only every five minutes.
+/// Differs: a skipped renewal makes no revision in etcd, and a skipped probe no line in its pod's log. While a program
+/// loops in a steady cluster, probes over the network, Prometheus, Fluentd, metrics-server and the autoscaler look at
+/// it only every five minutes.
 ///
 /// **Invariants**
 /// 1. Only the cluster's tasks and recorded input change this value. It does not depend on the steps in which the
@@ -29,6 +30,7 @@ struct Steadiness {
     private var nextChange = SimulatedInstant.distantFuture
     /// When the routines look at what programs have done in a steady cluster.
     private var nextCatchUp = SimulatedInstant.distantFuture
+    private var lastWork = SimulatedInstant.distantFuture
     var isEnabled = true
 
     /// The last instant at which a periodic timer fires.
@@ -48,14 +50,17 @@ struct Steadiness {
         return isSteady
     }
 
+    /// Schedules a catch-up that ends at `instant`, so that the heartbeats are fresh when the change comes.
     mutating func expectChange(at instant: SimulatedInstant) {
-        nextChange = min(nextChange, instant)
+        nextChange = min(nextChange, instant.advanced(by: .zero - Defaults.catchUpTime))
     }
 
-    /// Schedules a catch-up, because a program has run in a steady cluster.
-    mutating func noteWork(at now: SimulatedInstant) {
-        guard now > horizon else { return }
-        nextCatchUp = min(nextCatchUp, max(now, horizon.advanced(by: Defaults.catchUpPeriod)))
+    /// Schedules a catch-up if a program starts in a steady cluster. Returns true if the start ends a long calm.
+    mutating func noteWork(at now: SimulatedInstant) -> Bool {
+        if now > horizon {
+            nextCatchUp = min(nextCatchUp, max(now, horizon.advanced(by: Defaults.catchUpPeriod)))
+        }
+        return exchange(&lastWork, with: now).advanced(by: Defaults.calmTime) < now
     }
 
     /// Clears the alarm that is due at `now`, and returns until when the periodic work has to run.

@@ -41,10 +41,7 @@ package final class WaitQueue: Sendable {
         let turn = Timer(simulation.executor)
         waiting.value.append(turn)
         let alarm = simulation.spawn("wait limit") { [simulation] in
-            do {
-                try await isPoll
-                    ? simulation.awaitPoll(after: duration) : simulation.sleep(for: duration)
-            } catch { return }
+            do { try await simulation.sleep(for: duration, isPoll: isPoll) } catch { return }
             turn.expire()
         }
         defer { alarm.cancel() }

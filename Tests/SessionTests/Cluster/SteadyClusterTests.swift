@@ -52,6 +52,12 @@ struct SteadyClusterTests {
 
     // MARK: - Objects and logs
 
+    private static let probed =
+        #"kubectl run probed --image=nginx --overrides='{"spec":{"containers":[{"name":"c","image":"nginx","readinessProbe":{"httpGet":{"port":80},"periodSeconds":20}}]}}'"#
+
+    private static let looping =
+        "kubectl run tick --image=busybox -- sh -c 'while sleep 41; do date; done'"
+
     /// Commands after which a cluster is steady, has something to do now and then, or runs a program all the time.
     private static let ingredients = [
         "kubectl create deployment web --image=nginx --replicas=2",
@@ -63,8 +69,8 @@ struct SteadyClusterTests {
         "kubectl get pods -w -o name > pods.log &",
         "kubectl run typo --image=ngimx",
         "kubectl create deployment crash --image=busybox -- sh -c 'sleep 7; false'",
-        "kubectl run tick --image=busybox -- sh -c 'while sleep 41; do date; done'",
-        #"kubectl run probed --image=nginx --overrides='{"spec":{"containers":[{"name":"c","image":"nginx","readinessProbe":{"httpGet":{"port":80},"periodSeconds":20}}]}}'"#,
+        looping,
+        probed,
         "kubectl run greedy --restart=Never --image=busybox -- sh -c 'sleep 1300; fallocate -l 85G /big; sleep 9999'",
         "(sleep 1500; kubectl cordon server5-node1) &",
     ]
@@ -74,7 +80,7 @@ struct SteadyClusterTests {
         "kubectl get nodes,deployments,jobs,endpointslices -A",
         "kubectl get leases -A -o custom-columns=:.metadata.name,:.spec.holderIdentity,:.spec.leaseTransitions",
         "kubectl get events -A -o custom-columns=:.involvedObject.name,:.reason | sort -u",
-        "kubectl logs tick; kubectl logs probed | wc -l; sort -u pods.log",
+        "kubectl logs tick; kubectl logs probed --since=30s | grep -o -m1 kube-probe; sort -u pods.log",
     ]
 
     @Test("a jump leaves the objects and logs that the slow way leaves", arguments: 1...UInt64(6))
@@ -97,7 +103,7 @@ struct SteadyClusterTests {
                 "etcdctl endpoint status -w json | jq '.[].Status | .leader, .raftTerm'",
             ]
         let (fast, slow) = try bothWays(
-            [Self.ingredients[9], "clock advance 70m"], looks: looks,
+            [Self.looping, "clock advance 70m"], looks: looks,
             on: Profile(builtIn: "ha").topology)
         #expect(fast == slow)
     }
@@ -136,7 +142,7 @@ struct SteadyClusterTests {
             console.type(line)
             return console.session.simulation.jobs - before
         }
-        console.type("kubectl create deployment web --image=nginx; clock advance 48h")
+        console.type(Self.probed + "; clock advance 48h")
         #expect(jobs(of: "clock advance 4400h") < jobs(of: "clock advance 48h") * 5 / 4)
     }
 
@@ -151,6 +157,10 @@ struct SteadyClusterTests {
             "crictl logs $(crictl ps -a -q --name kube-apiserver | head -1) 2>&1 | grep -m1 expired"
         )
         #expect(failures.first?.hasPrefix("E0314 22:10:0") == true)
+        console.type("kubeadm certs renew all; cp /etc/kubernetes/admin.conf ~/.kube/config")
+        let renewal =
+            "kubectl get lease -n kube-system kube-scheduler -o jsonpath={.spec.renewTime}"
+        #expect(console.type(renewal).first?.hasPrefix("2024-03-14T22:09:5") == true)
     }
 
     // MARK: - Who reads a heartbeat
@@ -265,6 +275,22 @@ struct SteadyClusterTests {
         let look =
             "echo $(( $(date -d $(kubectl get hpa hog -o jsonpath={.status.lastScaleTime}) +%s) - start ))"
         try expectNear(bothWays(lines, looks: [look]), by: 0.06)
+    }
+
+    @Test("a probe and an autoscaler notice at once what a program does after a long sleep")
+    func afterCalm() throws {
+        let script =
+            "nginx; sleep 2000; timeout 100 yes > /dev/null; sleep 1200; rm /usr/share/nginx/html/index.html; sleep 9999"
+        let lines = [
+            "addons metrics-server; kubectl apply -f metrics-server.yaml",
+            "kubectl create deployment web --image=nginx -- sh -c '\(script)'",
+            #"kubectl patch deployment web -p '{"spec":{"template":{"spec":{"containers":[{"name":"nginx","resources":{"requests":{"cpu":"100m"}},"readinessProbe":{"httpGet":{"port":80},"initialDelaySeconds":5}}]}}}}'"#,
+            "kubectl autoscale deployment web --cpu=50% --max=2; start=$(date +%s); clock advance 59m",
+        ]
+        let looks = ["SuccessfulRescale", "Unhealthy"].map { reason in
+            "echo $(( $(date -d $(kubectl get events --field-selector reason=\(reason) --sort-by .firstTimestamp -o jsonpath={.items[0].firstTimestamp}) +%s) - start ))"
+        }
+        try expectNear(bothWays(lines, looks: looks), by: 0.01)
     }
 
     // MARK: - Replays

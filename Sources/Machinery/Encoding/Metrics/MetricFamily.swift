@@ -96,7 +96,7 @@ package struct MetricFamily: Sendable {
         let place = bounds.firstIndex { value <= $0 }
         // In place: every request comes here, and a copy would take its buckets along.
         func take(_ sample: inout Sample) {
-            for _ in 0..<times { sample.sum += value }
+            sample.sum += value * Double(times)
             sample.count += times
             if let place { sample.buckets[place] += times }
         }

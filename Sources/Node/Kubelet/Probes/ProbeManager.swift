@@ -202,7 +202,9 @@ final class ProbeManager: Sendable {
                     guard (try? await paused.wait()) != nil else { return }
                 }
             }
-            guard await rest(for: period, key) else { return }
+            // A command may change its container, and a failure leads to an Event or a restart.
+            let isPoll = probe.exec == nil && successes >= max(probe.successThreshold, 1)
+            guard await rest(for: period, key, isPoll: isPoll) else { return }
         }
     }
 
@@ -218,13 +220,13 @@ final class ProbeManager: Sendable {
     /// Waits for the probe's next run; returns false if the probe was stopped.
     ///
     /// The readiness probe of a container that has just started runs at once, whatever the period.
-    private func rest(for period: Duration, _ key: Key) async -> Bool {
+    private func rest(for period: Duration, _ key: Key, isPoll: Bool) async -> Bool {
         guard key.kind == .readiness else {
-            return (try? await simulation.sleep(for: period)) != nil
+            return (try? await simulation.sleep(for: period, isPoll: isPoll)) != nil
         }
         let turn = state.value.resting[key.containerID] ?? WaitQueue(simulation)
         state.value.resting[key.containerID] = turn
-        return (try? await turn.wait(for: period)) != nil
+        return (try? await turn.wait(for: period, isPoll: isPoll)) != nil
     }
 
     private func tell(_ pod: Pod, _ container: Container, _ message: String) {
