@@ -136,6 +136,19 @@ struct SimulationTests {
         #expect(seen.value == end)
     }
 
+    @Test("a driver that admits once does not wait while time is held, and admits all the same")
+    func admitsWhileHeld() {
+        let simulation = Simulation(seed: 1)
+        let start = simulation.now
+        let seen = Confined<SimulatedInstant?>(simulation, nil)
+        simulation.holdTime()
+        defer { simulation.releaseTime() }
+        simulation.inject { seen.value = simulation.now }
+        simulation.advance(to: start.advanced(by: .seconds(1)), admittingOnce: true) { false }
+        #expect(seen.value == start)
+        #expect(simulation.now == start)
+    }
+
     @Test("time stands still while the outside world is asked, and goes on after its answer")
     func outside() async throws {
         try await onOwnThread {

@@ -254,7 +254,8 @@ package final class Simulation: Sendable {
     /// When `isDone` ends it early, the clock stays where it was at that moment. In the middle of
     /// endless work it stays at the last step before `instant`. With `admittingOnce`
     /// what has come from outside is admitted once, at `instant`: a request is not carried out in the
-    /// past, and requests without end cannot keep the cluster's own work from its turn.
+    /// past, and requests without end cannot keep the cluster's own work from its turn. Such a call
+    /// never waits: while `isTimeHeld` it returns with the clock unmoved.
     package func advance(
         to instant: SimulatedInstant, admittingOnce: Bool = false, until isDone: () -> Bool
     ) {
@@ -266,6 +267,7 @@ package final class Simulation: Sendable {
                 runInstant(admitting: !admittingOnce || isTimeHeld, until: isDone)
                 if isDone() { return }
                 if isTimeHeld {
+                    if admittingOnce { break }
                     executor.awaitForeignJob()
                     continue
                 }
@@ -275,7 +277,7 @@ package final class Simulation: Sendable {
                 guard let next, next <= instant else { break }
                 fireTimers(of: next)
             }
-            if instant > now, !isInEndlessWork { move(to: instant) }
+            if instant > now, !isInEndlessWork, !isTimeHeld { move(to: instant) }
             guard admittingOnce else { return }
             executor.admitArrivals()
             runInstant(admitting: isTimeHeld, until: isDone)
@@ -357,7 +359,7 @@ package final class Simulation: Sendable {
     }
 
     /// Whether an answer of the outside world is awaited.
-    var isTimeHeld: Bool { state.value.pendingAnswers > 0 }
+    package var isTimeHeld: Bool { state.value.pendingAnswers > 0 }
 
     func changeOutsideSources(by difference: Int) { state.value.outsideSources += difference }
 
