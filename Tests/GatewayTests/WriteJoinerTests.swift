@@ -26,6 +26,22 @@ struct WriteJoinerTests {
         #expect(try written(to: channel) == ["ab", large, "cd"])
     }
 
+    @Test("small writes that are flushed in one turn of the event loop become one")
+    func flushes() throws {
+        let channel = EmbeddedChannel(handler: WriteJoiner())
+        for text in ["a", "b"] { channel.writeAndFlush(ByteBuffer(string: text), promise: nil) }
+        channel.embeddedEventLoop.run()
+        #expect(try written(to: channel) == ["ab"])
+    }
+
+    @Test("what was flushed is sent before the connection closes")
+    func close() throws {
+        let channel = EmbeddedChannel(handler: WriteJoiner())
+        channel.writeAndFlush(ByteBuffer(string: "a"), promise: nil)
+        channel.close(promise: nil)
+        #expect(try written(to: channel) == ["a"])
+    }
+
     @Test("a write's promise is fulfilled when it and the writes before it are sent")
     func promise() throws {
         let channel = EmbeddedChannel(handler: WriteJoiner())

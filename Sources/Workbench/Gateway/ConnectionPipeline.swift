@@ -39,7 +39,7 @@ struct ConnectionPipeline: Sendable {
     }
 
     private func configureHTTP1(_ channel: any Channel, _ state: ConnectionState) throws {
-        noteNegotiated(channel, state)
+        let peer = negotiatedPeer(channel, state)
         let operations = channel.pipeline.syncOperations
         // From the socket on; they leave from the other end.
         let codec: [any RemovableChannelHandler] = [
@@ -51,7 +51,8 @@ struct ConnectionPipeline: Sendable {
             MalformedRequestHandler(),
         ]
         for handler in codec { try operations.addHandler(handler) }
-        try operations.addHandler(makeHandler(channel, state, codec: codec.reversed()))
+        try operations.addHandler(
+            RequestHandler(pipeline: pipeline, peer: peer, codec: codec.reversed()))
         try operations.addHandler(ErrorCloser())
     }
 
@@ -63,7 +64,7 @@ struct ConnectionPipeline: Sendable {
     }
 
     private func configureHTTP2(_ channel: any Channel, _ state: ConnectionState) throws {
-        noteNegotiated(channel, state)
+        let peer = negotiatedPeer(channel, state)
         var connection = NIOHTTP2Handler.ConnectionConfiguration()
         connection.initialSettings = [
             HTTP2Setting(parameter: .maxConcurrentStreams, value: Defaults.streamsMax),
@@ -90,7 +91,7 @@ struct ConnectionPipeline: Sendable {
             stream.eventLoop.makeCompletedFuture {
                 let operations = stream.pipeline.syncOperations
                 try operations.addHandler(HTTP2FramePayloadToHTTP1ServerCodec())
-                try operations.addHandler(makeHandler(channel, state, codec: []))
+                try operations.addHandler(RequestHandler(pipeline: pipeline, peer: peer, codec: []))
                 try operations.addHandler(ErrorCloser())
             }
         }
@@ -98,20 +99,17 @@ struct ConnectionPipeline: Sendable {
         try channel.pipeline.syncOperations.addHandler(ErrorCloser())
     }
 
-    private func noteNegotiated(_ channel: any Channel, _ state: ConnectionState) {
+    /// Notes that TLS is done, and returns the client of all requests on the connection.
+    private func negotiatedPeer(_ channel: any Channel, _ state: ConnectionState) -> APIRequest.Peer
+    {
         let leaf = try? channel.pipeline.syncOperations.nioSSL_peerCertificate()?.toDERBytes()
         state.noteNegotiated(leaf: leaf)
-    }
-
-    private func makeHandler(
-        _ connection: any Channel, _ state: ConnectionState, codec: [any RemovableChannelHandler]
-    ) -> RequestHandler {
         var chain = state.certificates
         if !chain.isEmpty { chain.insert(contentsOf: intermediates, at: 1) }
         var peer = APIRequest.Peer(
-            certificateChain: chain, address: connection.remoteAddress?.ipAddress ?? "127.0.0.1")
-        peer.port = connection.remoteAddress?.port ?? 0
-        return RequestHandler(pipeline: pipeline, peer: peer, codec: codec)
+            certificateChain: chain, address: channel.remoteAddress?.ipAddress ?? "127.0.0.1")
+        peer.port = channel.remoteAddress?.port ?? 0
+        return peer
     }
 }
 

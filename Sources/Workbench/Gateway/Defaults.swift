@@ -22,8 +22,10 @@ enum Defaults {
     static let headerBytesMax = 1 << 20
     /// Frames of 16 KiB in which they come over HTTP/2, after the first.
     static let continuationsMax = headerBytesMax / 16_384
-    /// Unit: bytes that one answer may have on its way to its connection's thread.
-    static let answerBytesInFlightMax = 262_144
+    /// Connections that may wait to be accepted.
+    static let backlog: Int32 = 1024
+    /// Unit: bytes that one stream sends before other clients have their turn.
+    static let burstBytesMax = 262_144
     /// Unit: bytes of a long answer that are copied, encrypted and sent together, so that they
     /// stay in the processor's cache.
     static let pieceBytes = 131_072
@@ -53,13 +55,13 @@ enum Defaults {
     static let bridgeBacklogEvents = 10_000
     /// How long a client may take to begin the command that it has asked for.
     static let commandStartLimit: Duration = .seconds(30)
-    /// How long a server that ends waits for its clients.
+    /// How long a server that ends, or closes a connection, waits for its clients.
     static let farewellMillis = 300
+    /// How long the simulation runs before the sockets have their turn. Unit: real time.
+    static let turnMax: Duration = .milliseconds(10)
     /// How much of the cluster's time is caught up at once before requests have their turn.
     static let catchUpStep: Duration = .seconds(30)
     /// How long a watch gathers events after a write: this much for each busy watch, within limits.
     static let watchPause = TimeAmount.milliseconds(10)...TimeAmount.milliseconds(50)
     static let pausePerBusyWatch = TimeAmount.microseconds(500)
-    /// The end of a pause is rounded to a multiple of this.
-    static let watchPauseStep = TimeAmount.milliseconds(5)
 }

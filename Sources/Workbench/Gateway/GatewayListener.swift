@@ -1,5 +1,4 @@
 package import Cluster
-import Dispatch
 import Foundation
 import NIOCore
 import NIOPosix
@@ -9,14 +8,12 @@ package import Simulation
 
 /// An HTTPS listener on 127.0.0.1 in front of an API server inside a simulation.
 ///
-/// It has its own threads for the sockets. Requests wait until a call to `driver.run()` drives the
-/// simulation.
+/// Clients wait until `driver.run()` is called, and are disconnected when it ends.
 package final class GatewayListener: Sendable {
     package let driver: RealTimeDriver
     /// The port on which it listens.
-    package let port: Int
-    private let group: MultiThreadedEventLoopGroup
-    private let channel: any Channel
+    package var port: Int { socket.number }
+    private let socket: LoopbackPort
     private let requests: RequestPipeline
 
     /// Listens on `port`, 0 for any that is free, and shows `identity` to clients, for whom it
@@ -40,20 +37,15 @@ package final class GatewayListener: Sendable {
             simulation: simulation, driver: driver, timeouts: timeouts, handler: handler)
         let connections = ConnectionPipeline(
             tls: context, intermediates: authorities.intermediates, pipeline: requests)
-        // One core is the simulation's.
-        let threads = max(1, min(4, System.coreCount - 1))
-        group = MultiThreadedEventLoopGroup(numberOfThreads: threads)
-        let bootstrap = ServerBootstrap(group: group)
-            .serverChannelOption(.backlog, value: 1024)
-            .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
-            .childChannelInitializer { connections.configure($0) }
-        do {
-            channel = try bootstrap.bind(host: "127.0.0.1", port: port).wait()
-        } catch {
-            try? group.syncShutdownGracefully()
-            throw GatewayError(port: port, error)
+        socket = try LoopbackPort(port)
+        driver.whenRunning { [socket] loop in
+            ServerBootstrap(group: loop)
+                .serverChannelOption(.backlog, value: Defaults.backlog)
+                .childChannelInitializer { connections.configure($0) }
+                .withBoundSocket(socket.handle.duplicate()).whenFailure {
+                    preconditionFailure("an event loop cannot use a listening socket: \($0)")
+                }
         }
-        self.port = channel.localAddress?.port ?? port
     }
 
     /// Ends every watch and log in order, so that clients see an end and no error, then calls `done`.
@@ -66,14 +58,8 @@ package final class GatewayListener: Sendable {
         }
     }
 
-    /// Closes the listener and every connection; a client that does not answer the goodbye of TLS
-    /// is not waited for.
-    package func close() {
-        try? channel.close().wait()
-        let isClosed = DispatchSemaphore(value: 0)
-        group.shutdownGracefully(queue: .global()) { _ in isClosed.signal() }
-        _ = isClosed.wait(timeout: .now() + .milliseconds(Defaults.farewellMillis))
-    }
+    /// Frees the port. Call it when the driver does not run.
+    package func close() { socket.close() }
 }
 
 /// The CAs for client certificates.

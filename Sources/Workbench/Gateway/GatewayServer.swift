@@ -29,7 +29,7 @@ package struct GatewayServer: Sendable {
     ///
     /// - Throws: `GatewayError` if the port is busy or the file cannot be written.
     package func run(
-        port: Int, kubeconfigPath: String?, keys: SocketPKI, announce: (String) -> Void
+        port: Int, kubeconfigPath: String?, keys: SocketPKI, announce: @escaping (String) -> Void
     ) throws(GatewayError) -> Int32 {
         try Self.check(port: port, kubeconfigPath: kubeconfigPath)
         signal(SIGPIPE, SIG_IGN)

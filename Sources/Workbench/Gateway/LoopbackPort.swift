@@ -2,15 +2,29 @@ import Foundation
 import NIOCore
 import Platform
 
-/// Checks that a port of 127.0.0.1 is free before a cluster is started for it.
-package enum LoopbackPort {
+/// A port of 127.0.0.1 that is taken, and on which clients wait until an event loop accepts them.
+package struct LoopbackPort: Sendable {
+    let handle: FileHandle
+    let number: Int
+
     /// Why nobody can listen on `port` now; nil if one can. 0 stands for any port.
     package static func problem(_ port: Int) -> GatewayError? {
+        do { try LoopbackPort(port).close() } catch { return error }
+        return nil
+    }
+
+    /// Listens on `port`, or on any free one for 0.
+    ///
+    /// - Throws: A sentence if the port cannot be used.
+    init(_ port: Int) throws(GatewayError) {
         guard (0...65_535).contains(port) else {
-            return GatewayError("\(port) is not a port; ports are 0 to 65535")
+            throw GatewayError("\(port) is not a port; ports are 0 to 65535")
         }
-        guard let descriptor = Sockets.tcp() else { return nil }
-        defer { _ = close(descriptor) }
+        guard let descriptor = Sockets.tcp() else {
+            throw GatewayError(port: port, IOError(errnoCode: errno, reason: "socket"))
+        }
+        handle = FileHandle(fileDescriptor: descriptor, closeOnDealloc: true)
+        _ = fcntl(descriptor, F_SETFD, FD_CLOEXEC)
         var yes: Int32 = 1
         let flagSize = socklen_t(MemoryLayout<Int32>.size)
         setsockopt(descriptor, SOL_SOCKET, SO_REUSEADDR, &yes, flagSize)
@@ -18,11 +32,18 @@ package enum LoopbackPort {
         address.sin_family = sa_family_t(AF_INET)
         address.sin_port = in_port_t(UInt16(port).bigEndian)
         address.sin_addr.s_addr = UInt32(0x7f00_0001).bigEndian
-        let size = socklen_t(MemoryLayout<sockaddr_in>.size)
-        let result = withUnsafePointer(to: &address) {
-            $0.withMemoryRebound(to: sockaddr.self, capacity: 1) { bind(descriptor, $0, size) }
+        var size = socklen_t(MemoryLayout<sockaddr_in>.size)
+        let isListening = withUnsafeMutablePointer(to: &address) {
+            $0.withMemoryRebound(to: sockaddr.self, capacity: 1) {
+                bind(descriptor, $0, size) == 0 && listen(descriptor, Defaults.backlog) == 0
+                    && getsockname(descriptor, $0, &size) == 0
+            }
         }
-        return result == 0
-            ? nil : GatewayError(port: port, IOError(errnoCode: errno, reason: "bind"))
+        guard isListening else {
+            throw GatewayError(port: port, IOError(errnoCode: errno, reason: "bind"))
+        }
+        number = Int(UInt16(bigEndian: address.sin_port))
     }
+
+    func close() { try? handle.close() }
 }

@@ -1,26 +1,29 @@
-import Dispatch
 import Foundation
+import NIOCore
+import NIOPosix
 package import Simulation
 import Synchronization
 
-/// Drives a simulation at the pace of the wall clock, from the thread that calls `run`.
+/// Drives a simulation at the pace of the wall clock, on an event loop that also has the sockets.
 ///
 /// ```
-///   wall     ──┬───────────┬──────────────┬──▶     the clocks run alike from the anchor on
-///   virtual  ──┴───────────┴──────────────┴──▶
-///           run      next timer      inject (a request): the driver is woken
+///   poll the sockets ─▶ read requests ─▶ a turn of the simulation ─▶ write answers ─┐
+///          ▲                                                                        │
+///          └──── sleep until a socket, the next timer or another thread has work ◀──┘
 /// ```
-/// Between what is due the thread sleeps; a request from another thread wakes it at once. When the
-/// simulation was moved otherwise (a prompt at another pace), the next `run` sets a new anchor.
+/// The thread that calls `run` becomes that event loop, so a request never changes threads. When the
+/// simulation was moved otherwise (a prompt at another pace), `run` counts from there.
 /// After the machine has slept, the cluster catches up in steps, with requests in between. So does one that is too busy.
 package final class RealTimeDriver: Sendable {
     private let simulation: Simulation
-    private let alarm = DispatchSemaphore(value: 0)
-    /// Whether the driver was woken and has not looked yet.
+    private let clock: @Sendable () -> ContinuousClock.Instant
+    private let doorbell = Doorbell()
+    /// Whether a turn has been asked for and has not begun.
     private let isWoken = Atomic<Bool>(false)
     private let isStopped = Atomic<Bool>(false)
-
-    private let clock: @Sendable () -> ContinuousClock.Instant
+    private let starts = Mutex<[@Sendable (any EventLoop) -> Void]>([])
+    /// Takes a turn of the present `run`. Used on its event loop only.
+    private let turn = Mutex<NIOLoopBound<() -> Void>?>(nil)
 
     /// `clock` is the one on the wall; it goes on while the machine sleeps.
     package init(
@@ -38,65 +41,66 @@ package final class RealTimeDriver: Sendable {
             nanosecondsSinceEpoch: Int64(Date().timeIntervalSince1970 * 1_000) * 1_000_000)
     }
 
-    /// Drives until `stop` is called, or until `isDone` says so.
+    /// Calls `start` on the event loop when `run` begins, to open sockets there.
+    func whenRunning(_ start: @escaping @Sendable (any EventLoop) -> Void) {
+        starts.withLock { $0.append(start) }
+    }
+
+    /// Drives until `stop` is called, or until `isDone` says so, and then closes the connections.
     ///
     /// `isDone` is asked on this thread, after every step of the simulation. `onSlow` is called when the cluster has
     /// become too busy for the wall's pace.
-    package func run(until isDone: () -> Bool = { false }, onSlow: () -> Void = {}) {
-        var lag = LagWatch()
-        let anchor = (wall: clock(), cluster: simulation.now)
-        func present() -> SimulatedInstant {
-            anchor.cluster.advanced(by: anchor.wall.duration(to: clock()))
-        }
-        func isOver() -> Bool { isStopped.load(ordering: .acquiring) || isDone() }
+    package func run(
+        until isDone: @escaping () -> Bool = { false }, onSlow: @escaping () -> Void = {}
+    ) {
         simulation.onForeignWork { [weak self] in self?.wake() }
         defer { simulation.onForeignWork(nil) }
-        while !isOver() {
-            let now = present()
-            let target = min(now, simulation.now.advanced(by: Defaults.catchUpStep))
-            let end = ContinuousClock.now.advanced(by: LagWatch.slice)
-            var isCut = false
-            simulation.advance(to: target, admittingOnce: true) {
-                isCut = simulation.now < target && .now >= end
-                return isCut || isOver()
+        var pace = WallPace(simulation, clock: clock, onSlow: onSlow)
+        MultiThreadedEventLoopGroup.withCurrentThreadAsEventLoop { [self] loop in
+            let alarm = Alarm(on: loop, wake)
+            let isOver = { self.isStopped.load(ordering: .acquiring) || isDone() }
+            let takeTurn = { [self] in
+                // Acquires too: what a waker brought before it found the flag up must be seen from here on.
+                _ = isWoken.exchange(false, ordering: .acquiringAndReleasing)
+                let pause = isOver() ? .zero : pace.takeTurn(until: isOver)
+                if isOver() { return end(loop) }
+                if pause > .zero { alarm.set(pause) } else { wake() }
             }
-            // Requests do not wait until a busy cluster has caught up.
-            if isCut { simulation.advance(to: simulation.now, admittingOnce: true, until: isOver) }
-            if isOver() { return }
-            if lag.take(
-                lag: simulation.now.duration(to: present()), at: anchor.wall.duration(to: clock()))
-            {
-                onSlow()
-            }
-            if isCut || target < now { continue }
-            let next = simulation.nextTimer ?? now.advanced(by: .hours(1))
-            sleep(for: present().duration(to: next))
+            turn.withLock { $0 = NIOLoopBound(takeTurn, eventLoop: loop) }
+            doorbell.listen(on: loop, takeTurn)
+            for start in starts.withLock({ exchange(&$0, with: []) }) { start(loop) }
+            wake()
         }
     }
 
     /// Starts a task of the cluster from any thread, and sees to it that it runs now.
     package func inject(_ operation: @escaping @Sendable () async -> Void) {
         simulation.inject(operation)
-        wake()
     }
 
-    /// Makes the driver look for work. Call it after resuming a cluster task from outside.
-    package func wake() {
-        if !isWoken.exchange(true, ordering: .acquiringAndReleasing) { alarm.signal() }
+    /// Like `inject`, for what the event loop has just read from a socket. It needs no system call:
+    /// the turn follows as soon as the other sockets are read.
+    func admit(_ operation: @escaping @Sendable () async -> Void) {
+        if let turn = turn.withLock({ $0 }),
+            !isWoken.exchange(true, ordering: .acquiringAndReleasing)
+        {
+            turn.eventLoop.assumeIsolated().execute(turn.value)
+        }
+        simulation.inject(operation)
     }
 
     /// Ends `run`, from any thread; a later `run` returns at once.
     package func stop() {
         isStopped.store(true, ordering: .releasing)
-        wake()
+        doorbell.ring()
     }
 
-    private func sleep(for duration: Duration) {
-        let limit = min(duration.nanoseconds, 3_600_000_000_000)
-        if limit > 0 {
-            _ = alarm.wait(timeout: .now() + .nanoseconds(Int(limit)))
-        }
-        // Acquires too: what a waker brought before it found the flag up must be seen from here on.
-        _ = isWoken.exchange(false, ordering: .acquiringAndReleasing)
+    private func wake() {
+        if !isWoken.exchange(true, ordering: .acquiringAndReleasing) { doorbell.ring() }
+    }
+
+    private func end(_ loop: any EventLoop) {
+        guard turn.withLock({ $0.take() }) != nil else { return }
+        loop.shutdownGracefully { _ in }
     }
 }

@@ -30,7 +30,8 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
     private var keepsAlive = true
     /// The answer has begun before the request was read to its end.
     private var isDiscarding = false
-    private var deadline: CloseTimer?
+    private var hasBodyDeadline = false
+    private var deadline: Alarm?
 
     /// `codec` is empty for a stream of HTTP/2.
     init(
@@ -43,8 +44,11 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
     }
 
     func handlerAdded(context: ChannelHandlerContext) {
-        deadline = CloseTimer(context.channel)
-        deadline?.set(pipeline.timeouts.head)
+        let channel = context.channel
+        answer = ResponseChannel(channel, pipeline.simulation)
+        deadline = Alarm(on: context.eventLoop) { channel.close(promise: nil) }
+        // A stream begins with its head.
+        if !isHTTP2 { deadline?.set(pipeline.timeouts.head) }
     }
 
     // MARK: - From the client
@@ -52,11 +56,20 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
         switch unwrapInboundIn(data) {
         case .head(let head): begin(head, context)
-        case .body(let buffer): collect(buffer, context)
+        case .body(let buffer): collect(buffer)
         case .end:
-            if case .collecting(let head, let body) = state { dispatch(head, body, context) }
+            if case .collecting(let head, let body) = state { dispatch(head, body) }
             isDiscarding = false
         }
+    }
+
+    /// Most requests come whole, and need no deadline for their body.
+    func channelReadComplete(context: ChannelHandlerContext) {
+        if case .collecting = state, !hasBodyDeadline {
+            hasBodyDeadline = true
+            deadline?.set(pipeline.timeouts.body)
+        }
+        context.fireChannelReadComplete()
     }
 
     private func begin(_ head: HTTPRequestHead, _ context: ChannelHandlerContext) {
@@ -64,33 +77,30 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
         keepsAlive =
             head.isKeepAlive && head.version != .http1_0 && !head.headers.contains(name: "upgrade")
         state = .collecting(head, [])
-        deadline?.set(pipeline.timeouts.body)
+        hasBodyDeadline = false
         if !isHTTP2, head.headers.first(name: "expect")?.lowercased() == "100-continue" {
             let go = HTTPResponseHead(version: .http1_1, status: .continue)
             context.writeAndFlush(wrapOutboundOut(.head(go)), promise: nil)
         }
     }
 
-    private func collect(_ buffer: ByteBuffer, _ context: ChannelHandlerContext) {
+    private func collect(_ buffer: ByteBuffer) {
         guard case .collecting(let head, var body) = state else { return }
         state = .idle  // The body has one owner while it grows.
         buffer.withUnsafeReadableBytes { body += $0.prefix(Defaults.bodyBytesMax - body.count) }
         if body.count >= Defaults.bodyBytesMax {
             isDiscarding = true
             keepsAlive = false
-            dispatch(head, body, context)
+            dispatch(head, body)
         } else {
             state = .collecting(head, body)
         }
     }
 
-    private func dispatch(
-        _ head: HTTPRequestHead, _ body: [UInt8], _ context: ChannelHandlerContext
-    ) {
+    private func dispatch(_ head: HTTPRequestHead, _ body: [UInt8]) {
         state = .answering
         deadline?.suspend()
-        let answer = ResponseChannel(context.channel, pipeline.driver, isHead: head.method == .HEAD)
-        self.answer = answer
+        guard let answer else { return }
         pipeline.serve(RequestTranslation.request(head, body: body, peer: peer), answer)
     }
 
@@ -112,7 +122,6 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
     private func finish(
         _ context: ChannelHandlerContext, _ data: NIOAny, _ promise: EventLoopPromise<Void>?
     ) {
-        answer = nil
         state = .idle
         let channel = context.channel
         let mustLinger = isDiscarding
@@ -164,7 +173,7 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
     // MARK: - Events of the connection
 
     func channelWritabilityChanged(context: ChannelHandlerContext) {
-        if context.channel.isWritable { answer?.resumeIfWritable() }
+        if context.channel.isWritable { answer?.wakeWriters() }
         context.fireChannelWritabilityChanged()
     }
 

@@ -9,14 +9,14 @@ import Simulation
 extension RequestPipeline {
     func begin(_ upgrade: RemoteUpgrade, _ request: APIRequest, _ channel: ResponseChannel) {
         guard let asked = request.headers["Upgrade"] else {
-            return refuse(.badRequest("Upgrade request required"), channel)
+            return refuse(.badRequest("Upgrade request required"), request, channel)
         }
         if asked.lowercased() == SPDYHandshake.upgrade.lowercased() {
             return beginSPDY(upgrade, request, channel)
         }
         guard asked.lowercased() == "websocket" else {
             let text = "unable to upgrade: this server does not carry \(GoText.quoted(asked))"
-            return refuse(.badRequest(text), channel)
+            return refuse(.badRequest(text), request, channel)
         }
         do throws(WebSocketHandshake.Refusal) {
             switch upgrade {
@@ -28,7 +28,7 @@ extension RequestPipeline {
                 join(ports, try WebSocketHandshake(request, offered: offered), request, channel)
             }
         } catch {
-            refuse(error, channel)
+            refuse(error, request, channel)
         }
     }
 
@@ -44,7 +44,7 @@ extension RequestPipeline {
         do throws(Status) {
             handshake = try SPDYHandshake(request, offered: [version])
         } catch {
-            return refuse(error, channel)
+            return refuse(error, request, channel)
         }
         let port = channel.upgrade(head(handshake.headers), isWebSocket: false)
         switch upgrade {
@@ -53,13 +53,13 @@ extension RequestPipeline {
             guard let form = ChannelForm(subprotocol: "v5.channel.k8s.io") else { return }
             let streams = SPDYCommandPort(simulation, port)
             let carrier = CommandStreams(
-                simulation: simulation, driver: driver, port: streams, form: form, command: command)
+                simulation: simulation, port: streams, form: form, command: command)
             simulation.spawn("gateway command") {
                 guard await streams.open(for: command) else { return port.close() }
                 await carrier.run()
             }
         case .ports(let ports):
-            let tunnel = PortTunnel(simulation, driver, port, ports)
+            let tunnel = PortTunnel(simulation, port, ports)
             simulation.spawn("gateway tunnel") { await tunnel.run() }
         }
     }
@@ -75,7 +75,7 @@ extension RequestPipeline {
             handshake = try WebSocketHandshake(
                 request, offered: ["", "base64.binary.k8s.io", "binary.k8s.io"])
         } catch {
-            return refuse(error, channel)
+            return refuse(error, request, channel)
         }
         let isBase64 = handshake.subprotocol.hasPrefix("base64")
         let port = channel.upgrade(head(handshake.headers), isText: isBase64)
@@ -89,8 +89,7 @@ extension RequestPipeline {
             }
             port.close()
         }
-        let driver = driver
-        port.whenGone { driver.inject { task.cancel() } }
+        port.whenGone { task.cancel() }
     }
 
     private func join(
@@ -102,7 +101,7 @@ extension RequestPipeline {
         }
         let port = channel.upgrade(head(handshake.headers), isText: form.isBase64)
         let streams = CommandStreams(
-            simulation: simulation, driver: driver, port: port, form: form, command: command)
+            simulation: simulation, port: port, form: form, command: command)
         simulation.spawn("gateway command") { await streams.run() }
     }
 
@@ -112,15 +111,17 @@ extension RequestPipeline {
     ) {
         guard let form = ChannelForm(subprotocol: handshake.subprotocol) else {
             let port = channel.upgrade(head(handshake.headers), isText: false)
-            let tunnel = PortTunnel(simulation, driver, port, ports)
+            let tunnel = PortTunnel(simulation, port, ports)
             simulation.spawn("gateway tunnel") { await tunnel.run() }
             return
         }
         let numbers: [Int]
-        do { numbers = try PortChannels.numbers(request) } catch { return refuse(error, channel) }
+        do { numbers = try PortChannels.numbers(request) } catch {
+            return refuse(error, request, channel)
+        }
         let port = channel.upgrade(head(handshake.headers), isText: form.isBase64)
         let streams = PortChannels(
-            simulation: simulation, driver: driver, port: port, form: form, numbers: numbers,
+            simulation: simulation, port: port, form: form, numbers: numbers,
             ports: ports)
         simulation.spawn("gateway ports") { await streams.run() }
     }
@@ -131,21 +132,23 @@ extension RequestPipeline {
     }
 
     /// Rejects a request that is not a valid WebSocket handshake.
-    private func refuse(_ refusal: WebSocketHandshake.Refusal, _ channel: ResponseChannel) {
+    private func refuse(
+        _ refusal: WebSocketHandshake.Refusal, _ request: APIRequest, _ channel: ResponseChannel
+    ) {
         let response = APIResponse(
             status: refusal.status,
             headers: Encoding.HTTPHeaders([
                 ("Content-Type", "text/plain; charset=utf-8"), ("Sec-WebSocket-Version", "13"),
             ]), body: .bytes([]))
         var head = RequestTranslation.head(response, date: CivilTime(simulation.now).httpDate)
-        send(Array(refusal.text.utf8), &head, channel)
+        send(Array(refusal.text.utf8), &head, request, channel)
     }
 
-    private func refuse(_ refusal: Status, _ channel: ResponseChannel) {
+    private func refuse(_ refusal: Status, _ request: APIRequest, _ channel: ResponseChannel) {
         let response = APIResponse(
             status: refusal.code, headers: Encoding.HTTPHeaders([("Content-Type", MediaType.json)]),
             body: .bytes([]))
         var head = RequestTranslation.head(response, date: CivilTime(simulation.now).httpDate)
-        send(JSONWriter.compact(refusal.value.withKindFirst) + [0x0a], &head, channel)
+        send(JSONWriter.compact(refusal.value.withKindFirst) + [0x0a], &head, request, channel)
     }
 }

@@ -1,6 +1,7 @@
 import API
 import Cluster
 import Encoding
+import NIOCore
 import NIOHTTP1
 import Simulation
 
@@ -12,6 +13,7 @@ struct RequestPipeline: Sendable {
     /// The server that answers now; nil while none runs.
     let handler: @Sendable () -> ComponentTransport.APIHandler?
     private let frames: Confined<FrameMemory>
+    private let pause: WatchPause
     private let carriers: Confined<Carriers>
     private let lastDate: Confined<(second: Int64, text: String)?>
 
@@ -30,39 +32,42 @@ struct RequestPipeline: Sendable {
         self.timeouts = timeouts
         self.handler = handler
         frames = Confined(simulation, FrameMemory())
+        pause = WatchPause(simulation)
         carriers = Confined(simulation, Carriers())
         lastDate = Confined(simulation, nil)
     }
 
-    /// Answers `request` on `channel`. From any thread.
+    /// Answers `request` on `channel`. Call it on the event loop.
     func serve(_ request: APIRequest, _ channel: ResponseChannel) {
-        driver.inject { await answer(request, channel) }
+        driver.admit { await answer(request, channel) }
     }
 
     private func answer(_ request: APIRequest, _ channel: ResponseChannel) async {
         // A server that is down takes no connections.
         guard let handle = handler() else { return channel.abort() }
         let response = await handle(request)
-        // Lets the other waiting requests run first, so that their answers wake the sockets' thread once.
-        await simulation.yield()
         var head = RequestTranslation.head(response, date: date)
         switch response.body {
         case .bytes(let bytes):
             let packs =
                 request.method == "GET" && bytes.count > Defaults.gzipBytesMin
                 && Gzip.isAccepted(by: request.headers["Accept-Encoding"])
-            if packs { channel.sendPacked(head, body: bytes) } else { send(bytes, &head, channel) }
+            send(packs ? packed(bytes, &head) : bytes, &head, request, channel)
         case .value(let value):
             head.headers.replaceOrAdd(name: "Content-Type", value: MediaType.json)
-            send(JSONWriter.compact(value), &head, channel)
+            send(JSONWriter.compact(value), &head, request, channel)
         case .watch(let stream):
             let type = response.headers["Content-Type"]
-            pump(head, channel) { await carry(stream, as: type, to: channel) }
+            pump(head, request, channel, then: stream.stop) {
+                await carry(stream, as: type, to: channel)
+            }
         case .stream(let source):
             if request.headers["Upgrade"]?.lowercased() == "websocket" {
                 return sendMessages(of: source, request, channel)
             }
-            pump(head, channel) { await carry(source, to: channel) }
+            pump(head, request, channel, then: source.closeReading) {
+                await carry(source, to: channel)
+            }
         case .upgrade(let upgrade): begin(upgrade, request, channel)
         }
     }
@@ -76,38 +81,49 @@ struct RequestPipeline: Sendable {
         return text
     }
 
+    /// `bytes` as a gzip file.
+    private func packed(_ bytes: [UInt8], _ head: inout HTTPResponseHead) -> [UInt8] {
+        guard let packed = Gzip.compress(bytes, level: Defaults.gzipLevel) else { return bytes }
+        head.headers.replaceOrAdd(name: "Content-Encoding", value: "gzip")
+        head.headers.add(name: "Vary", value: "Accept-Encoding")
+        return packed
+    }
+
     func send(
-        _ bytes: [UInt8], _ head: inout HTTPResponseHead, _ channel: ResponseChannel
+        _ bytes: [UInt8], _ head: inout HTTPResponseHead, _ request: APIRequest,
+        _ channel: ResponseChannel
     ) {
         if head.status.mayHaveResponseBody {
             head.headers.replaceOrAdd(name: "Content-Length", value: String(bytes.count))
         }
-        channel.send(head, body: bytes)
+        channel.send(head, body: request.method == "HEAD" ? [] : bytes)
     }
 
     // MARK: - Answers of unknown length
 
     /// Begins the answer and carries its body in a task that ends when the client leaves.
     private func pump(
-        _ head: HTTPResponseHead, _ channel: ResponseChannel,
+        _ head: HTTPResponseHead, _ request: APIRequest, _ channel: ResponseChannel,
+        then release: @escaping @Sendable () -> Void,
         _ carry: @escaping @Sendable () async -> Void
     ) {
+        let isHead = request.method == "HEAD"
         var head = head
         // Without a length the encoder would send chunks, and the client read them as another answer.
-        if channel.isHead, !head.headers.contains(name: "Content-Length") {
+        if isHead, !head.headers.contains(name: "Content-Length") {
             head.headers.add(name: "Content-Length", value: "0")
         }
         channel.begin(head)
         carriers.value.started += 1
         let number = carriers.value.started
         let task = simulation.spawn("gateway stream") {
-            await carry()
+            if !isHead { await carry() }
+            release()
             channel.end()
             carriers.value.tasks[number] = nil
         }
         carriers.value.tasks[number] = task
-        // Only the simulation's own thread may touch what a cancelled task waits for.
-        channel.whenGone { driver.inject { task.cancel() } }
+        channel.whenGone { task.cancel() }
     }
 
     /// Ends what is being carried; in the simulation. A client that does not read is not waited for.
@@ -119,20 +135,21 @@ struct RequestPipeline: Sendable {
     private func carry(
         _ stream: WatchStream, as contentType: String?, to channel: ResponseChannel
     ) async {
-        defer { stream.stop() }
-        while !channel.isHead, await channel.waitUntilWritable() {
+        while await channel.waitUntilWritable() {
             guard let event = try? await stream.next() else { return }
             var bytes = frames.value.frame(event, contentType: contentType)
             while bytes.count < Defaults.eventBatchBytesMax, let next = stream.nextNow() {
                 bytes += frames.value.frame(next, contentType: contentType)
             }
-            channel.write(bytes, thenPauses: stream.backlog == 0)
+            channel.write(bytes)
+            if stream.backlog == 0, !channel.isGone {
+                await pause.wait(on: channel.channel.eventLoop)
+            }
         }
     }
 
     private func carry(_ source: any ByteSource, to channel: ResponseChannel) async {
-        defer { source.closeReading() }
-        while !channel.isHead, await channel.waitUntilWritable() {
+        while await channel.waitUntilWritable() {
             guard let bytes = try? await source.read(upTo: Defaults.streamReadBytes) else { return }
             channel.write(bytes)
         }

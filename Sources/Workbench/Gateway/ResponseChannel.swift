@@ -1,186 +1,118 @@
 import Encoding
 import NIOCore
 import NIOHTTP1
-import Synchronization
+import Simulation
 
-/// Carries one response from the simulation's thread to its connection's thread.
+/// The simulation's end of one connection (HTTP/1.1) or stream (HTTP/2). Used on its event loop only.
 ///
-/// Rules for the caller: in the simulation, `write` does not wait; ask `waitUntilWritable` before
-/// each write, and what is under way stays bounded. Once the client is gone writes do nothing.
+/// Rules for the caller: `write` does not wait; ask `waitUntilWritable` before each write, and what
+/// is under way stays bounded. Once the client is gone writes do nothing.
 final class ResponseChannel: Sendable {
     private struct State {
-        var isGone = false
-        /// Unit: bytes handed over that the connection's thread has not taken yet.
-        var bytesInFlight = 0
-        var isPaused = false
-        var waiter: CheckedContinuation<Bool, Never>?
+        /// Unit: bytes written since the writers last made way for other clients.
+        var burstBytes = 0
+        /// Made by the first writer that must wait.
+        var writers: WaitQueue?
         var whenGone: (@Sendable () -> Void)?
-
-        /// Whether the connection's thread may be handed more bytes.
-        var hasRoom: Bool { !isPaused && bytesInFlight < Defaults.answerBytesInFlightMax }
     }
-    /// Whether the request was HEAD: the answer has no body.
-    let isHead: Bool
-    private let channel: any Channel
-    private let driver: RealTimeDriver
-    private let state = Mutex(State())
-    /// How many answers of this process are paused.
-    private static let pausedCount = Atomic<Int64>(0)
+    let channel: any Channel
+    private let simulation: Simulation
+    private let state: Confined<State>
 
-    init(_ channel: any Channel, _ driver: RealTimeDriver, isHead: Bool) {
+    init(_ channel: any Channel, _ simulation: Simulation) {
         self.channel = channel
-        self.driver = driver
-        self.isHead = isHead
+        self.simulation = simulation
+        state = Confined(simulation, State())
     }
 
-    // MARK: - In the simulation
+    var isGone: Bool { !channel.isActive }
+
+    // MARK: - Answers
 
     /// Sends a whole answer.
     func send(_ head: HTTPResponseHead, body: [UInt8]) {
-        let channel = channel
-        let isHead = isHead
-        channel.eventLoop.execute {
-            channel.write(HTTPServerResponsePart.head(head), promise: nil)
-            for start in stride(from: 0, to: isHead ? 0 : body.count, by: Defaults.pieceBytes) {
-                if start > 0 { channel.flush() }
-                let piece = body[start...].prefix(Defaults.pieceBytes)
-                let buffer = channel.allocator.buffer(bytes: piece)
-                channel.write(HTTPServerResponsePart.body(.byteBuffer(buffer)), promise: nil)
-            }
-            channel.writeAndFlush(HTTPServerResponsePart.end(nil), promise: nil)
+        guard let pipeline else { return }
+        pipeline.write(NIOAny(HTTPServerResponsePart.head(head)), promise: nil)
+        for start in stride(from: 0, to: body.count, by: Defaults.pieceBytes) {
+            if start > 0 { pipeline.flush() }
+            let piece = channel.allocator.buffer(bytes: body[start...].prefix(Defaults.pieceBytes))
+            pipeline.write(NIOAny(HTTPServerResponsePart.body(.byteBuffer(piece))), promise: nil)
         }
-    }
-
-    /// Sends a whole answer as a gzip file, packed on the connection's thread.
-    func sendPacked(_ head: HTTPResponseHead, body: [UInt8]) {
-        let channel = channel
-        channel.eventLoop.execute { [self] in
-            var head = head
-            var bytes = body
-            if let packed = Gzip.compress(body, level: Defaults.gzipLevel) {
-                bytes = packed
-                head.headers.replaceOrAdd(name: "Content-Encoding", value: "gzip")
-                head.headers.add(name: "Vary", value: "Accept-Encoding")
-            }
-            head.headers.replaceOrAdd(name: "Content-Length", value: String(bytes.count))
-            send(head, body: bytes)
-        }
+        pipeline.writeAndFlush(NIOAny(HTTPServerResponsePart.end(nil)), promise: nil)
     }
 
     /// Sends the head of an answer whose body comes in parts.
     func begin(_ head: HTTPResponseHead) {
-        let channel = channel
-        channel.eventLoop.execute {
-            channel.writeAndFlush(HTTPServerResponsePart.head(head), promise: nil)
-        }
+        pipeline?.writeAndFlush(NIOAny(HTTPServerResponsePart.head(head)), promise: nil)
     }
 
     /// Sends one part of the body.
-    ///
-    /// With `thenPauses` the channel is not writable for a moment, so that further events gather for
-    /// one write: a write to a socket costs many times as much as the event in it.
-    func write(_ bytes: [UInt8], thenPauses: Bool = false) {
-        state.withLock { state in
-            state.bytesInFlight += bytes.count
-            state.isPaused = thenPauses
-        }
-        channel.eventLoop.execute { [self] in
-            state.withLock { $0.bytesInFlight -= bytes.count }
-            let buffer = channel.allocator.buffer(bytes: bytes)
-            channel.writeAndFlush(HTTPServerResponsePart.body(.byteBuffer(buffer)), promise: nil)
-            if thenPauses { scheduleEndOfPause() } else { resumeIfWritable() }
-        }
+    func write(_ bytes: [UInt8]) {
+        write(bytes) { NIOAny(HTTPServerResponsePart.body(.byteBuffer($0))) }
+    }
+
+    /// Sends `bytes` as the message that `wrap` makes of them.
+    func write(_ bytes: [UInt8], as wrap: (ByteBuffer) -> NIOAny) {
+        state.value.burstBytes += bytes.count
+        pipeline?.writeAndFlush(wrap(channel.allocator.buffer(bytes: bytes)), promise: nil)
     }
 
     func end() {
-        let channel = channel
-        channel.eventLoop.execute {
-            channel.writeAndFlush(HTTPServerResponsePart.end(nil), promise: nil)
-        }
+        state.value.whenGone = nil
+        pipeline?.writeAndFlush(NIOAny(HTTPServerResponsePart.end(nil)), promise: nil)
     }
 
     /// Answers 101: from here on the connection carries the messages of a WebSocket, or plain bytes.
     func upgrade(
         _ head: HTTPResponseHead, isText: Bool = false, isWebSocket: Bool = true
     ) -> WebSocketPort {
-        let port = WebSocketPort(channel, driver, isText: isText)
-        let channel = channel
-        channel.eventLoop.execute {
-            channel.triggerUserOutboundEvent(
-                UpgradeOrder(head: head, port: port, isWebSocket: isWebSocket), promise: nil)
-        }
+        let port = WebSocketPort(self, simulation, isText: isText)
+        pipeline?.triggerUserOutboundEvent(
+            UpgradeOrder(head: head, port: port, isWebSocket: isWebSocket), promise: nil)
         return port
     }
 
     /// Closes the connection (or the stream) without an answer.
-    func abort() { channel.close(promise: nil) }
+    func abort() { pipeline?.close(promise: nil) }
 
-    /// Suspends the calling task until more can be written; false if the client is gone.
+    /// Nil once the client is gone; the event loop may then have ended, too.
+    var pipeline: ChannelPipeline.SynchronousOperations? {
+        isGone ? nil : channel.pipeline.syncOperations
+    }
+
+    // MARK: - The client's pace
+
+    /// Suspends the calling task until more can be written; false if the client is gone, or the task
+    /// is cancelled while it waits.
     func waitUntilWritable() async -> Bool {
-        if channel.isWritable, state.withLock({ !$0.isGone && $0.hasRoom }) { return true }
-        return await withTaskCancellationHandler {
-            await withCheckedContinuation { continuation in
-                state.withLock { $0.waiter = continuation }
-                resumeIfWritable()
+        while !isGone {
+            if state.value.burstBytes >= Defaults.burstBytesMax {
+                // Other requests wait until the instant ends, which a fast client must not prevent.
+                channel.eventLoop.execute { [self] in
+                    state.value.burstBytes = 0
+                    wakeWriters()
+                }
+            } else if channel.isWritable {
+                return true
             }
-        } onCancel: {
-            endPause()
+            let writers = state.value.writers ?? WaitQueue(simulation)
+            state.value.writers = writers
+            do { try await writers.wait() } catch { return false }
         }
+        return false
     }
 
-    /// Sets what is done, on the connection's thread, when the client leaves; at once if it has.
+    /// Makes the tasks that wait for room look again.
+    func wakeWriters() { state.value.writers?.wakeAll() }
+
+    /// Sets the task that starts when the client leaves before the answer's end; at once if it has.
     func whenGone(_ action: @escaping @Sendable () -> Void) {
-        let isGone = state.withLock { state -> Bool in
-            if !state.isGone { state.whenGone = action }
-            return state.isGone
-        }
-        if isGone { action() }
-    }
-
-    // MARK: - On the connection's thread
-
-    /// The more streams are busy, the longer each pauses, which limits the writes of all together.
-    private func scheduleEndOfPause() {
-        let count = Self.pausedCount.add(1, ordering: .relaxed).newValue
-        let time = TimeAmount.nanoseconds(count * Defaults.pausePerBusyWatch.nanoseconds)
-        let limits = Defaults.watchPause
-        let end = (NIODeadline.now() + min(max(time, limits.lowerBound), limits.upperBound))
-            .uptimeNanoseconds
-        // Pauses that end together wake both threads only once.
-        let step = UInt64(Defaults.watchPauseStep.nanoseconds)
-        channel.eventLoop.scheduleTask(deadline: .uptimeNanoseconds((end + step / 2) / step * step))
-        {
-            self.endPause()
-        }.futureResult.whenComplete { _ in Self.pausedCount.subtract(1, ordering: .relaxed) }
-    }
-
-    private func endPause() {
-        state.withLock { $0.isPaused = false }
-        resumeIfWritable()
-    }
-
-    /// Lets the waiting task go on if there is room, or if nobody is there any more.
-    func resumeIfWritable() {
-        let isWritable = channel.isWritable
-        let resumption = state.withLock { state -> (CheckedContinuation<Bool, Never>, Bool)? in
-            let hasRoom = isWritable && state.hasRoom
-            guard hasRoom || state.isGone, let waiter = state.waiter else { return nil }
-            state.waiter = nil
-            return (waiter, !state.isGone)
-        }
-        guard let (waiter, isThere) = resumption else { return }
-        waiter.resume(returning: isThere)
-        driver.wake()
+        if isGone { simulation.inject(action) } else { state.value.whenGone = action }
     }
 
     func clientIsGone() {
-        let action = state.withLock { state -> (@Sendable () -> Void)? in
-            state.isGone = true
-            defer { state.whenGone = nil }
-            return state.whenGone
-        }
-        resumeIfWritable()
-        action?()
+        wakeWriters()
+        if let action = state.value.whenGone.take() { simulation.inject(action) }
     }
 }
 

@@ -30,6 +30,7 @@ enum TLSSettings {
         settings.certificateVerification = .optionalVerification
         settings.trustRoots = .certificates(
             try authorities.map { try NIOSSLCertificate(bytes: $0, format: .der) })
+        settings.shutdownTimeout = .milliseconds(Int64(Defaults.farewellMillis))
         settings.sendCANameList = true
         settings.signingSignatureAlgorithms = [.ecdsaSecp256R1Sha256, .ed25519]
         settings.verifySignatureAlgorithms = signatures

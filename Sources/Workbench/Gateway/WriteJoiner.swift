@@ -1,9 +1,9 @@
 import NIOCore
 
-/// Joins the small writes between two flushes, so that they become one TLS record.
+/// Joins the small writes of one turn of the simulation, so that they become one TLS record and one system call.
 ///
 /// NIOSSL encrypts each buffer by itself. An answer is a head and a body, and each chunk of a watch
-/// is three buffers: its length, its bytes and a line end.
+/// is three buffers: its length, its bytes and a line end. Over HTTP/2, many answers share a connection.
 final class WriteJoiner: ChannelOutboundHandler {
     typealias OutboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
@@ -12,6 +12,9 @@ final class WriteJoiner: ChannelOutboundHandler {
     static let recordBytes = 16_384
 
     private var held: ByteBuffer?
+    /// Whether bytes were passed on since the last flush. They gain nothing by waiting.
+    private var hasPassedOn = false
+    private var isFlushDue = false
 
     func write(context: ChannelHandlerContext, data: NIOAny, promise: EventLoopPromise<Void>?) {
         let buffer = unwrapOutboundIn(data)
@@ -21,16 +24,27 @@ final class WriteJoiner: ChannelOutboundHandler {
     }
 
     func flush(context: ChannelHandlerContext) {
-        passOn(context)
-        context.flush()
+        if hasPassedOn { return flushNow(context) }
+        guard !isFlushDue else { return }
+        isFlushDue = true
+        context.eventLoop.assumeIsolated().execute { if self.isFlushDue { self.flushNow(context) } }
     }
 
     func close(context: ChannelHandlerContext, mode: CloseMode, promise: EventLoopPromise<Void>?) {
-        passOn(context)
+        flushNow(context)
         context.close(mode: mode, promise: promise)
     }
 
+    private func flushNow(_ context: ChannelHandlerContext) {
+        passOn(context)
+        hasPassedOn = false
+        isFlushDue = false
+        context.flush()
+    }
+
     private func passOn(_ context: ChannelHandlerContext, promise: EventLoopPromise<Void>? = nil) {
-        if let buffer = held.take() { context.write(wrapOutboundOut(buffer), promise: promise) }
+        guard let buffer = held.take() else { return }
+        hasPassedOn = true
+        context.write(wrapOutboundOut(buffer), promise: promise)
     }
 }

@@ -18,6 +18,7 @@ package struct BridgeServer {
     /// The name of its context in the kubeconfig.
     package let context: String
     private let listener: GatewayListener
+    private let hasStopped = DispatchSemaphore(value: 0)
     /// Gives the user's context back, and then runs its argument. A second caller waits for the first, so that
     /// neither ends the process while the other has locked the file.
     private let withdraw: @Sendable (() -> Void) -> Void
@@ -74,16 +75,17 @@ package struct BridgeServer {
         signals = Signals.ending.map { [withdraw] number in
             Signals.source(for: number) { withdraw { _exit(128 + number) } }
         }
-        Thread.detachNewThread { driver.run() }
+        Thread.detachNewThread { [hasStopped] in
+            driver.run()
+            hasStopped.signal()
+        }
     }
 
     /// Gives the user's context back, ends the watches in order, and closes the socket.
     package func close() {
         withdraw { for source in signals { source.cancel() } }
-        let isOver = DispatchSemaphore(value: 0)
-        listener.endStreams { isOver.signal() }
-        _ = isOver.wait(timeout: .now() + .milliseconds(Defaults.farewellMillis))
+        listener.endStreams(listener.driver.stop)
+        _ = hasStopped.wait(timeout: .now() + .milliseconds(2 * Defaults.farewellMillis))
         listener.close()
-        listener.driver.stop()
     }
 }

@@ -17,7 +17,6 @@ struct CommandStreams: Sendable {
         static let size: UInt8 = 4
     }
     let simulation: Simulation
-    let driver: RealTimeDriver
     let port: any MessagePort
     let form: ChannelForm
     let command: RemoteCommandRequest
@@ -32,8 +31,7 @@ struct CommandStreams: Sendable {
             await tell(.failed(error))
             return await port.close()
         }
-        let driver = driver
-        port.whenGone { driver.inject { session.abandon() } }
+        port.whenGone { session.abandon() }
         simulation.spawn("command input") { await takeInput(session) }
         await withTaskGroup(of: Void.self) { group in
             group.addTask { await pump(session.standardOutput, command.stdout, Stream.output) }

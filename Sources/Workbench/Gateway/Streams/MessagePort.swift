@@ -8,7 +8,7 @@ protocol MessagePort: Sendable {
     func send(_ message: [UInt8]) async -> Bool
     /// Ends the connection in order, after what was sent.
     func close() async
-    /// Sets what is done when the client leaves; at once if it has.
+    /// Sets the task that starts when the client leaves; at once if it has.
     func whenGone(_ action: @escaping @Sendable () -> Void)
 }
 

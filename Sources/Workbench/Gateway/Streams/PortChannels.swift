@@ -12,7 +12,6 @@ import Simulation
 /// Upstream: kubernetes pkg/kubelet `cri/streaming/portforward/websocket.go`.
 struct PortChannels: Sendable {
     let simulation: Simulation
-    let driver: RealTimeDriver
     let port: WebSocketPort
     let form: ChannelForm
     let numbers: [Int]
@@ -46,8 +45,7 @@ struct PortChannels: Sendable {
         }
         let inputs = numbers.map { _ in BytePipe(simulation) }
         let close: @Sendable () -> Void = { for input in inputs { input.closeWriting() } }
-        let driver = driver
-        port.whenGone { driver.inject(close) }
+        port.whenGone(close)
         simulation.spawn("websocket input") {
             await takeInput(inputs)
             close()

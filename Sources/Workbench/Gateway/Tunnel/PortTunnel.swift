@@ -27,17 +27,15 @@ final class PortTunnel: Sendable {
         var streams: [UInt32: Stream] = [:]
     }
     private let simulation: Simulation
-    private let driver: RealTimeDriver
     private let port: WebSocketPort
     private let ports: any PodPorts
     private let state: Confined<State>
 
     init(
-        _ simulation: Simulation, _ driver: RealTimeDriver, _ port: WebSocketPort,
+        _ simulation: Simulation, _ port: WebSocketPort,
         _ ports: any PodPorts
     ) {
         self.simulation = simulation
-        self.driver = driver
         self.port = port
         self.ports = ports
         state = Confined(simulation, State())
@@ -45,8 +43,7 @@ final class PortTunnel: Sendable {
 
     /// Carries until the client leaves.
     func run() async {
-        let driver = driver
-        port.whenGone { driver.inject { self.closeStreams() } }
+        port.whenGone { self.closeStreams() }
         while let bytes = await port.receive() {
             let frames: [SPDYFrame]
             do { frames = try state.value.reader.read(bytes) } catch {

@@ -1,9 +1,9 @@
 import NIOCore
 import NIOHTTP1
 import NIOWebSocket
-import Synchronization
+import Simulation
 
-/// Passes WebSocket messages both ways between the connection's thread and the simulation's.
+/// Passes WebSocket messages both ways between a connection and the simulation. Used on its event loop only.
 ///
 /// ```
 ///   socket ─ deliver ─▶ inbox ─ receive ─▶ simulation      a full inbox stops the reading
@@ -11,154 +11,69 @@ import Synchronization
 /// ```
 /// Once the client is gone `receive` gives nil and `send` gives false.
 final class WebSocketPort: Sendable {
-    private struct State {
-        var isGone = false
-        var hasEnded = false
-        var inbox: [[UInt8]] = []
-        /// Unit: bytes in the inbox, with something for each message.
-        var inboxBytes = 0
-        var reader: CheckedContinuation<Void, Never>?
-        /// Unit: bytes handed over that the connection's thread has not taken yet.
-        var bytesInFlight = 0
-        var writers: [CheckedContinuation<Void, Never>] = []
-        var whenGone: (@Sendable () -> Void)?
-    }
     private static let messageOverhead = 64
-    private let channel: any Channel
-    private let driver: RealTimeDriver
+    private let client: ResponseChannel
     private let opcode: WebSocketOpcode
-    private let state = Mutex(State())
+    private let inbox: Mailbox<[UInt8]>
+    /// Unit: bytes in the inbox, with something for each message.
+    private let inboxBytes: Confined<Int>
 
     /// `isText` says in which kind of frames messages are sent.
-    init(_ channel: any Channel, _ driver: RealTimeDriver, isText: Bool) {
-        self.channel = channel
-        self.driver = driver
+    init(_ client: ResponseChannel, _ simulation: Simulation, isText: Bool) {
+        self.client = client
         opcode = isText ? .text : .binary
-        channel.closeFuture.whenComplete { _ in self.clientIsGone() }
+        inbox = Mailbox(simulation)
+        inboxBytes = Confined(simulation, 0)
+        guard !client.isGone else {
+            endInput()
+            return
+        }
+        client.channel.closeFuture.whenComplete { _ in
+            self.endInput()
+            client.clientIsGone()
+        }
     }
 
-    // MARK: - In the simulation
+    // MARK: - For the simulation
 
     /// The client's next message; nil once there will be none.
     func receive() async -> [UInt8]? {
-        while true {
-            let (message, isOver) = state.withLock { state -> ([UInt8]?, Bool) in
-                guard !state.inbox.isEmpty else { return (nil, state.isGone || state.hasEnded) }
-                let message = state.inbox.removeFirst()
-                state.inboxBytes -= message.count + Self.messageOverhead
-                return (message, false)
-            }
-            if let message {
-                if hasRoom { channel.read() }
-                return message
-            }
-            if isOver { return nil }
-            await withCheckedContinuation { continuation in
-                state.withLock { $0.reader = continuation }
-                wakeReader()
-            }
-        }
+        guard let message = try? await inbox.next() else { return nil }
+        inboxBytes.value -= message.count + Self.messageOverhead
+        if hasRoom { client.pipeline?.read() }
+        return message
     }
 
     /// Sends a message as soon as there is room; false if the client is gone.
     func send(_ message: [UInt8]) async -> Bool {
-        while true {
-            let isWritable = channel.isWritable
-            let (isGone, hasRoom) = state.withLock { state -> (Bool, Bool) in
-                let hasRoom =
-                    isWritable && state.bytesInFlight < Defaults.answerBytesInFlightMax
-                if hasRoom, !state.isGone { state.bytesInFlight += message.count }
-                return (state.isGone, hasRoom)
-            }
-            if isGone { return false }
-            if hasRoom { break }
-            await withCheckedContinuation { continuation in
-                state.withLock { $0.writers.append(continuation) }
-                wakeWriters()
-            }
-        }
-        let channel = channel
-        let opcode = opcode
-        channel.eventLoop.execute {
-            let data = channel.allocator.buffer(bytes: message)
-            channel.writeAndFlush(
-                WebSocketFrame(fin: true, opcode: opcode, data: data), promise: nil)
-            self.state.withLock { $0.bytesInFlight -= message.count }
-            self.wakeWriters()
-        }
+        guard await client.waitUntilWritable() else { return false }
+        client.write(message) { NIOAny(WebSocketFrame(fin: true, opcode: opcode, data: $0)) }
         return true
     }
 
     /// Ends the connection in order, after what was sent.
     func close() {
-        let channel = channel
-        channel.eventLoop.execute {
-            channel.triggerUserOutboundEvent(CloseOrder(code: .normalClosure), promise: nil)
-        }
+        client.pipeline?.triggerUserOutboundEvent(CloseOrder(code: .normalClosure), promise: nil)
     }
 
-    /// Sets what is done, on the connection's thread, when the client leaves; at once if it has.
-    func whenGone(_ action: @escaping @Sendable () -> Void) {
-        let isGone = state.withLock { state -> Bool in
-            if !state.isGone { state.whenGone = action }
-            return state.isGone
-        }
-        if isGone { action() }
-    }
+    /// Sets the task that starts when the client leaves; at once if it has.
+    func whenGone(_ action: @escaping @Sendable () -> Void) { client.whenGone(action) }
 
-    // MARK: - On the connection's thread
+    // MARK: - For the connection
 
     /// Whether more should be read from the socket.
-    var hasRoom: Bool { state.withLock { $0.inboxBytes < Defaults.inboxBytesMax } }
+    var hasRoom: Bool { inboxBytes.value < Defaults.inboxBytesMax }
 
     func deliver(_ message: [UInt8]) {
-        state.withLock {
-            $0.inbox.append(message)
-            $0.inboxBytes += message.count + Self.messageOverhead
-        }
-        wakeReader()
+        inboxBytes.value += message.count + Self.messageOverhead
+        inbox.send(message)
     }
 
     /// Marks the end of the client's input.
-    func endInput() {
-        state.withLock { $0.hasEnded = true }
-        wakeReader()
-    }
+    func endInput() { inbox.finish() }
 
-    /// Lets those go on who wait for room, if there is some or if nobody is there any more.
-    func wakeWriters() {
-        let isWritable = channel.isWritable
-        let waiting = state.withLock { state -> [CheckedContinuation<Void, Never>] in
-            let hasRoom = isWritable && state.bytesInFlight < Defaults.answerBytesInFlightMax
-            guard hasRoom || state.isGone else { return [] }
-            defer { state.writers = [] }
-            return state.writers
-        }
-        for writer in waiting { writer.resume() }
-        if !waiting.isEmpty { driver.wake() }
-    }
-
-    private func wakeReader() {
-        let reader = state.withLock { state -> CheckedContinuation<Void, Never>? in
-            guard !state.inbox.isEmpty || state.isGone || state.hasEnded else { return nil }
-            defer { state.reader = nil }
-            return state.reader
-        }
-        guard let reader else { return }
-        reader.resume()
-        driver.wake()
-    }
-
-    private func clientIsGone() {
-        let action = state.withLock { state -> (@Sendable () -> Void)? in
-            state.isGone = true
-            defer { state.whenGone = nil }
-            return state.whenGone
-        }
-        wakeReader()
-        wakeWriters()
-        action?()
-    }
+    /// Makes the tasks that wait for room look again.
+    func wakeWriters() { client.wakeWriters() }
 }
 
 /// Tells the request handler to send this response and then carry the port's messages.

@@ -1,17 +1,21 @@
 import NIOCore
 
-/// Closes a channel at a deadline that every request moves. Used on the channel's thread only.
+/// Runs an action at a deadline that every request moves. Used on its event loop only.
 ///
 /// Scheduling and cancelling a task costs about as much as parsing a request. So a later deadline
 /// leaves the task in place, and the task schedules its successor.
-final class CloseTimer {
-    private let channel: any Channel
+final class Alarm {
+    private let loop: any EventLoop
+    private let action: () -> Void
     private var deadline: NIODeadline?
     private var task: (handle: Scheduled<Void>, due: NIODeadline)?
 
-    init(_ channel: any Channel) { self.channel = channel }
+    init(on loop: any EventLoop, _ action: @escaping () -> Void) {
+        self.loop = loop
+        self.action = action
+    }
 
-    /// Closes the channel after `time`, unless the timer is set again or suspended before.
+    /// Runs the action after `time`, unless the alarm is set again or suspended before.
     func set(_ time: Duration) {
         let deadline = NIODeadline.now() + TimeAmount(time)
         self.deadline = deadline
@@ -22,7 +26,7 @@ final class CloseTimer {
     /// Lifts the deadline until the next `set`.
     func suspend() { deadline = nil }
 
-    /// Lifts the deadline, and releases the task with its reference to the channel.
+    /// Lifts the deadline, and releases the task with its reference to the action.
     func cancel() {
         suspend()
         task.take()?.handle.cancel()
@@ -30,12 +34,12 @@ final class CloseTimer {
 
     private func schedule(_ due: NIODeadline) {
         task?.handle.cancel()
-        task = (channel.eventLoop.assumeIsolated().scheduleTask(deadline: due) { self.fire() }, due)
+        task = (loop.assumeIsolated().scheduleTask(deadline: due) { self.fire() }, due)
     }
 
     private func fire() {
         task = nil
         guard let deadline else { return }
-        if deadline > .now() { schedule(deadline) } else { channel.close(promise: nil) }
+        if deadline > .now() { schedule(deadline) } else { action() }
     }
 }

@@ -1,0 +1,48 @@
+import Foundation
+import NIOCore
+import NIOPosix
+import Platform
+
+/// Wakes an event loop from any thread, as one of its sockets.
+///
+/// SwiftNIO polls its sockets only when it has no task left. Work that schedules itself again with
+/// `execute` would keep clients waiting for ever; work that rings takes turns with them.
+final class Doorbell: Sendable {
+    private let button: FileHandle
+    private let bell: FileHandle
+
+    init() {
+        guard let ends = Sockets.pair() else { preconditionFailure("no file descriptor is left") }
+        button = FileHandle(fileDescriptor: ends.own, closeOnDealloc: true)
+        bell = FileHandle(fileDescriptor: ends.other, closeOnDealloc: true)
+    }
+
+    /// A ring before `listen` is heard then.
+    func ring() { Sockets.send([0], to: button.fileDescriptor) }
+
+    /// Calls `action` after each ring, until `loop` ends. Call it on `loop`.
+    func listen(on loop: any EventLoop, _ action: @escaping () -> Void) {
+        let listener = NIOLoopBound(Listener(action), eventLoop: loop)
+        ClientBootstrap(group: loop).channelInitializer { channel in
+            loop.makeCompletedFuture {
+                try channel.pipeline.syncOperations.addHandler(listener.value)
+            }
+        }.withConnectedSocket(bell.duplicate()).whenFailure {
+            preconditionFailure("an event loop cannot use a pair of sockets: \($0)")
+        }
+    }
+
+    private final class Listener: ChannelInboundHandler {
+        typealias InboundIn = ByteBuffer
+        private let action: () -> Void
+
+        init(_ action: @escaping () -> Void) { self.action = action }
+
+        func channelRead(context: ChannelHandlerContext, data: NIOAny) { action() }
+    }
+}
+
+extension FileHandle {
+    /// A second descriptor of the same socket, for SwiftNIO to own and close.
+    func duplicate() -> Int32 { fcntl(fileDescriptor, F_DUPFD_CLOEXEC, 0) }
+}

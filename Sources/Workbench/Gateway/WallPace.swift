@@ -1,0 +1,55 @@
+import Simulation
+
+/// Moves a simulation after the wall clock, in turns that are short enough to serve sockets between them.
+///
+/// ```
+///   wall     ──┬───────────┬──────────────┬──▶     the clocks run alike from the anchor on
+///   virtual  ──┴───────────┴──────────────┴──▶
+///           anchor     a timer        a request
+/// ```
+struct WallPace {
+    private let simulation: Simulation
+    private let clock: () -> ContinuousClock.Instant
+    private let onSlow: () -> Void
+    private let anchor: (wall: ContinuousClock.Instant, cluster: SimulatedInstant)
+    private var lag = LagWatch()
+    /// Whether the last turn ran out of time.
+    private var wasCut = false
+
+    /// `onSlow` is called when the cluster has become too busy for the wall's pace.
+    init(
+        _ simulation: Simulation, clock: @escaping () -> ContinuousClock.Instant,
+        onSlow: @escaping () -> Void
+    ) {
+        self.simulation = simulation
+        self.clock = clock
+        self.onSlow = onSlow
+        anchor = (clock(), simulation.now)
+    }
+
+    /// Runs what is due and what has come from outside. Returns the time until the next turn is due.
+    mutating func takeTurn(until isOver: () -> Bool) -> Duration {
+        let present = anchor.cluster.advanced(by: elapsed)
+        // Requests do not wait until a busy cluster has caught up, only until its instant ends.
+        let step = wasCut ? .zero : Defaults.catchUpStep
+        let target = min(present, simulation.now.advanced(by: step))
+        let end = ContinuousClock.now.advanced(by: Defaults.turnMax)
+        var isCut = false
+        simulation.advance(to: target, admittingOnce: true) {
+            isCut = .now >= end
+            return isCut || isOver()
+        }
+        wasCut = isCut
+        let elapsed = elapsed
+        let behind = simulation.now.duration(to: anchor.cluster.advanced(by: elapsed))
+        if !simulation.isTimeHeld, lag.take(lag: behind, at: elapsed) { onSlow() }
+        if isCut { return .zero }
+        // The answer for which time stands still asks for a turn when it comes.
+        if simulation.isTimeHeld { return Defaults.turnMax }
+        if target < present { return .zero }
+        let next = simulation.nextTimer.map(simulation.now.duration(to:)) ?? .hours(1)
+        return min(next, .hours(1)) - behind
+    }
+
+    private var elapsed: Duration { anchor.wall.duration(to: clock()) }
+}
