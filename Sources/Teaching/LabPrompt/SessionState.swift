@@ -46,10 +46,7 @@ package final class SessionState {
     }
 
     package var work: Work {
-        Work(
-            changingCommands: core.follower.marks.count {
-                !$0.isOwn && $0.isLine && !$0.isQuit && $0.mayHaveChanged
-            }, score: Score(progress))
+        Work(changingCommands: core.follower.changingCommands, score: Score(progress))
     }
 
     /// Bookkeeping for saving the attempt. These values are not part of the recording, and `undo`

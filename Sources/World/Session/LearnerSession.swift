@@ -127,7 +127,31 @@ package final class LearnerSession {
     package var inputLog: [InputLogEntry] { log.entries }
 
     /// The same without the workspace's files that no program has read: what is saved and handed in.
-    package var neededInput: [InputLogEntry] { home.leavingOutUnread(log.entries) }
+    package var neededInput: [InputLogEntry] { keepingNeeded(log.entries) { $0 } }
+
+    /// The text of `plan` with the `neededInput` as its entries, without digests.
+    package func text(under plan: SessionRecording, seal: [[String]]) -> RecordingText {
+        var recording = plan
+        recording.entries = neededInput
+        var text = RecordingText(recording, seal: seal)
+        text.knownLines = keepingNeeded(log.lines, RecordingText.line)
+        return text
+    }
+
+    /// Takes one item for each entry of the log, and removes or replaces the items of the
+    /// workspace's files. `item` makes the item of such a file's entry.
+    private func keepingNeeded<Item>(_ all: [Item], _ item: (InputLogEntry) -> Item) -> [Item] {
+        let places = log.outsidePlaces
+        if places.isEmpty { return all }
+        var items: [Item] = []
+        var next = 0
+        for (place, part) in zip(places, home.neededParts(of: places.map { log.entries[$0] })) {
+            items += all[next..<place]
+            if let part { items.append(item(part)) }
+            next = place + 1
+        }
+        return items + all[next...]
+    }
 
     // MARK: - Terminals
 

@@ -33,7 +33,9 @@ import Simulation
 ///
 /// No line ends in a blank, so blanks that an editor adds there can be dropped.
 package struct RecordingText: Sendable {
-    package var recording: SessionRecording
+    package var recording: SessionRecording { didSet { knownLines = nil } }
+    /// The line of each entry of `recording`, if the session has built them already.
+    var knownLines: [String]?
     /// What each `told` found shown since the one before, in order; nil for a text without digests.
     package var outputs: [[UInt8]]?
 
@@ -65,20 +67,8 @@ package struct RecordingText: Sendable {
 
     /// The whole text.
     package var rendered: String {
-        var chain = outputs == nil ? nil : DigestChain()
-        var lines = head
-        for line in lines { chain?.add(Array(line.utf8)) }
-        var told = 0
-        for entry in recording.entries {
-            var line = line(entry)
-            chain?.add(Array(line.utf8))
-            if entry.input == .commandFinished, let outputs {
-                chain?.add(told < outputs.count ? outputs[told] : [])
-                told += 1
-                line += " " + (chain?.hex ?? "")
-            }
-            lines.append(line)
-        }
+        var lines = head + (knownLines ?? recording.entries.map(Self.line))
+        let chain = outputs.map { addDigests(of: $0, to: &lines) }
         if !seal.isEmpty {
             lines += seal.map { Self.sealMark + $0.map { Self.escaped($0) }.joined(separator: " ") }
             lines.append(Self.checksumLine(below: lines))
@@ -87,16 +77,36 @@ package struct RecordingText: Sendable {
         return lines.joined(separator: "\n") + "\n"
     }
 
+    /// Appends its digest to each line `told`, and returns the chain over all `lines`.
+    private func addDigests(of outputs: [[UInt8]], to lines: inout [String]) -> DigestChain {
+        var chain = DigestChain()
+        var outputs = outputs[...]
+        let first = lines.count - recording.entries.count
+        for index in lines.indices {
+            chain.add(Array(lines[index].utf8))
+            guard index >= first, case .commandFinished = recording.entries[index - first].input
+            else { continue }
+            chain.add(outputs.popFirst() ?? [])
+            lines[index] += " " + chain.hex
+        }
+        return chain
+    }
+
     static let sealMark = "seal "
 
     static func checksumLine(below lines: [String]) -> String {
         sealMark + "sum " + Digest.sha256.hex(Array(lines.joined(separator: "\n").utf8))
     }
 
-    /// The size of the proof of `recording`, whose text without digests has `plainBytes`.
-    package static func proofBytes(of recording: SessionRecording, plainBytes: Int) -> Int {
-        let digests = recording.entries.count { $0.input == .commandFinished } + 1
-        return plainBytes + digests * (1 + DigestChain().hex.utf8.count)
+    /// Whether the proof of `recording`, whose text without digests has `plainBytes`, has more than `limit` bytes.
+    package static func proof(of recording: SessionRecording, plainBytes: Int, exceeds limit: Int)
+        -> Bool
+    {
+        let digestBytes = 1 + DigestChain().hex.utf8.count
+        func exceeds(told: Int) -> Bool { plainBytes + (told + 1) * digestBytes > limit }
+        // The first test needs no pass over the entries, and decides for all but huge sessions.
+        return exceeds(told: recording.entries.count)
+            && exceeds(told: recording.entries.count { $0.input == .commandFinished })
     }
 
     /// The lines before the entries.
@@ -115,7 +125,7 @@ package struct RecordingText: Sendable {
         return lines
     }
 
-    private func line(_ entry: InputLogEntry) -> String {
+    static func line(_ entry: InputLogEntry) -> String {
         let terminal = entry.terminal.isEmpty ? "." : entry.terminal
         let head = "@\(entry.instant.nanosecondsSinceEpoch) \(terminal) "
         let words = Self.words(entry.input)

@@ -2,24 +2,53 @@ import Simulation
 
 /// What has come into a session so far; the editor writes here from inside the simulation.
 final class SessionLog: Sendable {
+    private struct State {
+        var entries: [InputLogEntry] = []
+        /// The indices of the entries that bring something from the workspace folder.
+        var outsidePlaces: [Int] = []
+        /// The lines of the first entries, as far as `lines` has been asked for.
+        var lines: [String] = []
+    }
+
     private let simulation: Simulation
-    private let state: Confined<[InputLogEntry]>
+    private let state: Confined<State>
 
     init(_ simulation: Simulation) {
         self.simulation = simulation
-        state = Confined(simulation, [])
+        state = Confined(simulation, State())
     }
 
-    var entries: [InputLogEntry] { state.value }
+    var entries: [InputLogEntry] { state.value.entries }
+
+    /// The indices of the entries that bring something from the workspace folder. Order: ascending.
+    var outsidePlaces: [Int] { state.value.outsidePlaces }
+
+    /// Each entry's line in a `RecordingText`. A line is built once, because the prompt saves the
+    /// whole recording after each command.
+    ///
+    /// The lines at `outsidePlaces` are empty, because they depend on what later commands read.
+    var lines: [String] {
+        for entry in entries[state.value.lines.count...] {
+            let line = if case .outside = entry.input { "" } else { RecordingText.line(entry) }
+            state.value.lines.append(line)
+        }
+        return state.value.lines
+    }
 
     /// Replaces the entries from `start` on.
     func replace(from start: Int, with inputs: [SessionInput], terminal: String) {
-        state.value.removeSubrange(start...)
+        state.value.entries.removeSubrange(start...)
+        state.value.outsidePlaces.removeAll { $0 >= start }
+        state.value.lines = Array(state.value.lines.prefix(start))
         for input in inputs { append(input, terminal: terminal) }
     }
 
     func append(_ input: SessionInput, terminal: String) {
-        state.value.append(
+        if case .outside = input {
+            let place = entries.count
+            state.value.outsidePlaces.append(place)
+        }
+        state.value.entries.append(
             InputLogEntry(instant: simulation.now, terminal: terminal, input: input))
     }
 }

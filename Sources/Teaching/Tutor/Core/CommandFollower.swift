@@ -31,6 +31,9 @@ package struct CommandFollower {
             isAtHost && terminal.isEmpty
                 && (!isLine || ["exit", "quit", "logout"].contains(text.trimmed))
         }
+
+        /// Whether the command is a line for a shell or a program that may have changed something.
+        fileprivate var isChanging: Bool { !isOwn && isLine && mayHaveChanged && !isQuit }
     }
 
     /// A typed command that has not yet been checked against the lab's goals.
@@ -48,6 +51,8 @@ package struct CommandFollower {
     }
 
     package private(set) var marks: [Mark] = []
+    /// How many of the `marks` are lines for a shell or a program that may have changed something.
+    package private(set) var changingCommands = 0
     private var pending: [String: Pending] = [:]
 
     /// Starts or continues a command with `input`, which was typed at `terminal`. `index` is the
@@ -89,10 +94,11 @@ package struct CommandFollower {
             command: command, outputOfJobs: terminal.outputParts,
             shownBefore: terminal.takeOutput(),
             mark: command != nil && terminal.reader != .program ? marks.count : nil)
-        marks.append(
-            Mark(
-                index: index, text: text, isOwn: isOwn, isLine: command != nil,
-                terminal: terminal.name, isAtHost: terminal.reader == .shellOnMaster))
+        let mark = Mark(
+            index: index, text: text, isOwn: isOwn, isLine: command != nil,
+            terminal: terminal.name, isAtHost: terminal.reader == .shellOnMaster)
+        marks.append(mark)
+        if mark.isChanging { changingCommands += 1 }
     }
 
     /// Whether a command at `terminal` has finished and still has to be checked against the lab's
@@ -110,7 +116,10 @@ package struct CommandFollower {
     ) -> (command: Transcript.Command?, result: ConsoleResult, shown: [UInt8]) {
         let done = pending.removeValue(forKey: terminal.name)
         let (output, record) = terminal.takeOutputAndRecord()
-        if let mark = done?.mark { marks[mark].mayHaveChanged = record.mayHaveChanged }
+        if let mark = done?.mark, !record.mayHaveChanged {
+            if marks[mark].isChanging { changingCommands -= 1 }
+            marks[mark].mayHaveChanged = false
+        }
         var result = ConsoleResult(
             output: SessionConsole.lines(output), exitCode: Int(terminal.lastStatus),
             prompt: terminal.prompt ?? "", record: record)

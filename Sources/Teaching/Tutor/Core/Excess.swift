@@ -24,14 +24,14 @@ package enum Excess: Hashable, Sendable {
     ///   output that a proof adds.
     /// - Parameter jobs: The number of jobs that the simulation has run.
     package init?(of recording: SessionRecording, plainBytes: Int = 0, jobs: Int = 0) {
-        let bytes = RecordingText.proofBytes(of: recording, plainBytes: plainBytes) + Self.nameBytes
+        let room = Session.Defaults.proofBytes - Self.nameBytes
         if recording.entries.last?.instant ?? Self.start
             > Self.start.advanced(by: Session.Defaults.recordingSpan)
         {
             self = .span
         } else if recording.entries.count > Session.Defaults.recordingEntries {
             self = .entries
-        } else if bytes > Session.Defaults.proofBytes {
+        } else if RecordingText.proof(of: recording, plainBytes: plainBytes, exceeds: room) {
             self = .bytes
         } else if jobs > Session.Defaults.replayJobs {
             self = .work

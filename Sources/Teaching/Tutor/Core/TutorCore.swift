@@ -133,34 +133,34 @@ package final class TutorCore {
     /// The text omits the `exit` that ended Kubarium, so that a continued session has the same
     /// shell, variables and directory.
     package var saved: RecordingText {
-        var recording = recording
+        var text = session.text(under: plan, seal: seal?.lines ?? [])
         if let quit = follower.marks.last, quit.isQuit, stepStart?.index ?? 0 <= quit.index,
             session.existingTerminal("")?.hasEnded == true,
             session.inputLog[quit.index...].dropFirst().map(\.input).filter({ !$0.isAnswer })
                 == [.commandFinished]
         {
-            recording.entries.removeLast(session.inputLog.count - quit.index)
+            text.recording.entries.removeLast(session.inputLog.count - quit.index)
         }
-        return text(of: recording, outputs: nil)
+        return text
     }
 
     /// The text of the proof: the recording, a digest of each command's output, and the `seal`.
-    package var proof: RecordingText { text(of: recording, outputs: outputs) }
+    package var proof: RecordingText {
+        var text = session.text(under: plan, seal: seal?.lines ?? [])
+        text.outputs = outputs
+        return text
+    }
 
     /// Like `proof`, but also includes the workspace files that no program has read. After
     /// replaying a handed-in proof, the judge compares that proof with this text.
     package var replayedProof: RecordingText {
-        text(of: recording(of: session.inputLog), outputs: outputs)
+        RecordingText(recording(of: session.inputLog), outputs: outputs, seal: seal?.lines ?? [])
     }
 
     private func recording(of entries: [InputLogEntry]) -> SessionRecording {
         var recording = plan
         recording.entries = entries
         return recording
-    }
-
-    private func text(of recording: SessionRecording, outputs: [[UInt8]]?) -> RecordingText {
-        RecordingText(recording, outputs: outputs, seal: seal?.lines ?? [])
     }
 
     /// The first line of the command that the recording's entry `index` belongs to.

@@ -170,9 +170,9 @@ package final class HomeRecord {
         journal.unrecorded { placeholders.filter(files.isUnread).sorted() }
     }
 
-    /// `entries` without the outside files that no program has seen, and with only the size of those
-    /// that none has read. A replay of them shows the same bytes.
-    func leavingOutUnread(_ entries: [InputLogEntry]) -> [InputLogEntry] {
+    /// Returns what a replay needs of each of `entries` to show the same bytes: nil for an outside
+    /// file that no program has seen, and only the size of one that no program has read.
+    func neededParts(of entries: [InputLogEntry]) -> [InputLogEntry?] {
         var needed: Set<String> = []
         for entry in entries {
             guard case .outside(let path, _) = entry.input,
@@ -180,7 +180,7 @@ package final class HomeRecord {
             else { continue }
             needed.formUnion(Mirror.lineage(of: path))
         }
-        return entries.compactMap { entry in
+        return entries.map { entry -> InputLogEntry? in
             guard case .outside(let path, let file) = entry.input else { return entry }
             guard needed.contains(path) else { return nil }
             guard case .file(let contents, let isExecutable) = file,
