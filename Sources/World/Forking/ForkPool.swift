@@ -17,7 +17,7 @@ package struct ForkPool {
         /// The memory that a job may allocate in addition to that of the parent. Unit: bytes.
         var memory: UInt = 2 << 30
         /// The largest result of a job. Unit: bytes.
-        var answer = 4 << 20
+        package let answer = 4 << 20
 
         package init(seconds: Int) {
             let seconds = max(1, min(seconds, 3600))
@@ -35,7 +35,12 @@ package struct ForkPool {
         case crashed(Int32)
     }
 
-    private struct Child {
+    /// A job that runs beside the caller. It ends with the caller's process at the latest.
+    package struct BackgroundJob {
+        fileprivate let child: Child
+    }
+
+    fileprivate struct Child {
         var job: Int
         var process: pid_t
         var descriptor: Int32
@@ -96,6 +101,26 @@ package struct ForkPool {
             if wait(&children, orFor: line.descriptor) { line.serve(with: answer) }
         }
         return reap(children[0])
+    }
+
+    /// Starts `work`, and returns at once. Ctrl-C and Ctrl-Z do not affect the job.
+    ///
+    /// - Returns: The job, which the caller passes to `finish` once; nil if no process can be started.
+    package func begin(_ work: () -> Void) -> BackgroundJob? {
+        let memory = UInt(ProcessReport.own.addressSpaceBytes) + limits.memory
+        let started = start(0, memory: memory) { _ in
+            for number in [SIGINT, SIGTSTP] { signal(number, SIG_IGN) }
+            work()
+            return []
+        }
+        return started.map { BackgroundJob(child: $0) }
+    }
+
+    /// Waits until `job` has ended, or has exceeded its time.
+    package func finish(_ job: BackgroundJob) {
+        var children = [job.child]
+        while children[0].descriptor >= 0 { wait(&children) }
+        _ = reap(children[0])
     }
 
     /// `memory` is the address space that the copy may have. Unit: bytes.
