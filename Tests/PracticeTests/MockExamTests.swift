@@ -39,6 +39,32 @@ struct MockExamTests {
         for line in commands.flatMap({ $0.split(separator: "\n") }) { window.type(String(line)) }
     }
 
+    @Test(
+        "a task that was judged ahead needs no replay at the end, and gets the same proof",
+        arguments: [true, false])
+    func judgedAhead(isMock: Bool) throws {
+        struct Replayed: Error {}
+        func proofs(judgesAhead: Bool) throws -> [String?] {
+            let learner = try TestLearner(root: BuiltProgram.root)
+            let (window, solution) = try begin(at: learner, isMock: isMock)
+            type(solution.dropLast(), in: window)
+            let task = try #require(window.labSession.progress.lab)
+            let attempts = learner.store.attempts(at: task)
+            var closer = ExamCloser(learner.library, learner.store, now: 2000)
+            if judgesAhead {
+                closer.judgeAhead(task)
+                #expect(attempts.proofs.isEmpty && learner.store.book.points(of: task) == 0)
+                closer = ExamCloser(learner.library, learner.store, now: 2000) { _, _, _ in
+                    throw Replayed()
+                }
+            }
+            #expect(closer.judgeEndedExams().lines.isEmpty)
+            #expect(learner.store.book.points(ofDrill: task.name) == 6)
+            return attempts.proofs.map { attempts.text(of: $0) }
+        }
+        #expect(try proofs(judgesAhead: true) == proofs(judgesAhead: false))
+    }
+
     @Test("a mock exam shows no verdict, and refuses undo")
     func blind() throws {
         let learner = try TestLearner(root: BuiltProgram.root)

@@ -31,6 +31,7 @@ package final class LabSession {
     package let output: SessionOutput
     let saver: WorkSaver
     let adviser: HandInAdviser
+    let backgroundJudge = BackgroundJudge()
 
     /// The open cluster.
     package var state: SessionState { didSet { output.state = state } }

@@ -15,6 +15,9 @@ import UserFiles
 /// ```
 /// A task has several attempts to judge if the learner opened it in several terminals.
 ///
+/// `judgeAhead(_:)` does the replay and the `check` while the exam runs. The end of the exam then
+/// replays only the attempts that have changed since.
+///
 /// **Invariants**
 /// 1. Only saved attempts are graded. `LabSession` stops saving when the exam ends, so nothing that
 ///    is typed later counts.
@@ -79,19 +82,45 @@ package struct ExamCloser {
             // meanwhile.
             let latest = (try? store.practice())?.exams.last { $0.tasks == sitting.tasks }
             var problems = Problems()
-            for task in (latest ?? sitting).unjudgedTasks { problems.add(judge(task: task)) }
+            let tasks = (latest ?? sitting).unjudgedTasks
+            let catalog = tasks.isEmpty ? nil : try? library.faultCatalog()
+            for task in tasks { problems.add(judge(task: task, in: catalog)) }
             return problems
         }
     }
 
-    private func judge(task: String) -> Problems {
+    /// Judges the saved attempts at the task `lab` of a running exam, and saves the results for the
+    /// exam's end. It changes neither the proofs nor the progress.
+    package func judgeAhead(_ lab: Lab) {
+        let attempts = store.attempts(at: lab)
+        for number in Self.attemptsToJudge(among: attempts) {
+            guard let attempt = try? attempts.session(number),
+                attempts.judgement(of: attempt, at: lab) == nil,
+                let judgement = try? replayAndCheck(attempt, at: lab)
+            else { continue }
+            attempts.save(judgement, of: attempt, number: number, at: lab)
+        }
+    }
+
+    /// Returns no attempts if a proof has all points.
+    private static func attemptsToJudge(among attempts: Attempts) -> [Int] {
+        if points(of: attempts) == Drill.points { return [] }
+        return attempts.uncontinued.filter { attempts.summary(of: $0)?.isLook != true }
+    }
+
+    /// - Parameter catalog: The library's catalog, which takes long to read. Nil if it cannot be read.
+    private func judge(task: String, in catalog: FaultCatalog?) -> Problems {
         let attempts = Attempts(name: task, in: store)
         var problems = Problems()
         var book = ProgressBook()
-        for number in attempts.uncontinued where attempts.summary(of: number)?.isLook != true {
+        for number in Self.attemptsToJudge(among: attempts) {
             if Self.points(of: attempts) == Drill.points { break }
             do {
-                book.merge(try check(attempt: number, among: attempts, at: library.lab(task)))
+                let lab =
+                    if let catalog, let name = DrillName(task) {
+                        try library.lab(of: name, in: catalog)
+                    } else { try library.lab(task) }
+                book.merge(try check(attempt: number, among: attempts, at: lab))
             } catch {
                 let taskNumber = DrillName(task)?.task?.number ?? 0
                 problems.unjudged = [workbench.texts.taskNotJudged(taskNumber, reason: "\(error)")]
@@ -107,19 +136,18 @@ package struct ExamCloser {
         return problems
     }
 
-    /// Replays one attempt and runs `check` on it. Saves a new proof if the result beats all saved
+    /// Judges one attempt, unless `judgeAhead(_:)` has done so. Saves a new proof if the result beats all saved
     /// proofs of the task. Returns the progress that the attempt has made.
     private func check(attempt number: Int, among attempts: Attempts, at lab: Lab) throws
         -> ProgressBook
     {
-        let replay = try restore(attempts.session(number), lab, workbench)
-        defer { replay.session.shutDown() }
-        let word = lab.isMock ? ExamEntry.judgement.rawValue : PromptWord.check.rawValue
-        _ = replay.receive(.word(word), at: "")
-        let points = replay.progress.points
-        let book = replay.progress.book
+        let attempt = try attempts.session(number)
+        let judgement =
+            try attempts.judgement(of: attempt, at: lab) ?? replayAndCheck(attempt, at: lab)
+        let points = judgement.points
+        let book = judgement.book
         guard points > Self.points(of: attempts) else { return book }
-        let proof = replay.proof.rendered
+        let proof = judgement.proof
         let steps = book.doneSteps(of: lab)
         do { try attempts.add(proof, steps: steps, points: points, to: number) } catch {
             if attempts.addSpare(proof, steps: steps, points: points, to: number) == nil {
@@ -127,6 +155,15 @@ package struct ExamCloser {
             }
         }
         return book
+    }
+
+    private func replayAndCheck(_ attempt: Attempts.Kept, at lab: Lab) throws -> Attempts.Judgement
+    {
+        let replay = try restore(attempt, lab, workbench)
+        defer { replay.session.shutDown() }
+        let word = lab.isMock ? ExamEntry.judgement.rawValue : PromptWord.check.rawValue
+        _ = replay.receive(.word(word), at: "")
+        return Attempts.Judgement(of: replay)
     }
 
     /// Returns the points of the best proof. If `number` is given, only that attempt's proofs

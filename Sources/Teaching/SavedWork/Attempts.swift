@@ -10,6 +10,7 @@ import UserFiles
 /// ```
 /// 1.session                       attempt 1, after its last command
 /// 1.files                         the files that it has written in the home
+/// 1.judgement                     in an exam, what the attempt earns if it stays as it is
 /// 1.learner                       the name under which it was first handed in
 /// 1-1-steps-1-points-3.proof      its proof at the moment when step 1 was done
 /// 1-2-steps-2-points-6.proof
@@ -93,7 +94,7 @@ package struct Attempts: Sendable {
 
     private let name: String
     private let store: ProgressStore
-    private let folder: PrivateFolder
+    let folder: PrivateFolder
     /// Additional read-only files that the `WorkMigrator` supplies, keyed by name. They are treated
     /// as if they were in `folder`.
     private let migrated: [String: WorkMigrator.Reader]

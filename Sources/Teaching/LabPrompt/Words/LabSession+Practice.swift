@@ -102,9 +102,16 @@ extension LabSession {
             save()
             if request.leavesTask || runner.running == nil { try saveUnsavedTask() }
             if host.isTerminal, let note = runner.note(before: request) { say(note) }
-            let answer = try runner.answer(request, open: progress.lab?.name)
+            let left = progress.lab
+            if case .end = request { backgroundJudge.finish() }
+            let answer = try runner.answer(request, open: left?.name)
             say(lines: answer.lines)
-            if let task = answer.task, task.name != progress.lab?.name { switchTo(task) }
+            if let task = answer.task, task.name != progress.lab?.name {
+                switchTo(task)
+                if let left, runner.admits(left) {
+                    backgroundJudge.begin(left, with: runner.closer)
+                }
+            }
             if let task = answer.reviewed { try review(task, closer: runner.closer) }
             report = answer.report
         }

@@ -1,0 +1,65 @@
+import Digests
+import Evidence
+import Foundation
+package import Labs
+import Session
+package import Tutor
+import UserFiles
+
+/// The results of exam tasks that were judged before the exam's end, in the files `N.judgement`.
+///
+/// Such a file earns nothing by itself. It only saves the end of the exam a replay.
+extension Attempts {
+    /// What `check` gives at the end of an attempt.
+    package struct Judgement: Codable, Equatable {
+        /// The proof of the attempt, including that `check`.
+        package let proof: String
+        package let points: Int
+        package let book: ProgressBook
+
+        /// Takes the results of `core`, which has replayed the attempt and its `check`.
+        package init(of core: TutorCore) {
+            proof = core.proof.rendered
+            points = core.progress.points
+            book = core.progress.book
+        }
+    }
+
+    private struct JudgementFile: Codable {
+        /// A digest of everything on which the judgement depends.
+        let basis: String
+        let judgement: Judgement
+    }
+
+    /// Returns the saved judgement of the same work as `attempt`, in this release and this version of `lab`.
+    ///
+    /// That may be the judgement of another attempt, because reopening a task starts a new attempt.
+    package func judgement(of attempt: Kept, at lab: Lab) -> Judgement? {
+        let basis = Self.basis(of: attempt, at: lab)
+        for number in numbers.reversed() {
+            guard let bytes = try? folder.read("\(number).judgement"),
+                let file = try? JSONDecoder().decode(JudgementFile.self, from: Data(bytes)),
+                file.basis == basis
+            else { continue }
+            return file.judgement
+        }
+        return nil
+    }
+
+    /// Saves the `judgement` of `attempt`, which has the given `number`. If the write fails, the
+    /// attempt is merely judged again.
+    package func save(_ judgement: Judgement, of attempt: Kept, number: Int, at lab: Lab) {
+        let file = JudgementFile(basis: Self.basis(of: attempt, at: lab), judgement: judgement)
+        guard let data = try? JSONEncoder().encode(file) else { return }
+        try? folder.write(Array(data), to: "\(number).judgement")
+    }
+
+    private static func basis(of attempt: Kept, at lab: Lab) -> String {
+        let text = RecordingText(attempt.recording, seal: attempt.seal?.lines ?? []).rendered
+        let files = (attempt.files ?? [:]).map { name, file in
+            "\(name) \(file.isExecutable) \(Digest.sha256.hex(file.contents))"
+        }
+        let parts = [text, "\(attempt.origin.release) \(lab.version)"] + files.sorted()
+        return Digest.sha256.hex(Array(parts.joined(separator: "\n").utf8))
+    }
+}
