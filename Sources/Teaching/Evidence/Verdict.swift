@@ -87,6 +87,8 @@ package struct Verdict: Sendable, Hashable, Codable {
     package var isOfEarlierRelease = false
     /// The output lines in a copied terminal text that match no replay, in the order of the text.
     package var differences: [OutputDifference] = []
+    /// What the judge's replay has shown, if the judge was asked to keep that and the replay was exact.
+    package var screen: ReplayedScreen?
 
     package init(
         _ outcome: Outcome, steps: [StepVerdict] = [], reason: String? = nil, line: Int? = nil,

@@ -81,8 +81,10 @@ package struct Grader {
             return
         }
         // Start one cluster before forking, so that the forked processes need not each start a
-        // cluster.
-        let fresh = handIns.contains { $0.seed == nil } ? try? workbench.session(for: lab) : nil
+        // cluster. One that needs another seed still inherits what a process builds at its first
+        // start, such as the API's schema.
+        let isWorthStarting = handIns.count > jobs || handIns.contains { $0.seed == nil }
+        let fresh = isWorthStarting ? try? workbench.session(for: lab) : nil
         defer { fresh?.session.shutDown() }
         Judge(lab, workbench).judgeInProcesses(
             count: handIns.count, seconds: options.secondsPerFile, width: jobs,

@@ -14,6 +14,8 @@ package struct HandIn: Sendable {
     /// The number of the saved attempt that the proof comes from. Nil if the proof was not taken
     /// from the saved attempts, for example if it was read from a file.
     package var attempt: Int?
+    /// What the judge's replay of `text` has shown, if the judge has kept that.
+    package var screen: ReplayedScreen?
 
     package init(lab: Lab, text: String, seed: UInt64, points: Int, steps: Int) {
         self.lab = lab
@@ -67,6 +69,7 @@ extension HandIn {
         self.init(
             lab: lab, text: text, seed: seed, points: verdict.points,
             steps: steps ?? verdict.steps.count(where: \.isDone))
+        screen = verdict.screen
     }
 }
 

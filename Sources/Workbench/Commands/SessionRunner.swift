@@ -164,7 +164,8 @@ struct SessionRunner {
     private func environment() throws(Failure) -> SessionEnvironment {
         var environment = SessionEnvironment(
             store: kept.state.store, workspace: try options.openWorkspace(),
-            judge: Judge.ofProofs(library, language.texts), wallClock: StateOptions.now)
+            judge: Judge.ofProofs(library, language.texts, keepsScreen: true),
+            wallClock: StateOptions.now)
         environment.trash = isInClass ? nil : .standard
         if isTerminal, !picture.seat { environment.startFolder = try? Workspace(path: ".") }
         if !picture.seat {

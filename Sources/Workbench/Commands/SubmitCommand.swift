@@ -239,7 +239,8 @@ struct SubmitCommand: ParsableCommand {
         let word = library.argument(for: found)
         let (attempts, whose) = ownAttempts(of: store.attempts(at: found), at: found, called: word)
         let seeds = attempts.seeds(of: found)
-        let judge = Judge.ofProofs(library, texts)
+        let judge = Judge.ofProofs(
+            library, texts, keepsScreen: ConsoleTextFile.isWanted(forFile: output.path))
         /// Says how to continue the unfinished attempt, if it has finished at least `steps` steps.
         func howToContinue(ifDone steps: Int) -> [String] {
             guard found.drill == nil, let number = attempts.unfinished,

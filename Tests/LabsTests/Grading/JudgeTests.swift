@@ -91,6 +91,54 @@ struct JudgeTests {
         #expect(verdict.differences.map(\.step) == [1])
     }
 
+    @Test("a replay without explanations gives the same proof with less work")
+    func replayWithoutExplanations() throws {
+        let learner = try TestLearner(root: RealLab.root)
+        let lab = try learner.library.lab("3")
+        let window = try learner.window(lab: lab)
+        window.type(
+            "kubectl get nodes", "hint", "kubectl create -f dow.yaml", "sleep 10", "hint",
+            "kubectl exec downward -- env", "kubectl get pods")
+        let recording = window.labSession.recording
+        let replays = try [true, false].map { explains in
+            let core = try TutorCore(learner.workbench, for: recording, known: lab)
+            core.progress.explains = explains
+            core.replay(recording.entries)
+            return core
+        }
+        #expect(replays.allSatisfy { $0.proof.rendered == window.labSession.proof.rendered })
+        #expect(replays[1].session.simulation.jobs < replays[0].session.simulation.jobs)
+    }
+
+    @Test(
+        "a replay that keeps the screen gives the same verdict, and the screen of a replay of its own"
+    )
+    func keptScreen() throws {
+        let learner = try TestLearner()
+        let lab = try learner.library.lab("1")
+        let window = try learner.window(lab: lab)
+        window.type("kubectl create configmap one", "hint", "kubectl get configmaps")
+        let proof = window.labSession.proof.rendered
+        var judge = Judge(lab, learner.workbench)
+        var expected = judge.verdict(of: proof)
+        #expect(expected.screen == nil)
+        expected.screen = ConsoleTextFile.screen(of: proof, in: lab, learner.workbench)
+        judge.keepsScreen = true
+        #expect(expected.screen != nil && judge.verdict(of: proof) == expected)
+    }
+
+    @Test("the prompt judges the same work once")
+    func rememberedVerdict() throws {
+        let lab = try TestLearner().library.lab("1")
+        var asked: [String] = []
+        let judge = VerdictMemory().consulting { text, _ in
+            asked.append(text)
+            return Verdict(text == "interrupted" ? .broken : .failed)
+        }
+        for text in ["a", "b", "a", "interrupted", "interrupted"] { _ = judge(text, lab) }
+        #expect(asked == ["a", "b", "interrupted", "interrupted"])
+    }
+
     /// The verdict on a console text in a lab whose three steps each ask for a ConfigMap. `+NAME` creates one.
     private func verdict(typing lines: String...) throws -> Verdict {
         let learner = try TestLearner()

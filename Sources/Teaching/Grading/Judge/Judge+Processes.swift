@@ -17,9 +17,17 @@ extension Judge {
     ///
     /// The function allows 20 times as much processor time as `grade` does, so that a learner with
     /// a slow computer gets the same points.
-    package static func ofProofs(_ library: LabLibrary?, _ texts: Texts) -> HandIn.Judge {
+    ///
+    /// - Parameter keepsScreen: Whether the replay also captures the text for `submit N FILE.txt`.
+    package static func ofProofs(_ library: LabLibrary?, _ texts: Texts, keepsScreen: Bool = false)
+        -> HandIn.Judge
+    {
         let workbench = LabWorkbench(library: library, texts: texts)
-        return { Judge($1, workbench).isolatedVerdict(of: $0, seconds: 20 * secondsPerFile) }
+        return { text, lab in
+            var judge = Judge(lab, workbench)
+            judge.keepsScreen = keepsScreen
+            return judge.isolatedVerdict(of: text, seconds: 20 * secondsPerFile)
+        }
     }
 
     /// Judges `text` in a forked process with limited processor time. If this process has several
@@ -49,8 +57,15 @@ extension Judge {
         count: Int, seconds: Int, width: Int, work: (Int) -> Verdict,
         finished: (Int, Verdict) -> Void
     ) {
-        ForkPool(limits: ForkPool.Limits(seconds: seconds), width: width).run(count) { index in
-            Array((try? JSONEncoder().encode(work(index))) ?? Data())
+        let limits = ForkPool.Limits(seconds: seconds)
+        ForkPool(limits: limits, width: width).run(count) { index in
+            var verdict = work(index)
+            if let whole = try? JSONEncoder().encode(verdict), whole.count <= limits.answer {
+                return Array(whole)
+            }
+            // A caller that needs so long a screen replays the proof itself.
+            verdict.screen = nil
+            return Array((try? JSONEncoder().encode(verdict)) ?? Data())
         } finished: { index, answer in
             switch answer {
             case .late: finished(index, unreadable(texts.tooMuch))

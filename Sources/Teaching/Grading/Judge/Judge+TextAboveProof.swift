@@ -6,16 +6,12 @@ import Transcript
 /// `submit FILE.txt` writes a readable copy of the session above the proof. This extension lets
 /// `verify` report edits in that copy.
 extension Judge {
-    /// Returns the lines of the readable part of `file` that differ from a replay of `proof`.
-    ///
-    /// - Precondition: The proof replays exactly.
-    func differences(in file: String, above proof: String) -> [OutputDifference] {
+    /// Returns the lines of the readable part of `file` that differ from the `replay` of its proof.
+    func differences(in file: String, from replay: ReplayedScreen) -> [OutputDifference] {
         func commands(_ screen: String) -> [Transcript.Command]? {
             try? Transcript(parsing: CopiedText.lines(of: screen).joined(separator: "\n")).commands
         }
-        guard let replay = ConsoleTextFile.replay(of: proof, in: lab, workbench),
-            let expected = commands(replay.screen)
-        else { return [] }
+        guard let expected = commands(replay.text) else { return [] }
         let screen = ConsoleTextFile.screen(in: file)
         let found = commands(screen) ?? []
         var differences: [OutputDifference] = []

@@ -28,6 +28,8 @@ package import Tutor
 package struct Judge {
     let lab: Lab
     let workbench: LabWorkbench
+    /// Whether the verdict on a proof gets the `screen` of its replay.
+    var keepsScreen = false
     var texts: Texts { workbench.texts }
 
     /// - Parameter lab: The lab, with the seed that the work must have used.
@@ -51,16 +53,22 @@ package struct Judge {
                 verdict.kind = .consoleText
                 return verdict
             }
-            var verdict = try judgeProof(proof, in: fresh)
+            let hasTextAbove = ConsoleTextFile.proof(in: text) != nil
+            var judge = self
+            judge.keepsScreen = keepsScreen || hasTextAbove && RecordingText.hasDigests(proof)
+            var verdict = try judge.judgeProof(proof, in: fresh)
             verdict.kind = .proof
             verdict.isSealed = Seal(in: RecordingText.withOwnLineEnds(proof)) != nil
             // Compare the text above the proof only if the proof was scored. `limit` holds the
             // lab's total points, and stays nil if the proof was refused.
             let wasScored = verdict.limit != nil
             let isExact = verdict.isSealed && verdict.unchecked == nil && wasScored
-            if isExact, ConsoleTextFile.proof(in: text) != nil {
-                verdict.report(differences(in: text, above: proof), texts)
+            if isExact, hasTextAbove,
+                let screen = verdict.screen ?? ConsoleTextFile.screen(of: proof, in: lab, workbench)
+            {
+                verdict.report(differences(in: text, from: screen), texts)
             }
+            if !keepsScreen { verdict.screen = nil }
             return verdict
         } catch { return unreadable(error.description) }
     }

@@ -1,8 +1,9 @@
-import Cluster
+package import Cluster
 import Encoding
+package import Evidence
 package import Labs
 package import SavedWork
-import Session
+package import Session
 import Simulation
 package import Tutor
 
@@ -22,6 +23,11 @@ package enum ConsoleTextFile {
     package static let head = RecordingText.consoleTextHead
     fileprivate static let proofHead = Texts.mark + "The proof of this work:"
 
+    /// Whether `submit` writes such a text, and not the proof alone, to a file with this name.
+    package static func isWanted(forFile name: String) -> Bool {
+        name.lowercased().hasSuffix(".txt")
+    }
+
     /// Returns the terminal output in `text`, which is the part above the proof.
     package static func screen(in text: String) -> String {
         let lines = TextFile.lines(text)
@@ -39,14 +45,22 @@ package enum ConsoleTextFile {
         return RecordingText.isRecording(proof) ? proof : nil
     }
 
-    /// Replays `proof`, and captures the terminal output.
-    ///
-    /// - Returns: The output, and for each finished step the number of output lines up to the end
-    ///   of that step. Nil if the proof cannot be replayed.
-    package static func replay(of proof: String, in lab: Lab, _ workbench: LabWorkbench)
-        -> (screen: String, stepEnds: [Int])?
+    /// Replays `proof`, and captures the terminal output. Returns nil if the proof cannot be replayed.
+    package static func screen(of proof: String, in lab: Lab, _ workbench: LabWorkbench)
+        -> ReplayedScreen?
     {
-        guard var plan = try? workbench.migrator.session(proof).recording else { return nil }
+        try? replay(workbench.migrator.session(proof).recording, in: lab, workbench).screen
+    }
+
+    /// Replays `recording`. Returns the session at its end, and the terminal output.
+    ///
+    /// - Parameter fresh: An unused session of the lab, which saves starting a cluster.
+    /// - Throws: If the cluster cannot be created.
+    package static func replay(
+        _ recording: SessionRecording, in lab: Lab, _ workbench: LabWorkbench,
+        fresh: LabWorkbench.FreshSession? = nil
+    ) throws(ClusterError) -> (core: TutorCore, screen: ReplayedScreen) {
+        var plan = recording
         let entries = plan.entries
         plan.entries = []
         var screen: [UInt8] = []
@@ -61,8 +75,8 @@ package enum ConsoleTextFile {
                 screen += text.utf8
             }
         })
-        guard let labSession = try? LabSession(workbench, recording: plan, host: host, known: lab)
-        else { return nil }
+        let labSession = try LabSession(
+            workbench, recording: plan, host: host, fresh: fresh, known: lab)
         let core = labSession.core
         let output = labSession.output
         core.replay(entries) { entry, events in
@@ -78,7 +92,9 @@ package enum ConsoleTextFile {
             }
         }
         if screen.last != 10 { screen.append(10) }
-        return (String(decoding: screen, as: UTF8.self), stepEnds)
+        return (
+            core, ReplayedScreen(text: String(decoding: screen, as: UTF8.self), stepEnds: stepEnds)
+        )
     }
 }
 
@@ -88,12 +104,12 @@ extension HandIn {
         -> String
     {
         let proof = learner.map { RecordingText.naming($0, in: text) } ?? text
-        guard file.lowercased().hasSuffix(".txt"),
-            let screen = SimulationScope.run({
-                ConsoleTextFile.replay(of: text, in: lab, workbench)?.screen
-            })
+        guard ConsoleTextFile.isWanted(forFile: file),
+            let shown = screen
+                ?? SimulationScope.run({ ConsoleTextFile.screen(of: text, in: lab, workbench) })
         else { return proof }
-        let whole = ConsoleTextFile.head + "\n" + screen + ConsoleTextFile.proofHead + "\n" + proof
+        let whole =
+            ConsoleTextFile.head + "\n" + shown.text + ConsoleTextFile.proofHead + "\n" + proof
         return whole.utf8.count <= Session.Defaults.proofBytes ? whole : proof
     }
 }

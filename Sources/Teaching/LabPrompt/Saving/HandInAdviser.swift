@@ -18,9 +18,7 @@ final class HandInAdviser {
     private let host: any SessionHost
     private let library: LabLibrary?
     private let texts: Texts
-    /// The proof that was graded last, and its verdict. The cache avoids grading the same proof
-    /// twice.
-    private var lastJudged: (text: String, verdict: Verdict)?
+    let verdicts = VerdictMemory()
 
     private var store: ProgressStore? { environment.store }
 
@@ -174,14 +172,13 @@ final class HandInAdviser {
     ) -> [String] {
         guard let judge = environment.judge(on: host, texts) else { return [] }
         var isInterrupted = false
-        let best = choose { text, lab in
-            if let lastJudged, lastJudged.text == text { return lastJudged.verdict }
-            if isInterrupted { return Verdict(.broken) }
-            let verdict = judge(text, lab)
-            isInterrupted = host.takeInterrupt()
-            if !isInterrupted { lastJudged = (text, verdict) }
-            return verdict
-        }
+        let best = choose(
+            verdicts.consulting { [host] text, lab in
+                if isInterrupted { return Verdict(.broken) }
+                let verdict = judge(text, lab)
+                isInterrupted = host.takeInterrupt()
+                return isInterrupted ? Verdict(.broken) : verdict
+            })
         if isInterrupted { return [texts.judgingInterrupted] }
         return [
             best?.loss.map(texts.lost), best == nil ? nil : condition(of: lab, seed: seed),

@@ -56,7 +56,7 @@ extension LabSession {
     private func fileName(for lab: Lab, typed: String?) -> String {
         if let typed, workspace != nil { return typed }
         let usual = HandIn.fileName(lab: lab.name, learner: store?.learner)
-        let isText = typed?.lowercased().hasSuffix(".txt") == true
+        let isText = typed.map(ConsoleTextFile.isWanted) == true
         return isText ? usual.droppingSuffix(".proof") + ".txt" : usual
     }
 
@@ -67,7 +67,8 @@ extension LabSession {
         }
         guard let lab, let judge,
             let best = store?.attempts(at: lab).best(
-                of: lab, seed: participant.seed(for: lab), judge: judge)
+                of: lab, seed: participant.seed(for: lab), judge: adviser.verdicts.consulting(judge)
+            )
         else { return deliver(.nothing(lab)) }
         deliver(.proof(best.handIn, isAsked: true))
         if let loss = best.loss { say(texts.lost(loss)) }
@@ -105,7 +106,10 @@ extension LabSession {
         let attempts = store.attempts(at: lab)
         let usualSeed = participant.ownSeed == nil ? attempts.seeds(of: lab).first : nil
         let seed = usualSeed ?? participant.seed(for: lab)
-        guard let (best, loss) = attempts.best(of: lab, seed: seed, judge: judge) else {
+        guard
+            let (best, loss) = attempts.best(
+                of: lab, seed: seed, judge: adviser.verdicts.consulting(judge))
+        else {
             throw LabError(texts.noProofYet(argument(for: lab), doneSteps: book.doneSteps(of: lab)))
         }
         var notes: [String] = []

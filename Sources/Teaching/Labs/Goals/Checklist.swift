@@ -158,9 +158,14 @@ extension Checklist.Gap {
     /// clock does not advance.
     func filled(in view: any ClusterView, _ texts: Texts) -> Self {
         var gap = self
-        gap.expected = expected.replacing(/\$\{([^}]*)\}/) { match in
-            guard let reference = FieldReference(parsing: match.1) else { return String(match.0) }
-            return view.cachedValues(of: reference)?.first ?? "<\(match.1)>"
+        // Swift compiles a regular expression at each use, and this code runs after each command.
+        if expected.hasPart("${") {
+            gap.expected = expected.replacing(/\$\{([^}]*)\}/) { match in
+                guard let reference = FieldReference(parsing: match.1) else {
+                    return String(match.0)
+                }
+                return view.cachedValues(of: reference)?.first ?? "<\(match.1)>"
+            }
         }
         if let object = subject?.object, object.isAbsent(in: view) {
             gap.instead = texts.thereIsNo(object)

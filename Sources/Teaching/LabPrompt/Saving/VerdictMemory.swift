@@ -1,0 +1,37 @@
+import Evidence
+import Labs
+import SavedWork
+
+/// Remembers the latest verdicts of a session's judge, so that `submit` does not replay the proof
+/// that the end of the lab has just judged.
+final class VerdictMemory {
+    private struct Work: Equatable {
+        let text: String
+        let version: LabVersion
+        let seed: UInt64
+
+        init(_ text: String, _ lab: Lab) {
+            self.text = text
+            version = lab.version
+            seed = lab.seed
+        }
+    }
+
+    /// How many verdicts are kept. `Attempts.best` usually judges one proof or one open session.
+    private static let capacity = 4
+    private var known: [(work: Work, verdict: Verdict)] = []
+
+    /// Returns a judge that asks `judge` only about work that has no remembered verdict.
+    func consulting(_ judge: @escaping HandIn.Judge) -> HandIn.Judge {
+        { text, lab in
+            let work = Work(text, lab)
+            if let found = self.known.first(where: { $0.work == work }) { return found.verdict }
+            let verdict = judge(text, lab)
+            // Ctrl-C gives a broken verdict, too, and the next replay may succeed.
+            if verdict.outcome != .broken {
+                self.known = (self.known + [(work, verdict)]).suffix(Self.capacity)
+            }
+            return verdict
+        }
+    }
+}
