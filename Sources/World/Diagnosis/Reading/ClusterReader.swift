@@ -19,11 +19,18 @@ package struct ClusterReader: Sendable {
 
     // MARK: - Objects
 
+    /// The resource of each kind. A search in the catalog would cost more than reading an object.
+    private static let resources: [Item.Kind: APIResource] = Item.Kind.allCases.reduce(into: [:]) {
+        $0[$1] = resource(ofKind: $1.rawValue)
+    }
+
+    private static func resource(ofKind kind: String) -> APIResource? {
+        ResourceCatalog.shared.resource(called: kind.lowercased())
+    }
+
     /// All objects of `kind`; with a `namespace`, only those in it. Order: by namespace and name.
     package func items(_ kind: Item.Kind, in namespace: String = "") -> [Item] {
-        ResourceCatalog.shared.resource(called: kind.rawValue.lowercased()).map {
-            items($0, in: namespace)
-        } ?? []
+        Self.resources[kind].map { items($0, in: namespace) } ?? []
     }
 
     package func items(_ resource: APIResource, in namespace: String = "") -> [Item] {
@@ -32,18 +39,21 @@ package struct ClusterReader: Sendable {
     }
 
     package func item(_ kind: Item.Kind, _ name: String, in namespace: String = "") -> Item? {
-        item(History.Subject(kind: kind.rawValue, namespace: namespace, name: name))
+        Self.resources[kind].flatMap { item($0, name, in: namespace) }
     }
 
     /// A custom resource is taken from its last write.
     package func item(_ subject: History.Subject) -> Item? {
-        guard let resource = ResourceCatalog.shared.resource(called: subject.kind.lowercased())
-        else {
+        guard let resource = Self.resource(ofKind: subject.kind) else {
             let last = history.entries.last { $0.write?.subject == subject }?.write
             return (last?.new as? Value).map { Item($0, kind: subject.kind) }
         }
-        return cluster.cachedObject(
-            resource, namespace: resource.isNamespaced ? subject.namespace : "", name: subject.name
+        return item(resource, subject.name, in: subject.namespace)
+    }
+
+    private func item(_ resource: APIResource, _ name: String, in namespace: String) -> Item? {
+        cluster.cachedObject(
+            resource, namespace: resource.isNamespaced ? namespace : "", name: name
         )
         .map { Item($0, kind: resource.kind) }
     }
@@ -63,7 +73,9 @@ package struct ClusterReader: Sendable {
 
     /// The entries of a Service's EndpointSlices.
     package func endpoints(of service: Item) -> [Value] {
-        service.endpoints(in: items(.endpointSlice, in: service.namespace))
+        let name = NamespacedName(namespace: service.namespace, name: service.name)
+        return items(.endpointSlice, in: name.namespace).filter { $0.serviceOfSlice == name }
+            .flatMap { $0.value.list("endpoints") }
     }
 
     /// The pod that has `address` for itself.

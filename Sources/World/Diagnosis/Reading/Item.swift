@@ -8,7 +8,7 @@ package struct Item: Sendable {
     package let kindName: String
 
     /// The kinds that are explained or drawn in a way of their own.
-    package enum Kind: String, Sendable {
+    package enum Kind: String, Sendable, CaseIterable {
         case pod = "Pod", node = "Node", namespace = "Namespace", event = "Event"
         case deployment = "Deployment", replicaSet = "ReplicaSet", replicationController =
             "ReplicationController"
@@ -62,9 +62,11 @@ package struct Item: Sendable {
 
     package func holds(_ type: String) -> Bool { condition(type)?.text("status") == "True" }
 
-    package func isOwned(by owner: Item) -> Bool {
-        metadata.value.list("ownerReferences").contains { $0.text("uid") == owner.metadata.uid }
+    package var ownerUIDs: [String] {
+        metadata.value.list("ownerReferences").map { $0.text("uid") }
     }
+
+    package func isOwned(by owner: Item) -> Bool { ownerUIDs.contains(owner.metadata.uid) }
 
     /// Whether it has every label of `selector`.
     package func has(labels selector: [String: String]) -> Bool {
@@ -89,11 +91,10 @@ package struct Item: Sendable {
     /// A Service's selector.
     package var selector: [String: String] { spec["selector"].stringMap ?? [:] }
 
-    /// The entries of those among `slices` that belong to a Service.
-    package func endpoints(in slices: [Item]) -> [Value] {
-        slices.filter {
-            $0.namespace == namespace && $0.metadata.label("kubernetes.io/service-name") == name
-        }.flatMap { $0.value.list("endpoints") }
+    /// The Service that an EndpointSlice belongs to. Its name is empty if the slice names none.
+    package var serviceOfSlice: NamespacedName {
+        NamespacedName(
+            namespace: namespace, name: metadata.label("kubernetes.io/service-name") ?? "")
     }
 
     /// Whether a Service has a port with this name or number.

@@ -33,7 +33,7 @@ extension ClusterMap {
     /// The Services that have a bar: those that commands have used last.
     private func bars(in census: Census) -> [Item] {
         let all = Self.services(in: census)
-        return all.indices.sorted { (-rank(all[$0].subject), $0) < (-rank(all[$1].subject), $1) }
+        return Self.order(byRanks: all.map { rank($0.subject) })
             .prefix(Floor.barsMax).sorted().map { all[$0] }
     }
 

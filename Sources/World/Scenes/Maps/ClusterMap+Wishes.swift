@@ -24,23 +24,27 @@ extension ClusterMap {
         let frame = floor.wishes
         let pitch = 6
         let loose = census.pods.filter { $0.owner.isEmpty && !$0.isOfSystem }
-        let cards =
-            Self.wishes(in: census).map { (rank($0.subject), card(of: $0, census)) }
-            + loose.map { (rank($0.subject), card(of: $0)) }
-            + goals.map { (Int.max, ghost(of: $0)) }
-        var room = frame.width - 16 + pitch
-        let shown = cards.indices.sorted { (-cards[$0].0, $0) < (-cards[$1].0, $1) }.prefix {
-            room -= Self.width(of: cards[$0].1) + pitch
-            return room >= 0
-        }.sorted()
-        // A wide font needs more than the estimate, so the cards share the room that is left.
-        let free: Int = shown.reduce(frame.width - 16 + pitch) {
-            $0 - Self.width(of: cards[$1].1) - pitch
+        // A card's note reads all pods, so only the cards that may fit are made.
+        var cards: [(rank: Int, make: () -> Shape)] = []
+        for item in Self.wishes(in: census) {
+            cards.append((rank(item.subject), { card(of: item, census) }))
         }
+        for pod in loose { cards.append((rank(pod.subject), { card(of: pod) })) }
+        for goal in goals { cards.append((Int.max, { ghost(of: goal) })) }
+        var free = frame.width - 16 + pitch
+        var shown: [(index: Int, card: Shape)] = []
+        for index in Self.order(byRanks: cards.map(\.rank)) {
+            let card = cards[index].make()
+            let width = Self.width(of: card) + pitch
+            if width > free { break }
+            free -= width
+            shown.append((index, card))
+        }
+        // A wide font needs more than the estimate, so the cards share the room that is left.
         let extra: Int = min(20, free / max(1, shown.count))
         var x = frame.x + 8
-        let placed = shown.map { index in
-            cards[index].1.with {
+        let placed = shown.sorted { $0.index < $1.index }.map { _, card in
+            card.with {
                 $0.box = Rect(x, frame.y + 26, Self.width(of: $0) + extra, frame.height - 33)
                 x = $0.box.maxX + pitch
             }

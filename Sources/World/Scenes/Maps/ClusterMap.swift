@@ -94,6 +94,11 @@ struct ClusterMap {
         uses[subject] ?? (subject.namespace == "default" ? -1 : -2)
     }
 
+    /// The indices of `ranks`, the highest rank first. Equal ranks keep their order.
+    static func order(byRanks ranks: [Int]) -> [Int] {
+        ranks.indices.sorted { ranks[$0] > ranks[$1] }
+    }
+
     /// What folds and opens the control plane.
     private var hinge: Shape {
         let shape =

@@ -160,25 +160,31 @@ struct OwnersMap {
         func items(_ kinds: [Item.Kind]) -> [Item] {
             kinds.flatMap(census.items).filter { $0.namespace == namespace }
         }
-        func matters(_ items: [Item], _ pods: [PodMark]) -> Bool {
-            focus.map { focus in
-                items.contains { $0.subject == focus.subject }
-                    || pods.contains { focus.pods.contains($0.name) }
-            } ?? true
+        func matters(_ items: [Item], _ pods: @autoclosure () -> [PodMark]) -> Bool {
+            guard let focus else { return true }
+            return items.contains { $0.subject == focus.subject }
+                || pods().contains { focus.pods.contains($0.name) }
         }
         let workloads = items(Self.workloads)
-        let roots = workloads.filter { item in !workloads.contains(where: item.isOwned) }
+        let uids = Set(workloads.map(\.metadata.uid))
+        var roots: [Item] = []
+        var childrenByOwner: [String: [Item]] = [:]
+        for item in workloads {
+            let owners = Set(item.ownerUIDs).filter(uids.contains)
+            if owners.isEmpty { roots.append(item) }
+            for owner in owners { childrenByOwner[owner, default: []].append(item) }
+        }
+        let podsByOwner = Dictionary(grouping: pods, by: \.owner)
         let families = roots.compactMap { root -> (root: Item, children: [Item])? in
-            let children = workloads.filter { $0.isOwned(by: root) }
-            let owners = ([root] + children).map(\.name)
-            guard matters([root] + children, pods.filter { owners.contains($0.owner) }) else {
+            let children = childrenByOwner[root.metadata.uid] ?? []
+            let members = [root] + children
+            guard matters(members, members.flatMap { podsByOwner[$0.name] ?? [] }) else {
                 return nil
             }
             return (root, children.sorted { ($0.revision, $0.name) < ($1.revision, $1.name) })
         }
-        let loose = pods.filter { pod in
-            !workloads.contains { $0.name == pod.owner } && matters([], [pod])
-        }
+        let workloadNames = Set(workloads.map(\.name))
+        let loose = pods.filter { pod in !workloadNames.contains(pod.owner) && matters([], [pod]) }
         var sheet = Sheet(pitch: pitch)
         sheet.section(Phrase("owns", "拥有"), "workloads", families) {
             family($1.root, $1.children, pods, to: &$0)
@@ -188,15 +194,18 @@ struct OwnersMap {
             add(pods, after: nil, of: "loose", to: &sheet)
             sheet.y += pitch
         }
-        let services = ClusterMap.services(in: census).filter {
-            $0.namespace == namespace && matters([$0], census.backends(of: $0))
+        let services = ClusterMap.services(in: census).filter { service in
+            service.namespace == namespace && matters([service], census.backends(of: service))
         }
-        sheet.section(Phrase("sends traffic to", "把流量发给"), "traffic", services) {
-            traffic($1, items([.ingress]), census, to: &$0)
+        let ingresses = items([.ingress]).map { (item: $0, backends: $0.backends) }
+        sheet.section(Phrase("sends traffic to", "把流量发给"), "traffic", services) { sheet, service in
+            let name = service.name
+            let entrances = ingresses.filter { $0.backends.contains { $0.service == name } }
+            traffic(service, from: entrances.map(\.item), census, to: &sheet)
         }
-        let names = items([.service]).map(\.name)
-        let broken = items([.ingress]).flatMap { ingress in
-            ingress.backends.filter { !names.contains($0.service) }.map { (ingress, $0) }
+        let names = Set(items([.service]).map(\.name))
+        let broken = ingresses.flatMap { ingress, backends in
+            backends.filter { !names.contains($0.service) }.map { (ingress, $0) }
         }
         sheet.section(Phrase("leads nowhere", "无处可去"), "broken rules", broken) { sheet, rule in
             let (ingress, backend) = rule
@@ -212,14 +221,13 @@ struct OwnersMap {
             sheet.y += pitch
         }
         let volumes = census.items(.volume)
+        let volumesByName = Dictionary(volumes.map { ($0.name, $0) }) { first, _ in first }
         let claims = items([.claim]).map { claim in
-            (
-                claim: Optional(claim),
-                volume: volumes.first { $0.name == claim.spec.text("volumeName") }
-            )
+            (claim: Optional(claim), volume: volumesByName[claim.spec.text("volumeName")])
         }
+        let claimed = Set(claims.compactMap(\.volume?.name))
         let free = volumes.filter {
-            $0.status.text("phase") != "Bound" && !claims.map(\.volume?.name).contains($0.name)
+            $0.status.text("phase") != "Bound" && !claimed.contains($0.name)
         }
         sheet.section(Phrase("stores in", "存储于"), "storage", claims + free.map { (nil, $0) }) {
             storage($1.claim, $1.volume, pods, to: &$0)
@@ -291,9 +299,8 @@ struct OwnersMap {
     }
 
     private func traffic(
-        _ service: Item, _ ingresses: [Item], _ census: Census, to sheet: inout Sheet
+        _ service: Item, from entrances: [Item], _ census: Census, to sheet: inout Sheet
     ) {
-        let entrances = ingresses.filter { $0.backends.contains { $0.service == service.name } }
         defer { sheet.count(entrances.count - 1, beside: service, in: 0) }
         let ingress = entrances.first
         let box = sheet.box(ingress == nil ? 0 : 1)

@@ -4,35 +4,49 @@ import Diagnosis
 import Simulation
 
 /// The objects that a map shows, as they are now or as they were at a step of a film.
+///
+/// A map asks about each Service in each frame of its film. So these answers come from indexes, and
+/// their cost does not depend on the other objects.
 struct Census {
     /// Order: oldest first, so that a new pod does not move the others.
     private(set) var pods: [PodMark] = []
-    private var others: [Item] = []
-    private let kinds: [Item.Kind]
+    private var podsByName: [NamespacedName: PodMark] = [:]
+    /// Has an entry for each kind that was asked for. Order: by namespace and name.
+    private var others: [Item.Kind: [Item]] = [:]
+    /// The EndpointSlices by their Service. Order: by name.
+    private var slices: [NamespacedName: [Item]] = [:]
     /// When the step before it began; nil for the present.
     private(set) var instant: SimulatedInstant?
 
     /// The pods, and the objects of `kinds`.
     init(_ reader: ClusterReader, with kinds: [Item.Kind] = []) {
-        self.kinds = kinds
         pods = reader.lastKnown(.pod).filter { !PodMark.isComponent($0) }.map(PodMark.init).sorted(
             by: Self.isOlder)
-        others = kinds.flatMap(reader.lastKnown)
+        for pod in pods {
+            podsByName[NamespacedName(namespace: pod.subject.namespace, name: pod.name)] = pod
+        }
+        for kind in kinds { others[kind] = reader.lastKnown(kind) }
+        slices = Dictionary(grouping: items(.endpointSlice), by: \.serviceOfSlice)
     }
 
     /// Order: by namespace and name.
-    func items(_ kind: Item.Kind) -> [Item] { others.filter { $0.kindName == kind.rawValue } }
+    func items(_ kind: Item.Kind) -> [Item] { others[kind] ?? [] }
 
     /// The entries of the EndpointSlices of `service`.
-    func endpoints(of service: Item) -> [Value] { service.endpoints(in: items(.endpointSlice)) }
+    func endpoints(of service: Item) -> [Value] {
+        let name = NamespacedName(namespace: service.namespace, name: service.name)
+        return (slices[name] ?? []).flatMap { $0.value.list("endpoints") }
+    }
 
-    /// The pods to which `service` sends traffic.
+    /// The pods to which `service` sends traffic. Order: oldest first.
     func backends(of service: Item) -> [PodMark] {
+        let namespace = service.namespace
         let names = Set(
             endpoints(of: service).filter { $0.isReadyEndpoint }.compactMap {
                 $0["targetRef"]["name"].string
             })
-        return pods.filter { names.contains($0.name) && $0.subject.namespace == service.namespace }
+        return names.compactMap { podsByName[NamespacedName(namespace: namespace, name: $0)] }
+            .sorted(by: Self.isOlder)
     }
 
     /// The objects before the first of `steps`, and after each of them.
@@ -58,21 +72,41 @@ struct Census {
     }
 
     private mutating func set(_ subject: History.Subject, to value: Value?) {
+        guard let kind = Item.Kind(rawValue: subject.kind) else { return }
+        let name = NamespacedName(namespace: subject.namespace, name: subject.name)
         let item = value.map { Item($0, kind: subject.kind) }
-        if subject.kind == Pod.kind {
-            pods.removeAll { $0.subject == subject }
-            guard let item, !PodMark.isComponent(item) else { return }
-            let pod = PodMark(item)
-            pods.insert(pod, at: pods.firstIndex { Self.isOlder(pod, $0) } ?? pods.count)
-        } else if kinds.contains(where: { $0.rawValue == subject.kind }) {
-            others.removeAll { $0.kindName == subject.kind && $0.subject == subject }
-            guard let item else { return }
-            let next = others.firstIndex {
-                $0.kindName == subject.kind
-                    && (subject.namespace, subject.name) < ($0.namespace, $0.name)
-            }
-            others.insert(item, at: next ?? others.count)
+        if kind == .pod {
+            setPod(name, to: item.flatMap { PodMark.isComponent($0) ? nil : PodMark($0) })
+        } else if others[kind] != nil {
+            let old = others[kind, default: []].set(name, to: item)
+            guard kind == .endpointSlice else { return }
+            if let old { slices[old.serviceOfSlice, default: []].set(name, to: nil) }
+            if let item { slices[item.serviceOfSlice, default: []].set(name, to: item) }
         }
+    }
+
+    private mutating func setPod(_ name: NamespacedName, to pod: PodMark?) {
+        if let old = exchange(&podsByName[name], with: pod) {
+            pods.removeAll { $0.subject == old.subject }
+        }
+        guard let pod else { return }
+        pods.insert(pod, at: pods.firstIndex { Self.isOlder(pod, $0) } ?? pods.count)
+    }
+}
+
+extension [Item] {
+    /// Adds, replaces or removes the item `name` in a list that is ordered by namespace and name.
+    ///
+    /// - Returns: The item that had this name before.
+    @discardableResult
+    fileprivate mutating func set(_ name: NamespacedName, to item: Item?) -> Item? {
+        let old = firstIndex { $0.name == name.name && $0.namespace == name.namespace }
+            .map { remove(at: $0) }
+        if let item {
+            let next = firstIndex { (name.namespace, name.name) < ($0.namespace, $0.name) }
+            insert(item, at: next ?? count)
+        }
+        return old
     }
 }
 
