@@ -43,6 +43,22 @@ struct TrafficTests {
         }
     }
 
+    @Test("a request to a known pod does not read the EndpointSlices of other Services")
+    func otherServices() throws {
+        func examined(beside count: Int) throws -> Int {
+            let console = try site()
+            console.type(
+                "for i in $(seq \(count)); do kubectl create service clusterip s$i --tcp 80; done; sleep 10"
+            )
+            // A change of the network makes `traffic` send each request for five seconds.
+            let simulation = console.session.simulation
+            let before = simulation.examined
+            console.type("heal; sleep 6")
+            return simulation.examined - before
+        }
+        #expect(try examined(beside: 20) - examined(beside: 1) < 100)
+    }
+
     @Test("a Service without a ready pod loses requests, and one with a second pod does not")
     func noReadyPod() throws {
         let console = try site(replicas: 1, container: Self.preStop, Self.slowStart, Self.probe)

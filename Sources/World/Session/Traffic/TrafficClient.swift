@@ -46,14 +46,12 @@ struct TrafficClient {
         address = service.flatMap { IPv4Address($0.spec.text("clusterIP")) } ?? address
         let (journey, connection) = await source.network.attemptConnection(
             from: source, to: PodNetwork.Endpoint(address, target.port))
-        let backend = backend(at: journey.target, of: service)
-        guard let connection else {
+        if connection == nil, journey.rewrites.isEmpty {
             let isDeleted = service == nil && reader.cluster.apiServer != nil
-            return .failed(
-                journey.rewrites.isEmpty
-                    ? isDeleted ? .noService : Self.cause(atService: journey.end)
-                    : cause(of: journey, to: backend))
+            return .failed(isDeleted ? .noService : Self.cause(atService: journey.end))
         }
+        let backend = backend(at: journey.target, of: service)
+        guard let connection else { return .failed(cause(of: journey, to: backend)) }
         defer { connection.close() }
         guard target.speaksHTTP else { return .answered(by: backend) }
         guard let status = await status(over: connection) else { return .failed(.noResponse) }
@@ -80,20 +78,36 @@ struct TrafficClient {
         -> TrafficOutcome.Backend
     {
         let text = endpoint.address.description
-        let entry = service.map(reader.endpoints(of:))?.first {
-            $0.texts("addresses").contains(text)
-        }
-        // An endpoint need not name its pod.
-        let pod = entry.flatMap { entry in
-            entry["targetRef"].flatMap { reader.item(.pod, $0.text("name"), in: target.namespace) }
-                ?? service.map(reader.pods(behind:))?.first { $0.status.text("podIP") == text }
-        }
-        if let pod {
+        let found = knownPod(at: endpoint.address) ?? service.flatMap { pod(at: text, of: $0) }
+        if let pod = found {
             backends[endpoint.address] = TrafficOutcome.Backend(
                 pod: pod.name,
                 version: Self.container(at: endpoint.port, of: pod)?.text("image") ?? "")
         }
         return backends[endpoint.address] ?? TrafficOutcome.Backend(pod: text, version: "unknown")
+    }
+
+    /// The pod that has had `address` at an earlier request, if it still has it. A pod that is
+    /// being deleted may have given its address to another one.
+    private func knownPod(at address: IPv4Address) -> Item? {
+        guard let name = backends[address]?.pod,
+            let pod = reader.item(.pod, name, in: target.namespace),
+            IPv4Address(pod.status.text("podIP")) == address, Pod(pod.value).isActive
+        else { return nil }
+        return pod
+    }
+
+    /// The pod of the Service's endpoint at `address`.
+    ///
+    /// - Complexity: O(EndpointSlices of the namespace).
+    private func pod(at address: String, of service: Item) -> Item? {
+        let entry = reader.endpoints(of: service).first { $0.texts("addresses").contains(address) }
+        guard let entry else { return nil }
+        // An endpoint need not name its pod.
+        let named = entry["targetRef"].flatMap {
+            reader.item(.pod, $0.text("name"), in: target.namespace)
+        }
+        return named ?? reader.pods(behind: service).first { $0.status.text("podIP") == address }
     }
 
     /// The container that declares `port`, or else the first one.
