@@ -53,19 +53,26 @@ spec:
     resourceRules:
     - {apiGroups: [networking.k8s.io], apiVersions: [v1], operations: [CREATE, UPDATE], resources: [ingresses]}
   variables:
-  # The paths of both Ingresses; none for an Ingress of another class. One canary may repeat a path.
-  - name: paths
-    expression: >-
-      [dyn(object), dyn(params)].map(i,
-        i.spec.?ingressClassName.orValue(i.metadata.?annotations[?'kubernetes.io/ingress.class'].orValue('')) in ['nginx']
-        ? i.spec.?rules.orValue([]).map(r, r.?http.?paths.orValue([]).map(p, [
-          string(r.?host.orValue('_')), string(p.?path.orValue('/')), string(p.pathType),
-          string(i.metadata.?annotations[?'nginx.ingress.kubernetes.io/canary'].orValue('') in ['true', 'True', 'TRUE', 't', 'T', '1'])
-        ])).flatten() : [])
+  # The hosts and paths that both Ingresses have.
   - name: repeated
-    expression: variables.paths[0].filter(path, path in variables.paths[1])
+    expression: >-
+      object.spec.?rules.orValue([]).map(r, r.?http.?paths.orValue([]).map(p,
+        dyn(params).spec.?rules.orValue([]).exists(q, r.?host == q.?host && q.?http.?paths.orValue([]).exists(o,
+          p.?path.orValue('/') == o.?path.orValue('/') && p.pathType == o.pathType)),
+        [r.?host.orValue('_'), p.?path.orValue('/')])).flatten()
+  - name: areOwn
+    expression: >-
+      [dyn(object), dyn(params)].all(i,
+        i.spec.?ingressClassName.orValue(i.metadata.?annotations[?'kubernetes.io/ingress.class'].orValue('')) in ['nginx'])
+  - name: canaries
+    expression: >-
+      [dyn(object), dyn(params)].filter(i,
+        i.metadata.?annotations[?'nginx.ingress.kubernetes.io/canary'].orValue('') in ['true', 'True', 'TRUE', 't', 'T', '1'])
   validations:
-  - expression: object.metadata.name == params.metadata.name || size(variables.repeated) == 0
+  # One canary may repeat a path. Most pairs repeat none, so classes and annotations are read last.
+  - expression: >-
+      object.metadata.name == params.metadata.name || size(variables.repeated) == 0
+      || !variables.areOwn || size(variables.canaries) == 1
     messageExpression: >-
       'host "' + variables.repeated[0][0] + '" and path "' + variables.repeated[0][1]
       + '" is already defined in ingress ' + request.namespace + '/' + params.metadata.name
