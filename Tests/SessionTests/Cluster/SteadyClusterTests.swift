@@ -280,7 +280,7 @@ struct SteadyClusterTests {
     @Test("a probe and an autoscaler notice at once what a program does after a long sleep")
     func afterCalm() throws {
         let script =
-            "nginx; sleep 2000; timeout 100 yes > /dev/null; sleep 1200; rm /usr/share/nginx/html/index.html; sleep 9999"
+            "nginx & sleep 2000; timeout 100 yes > /dev/null; sleep 1200; rm /usr/share/nginx/html/index.html; sleep 9999"
         let lines = [
             "addons metrics-server; kubectl apply -f metrics-server.yaml",
             "kubectl create deployment web --image=nginx -- sh -c '\(script)'",
