@@ -20,10 +20,7 @@ struct CommandBenchmarks {
                 ["run", "0", "--no-state"], input: "for i in $(seq 10000); do echo $i; n=$i; done\n"
             )
         }
-        return jumps + sessions + [
-            loop, verify, grade("console texts", areProofs: false),
-            grade("proofs", areProofs: true), search,
-        ]
+        return jumps + sessions + [loop, verify, search] + judging + whatIf
     }
 
     /// What one order costs in a search that plays one order at a time, in forked copies.
@@ -87,56 +84,6 @@ struct CommandBenchmarks {
         defer { try? FileManager.default.removeItem(at: folder) }
         return try body(folder)
     }
-
-    /// Each learner types another first command, so that no answer of one replay serves the next.
-    private func grade(_ kind: String, areProofs: Bool) -> Benchmark {
-        Benchmark("grade 200 \(kind)", aim: "5 s") {
-            try withFolder { folder in
-                for learner in 1...200 {
-                    let file = folder.appendingPathComponent("03-learner\(learner).txt")
-                    let screen = try run(
-                        ["run", "3", "--no-state"] + (areProofs ? ["--proof", file.path] : []),
-                        input: "echo \(learner)\n" + Self.session)
-                    if !areProofs { try screen.write(to: file) }
-                }
-                return try Benchmark("", runs: 5, note: "lab 3, all different") {
-                    try run(["grade", folder.path])
-                }.measure()
-            }
-        }
-    }
-
-    /// What a learner types to finish lab 3.
-    private static let session = """
-        kubectl create -f dow.yaml
-        kubectl wait --for=condition=Ready pod/downward
-        kubectl exec downward -- env
-        kubectl get po downward -o jsonpath='{.status.podIP}'
-        kubectl get po downward -o jsonpath='{.spec.nodeName}'
-        kubectl exec -it downward -- sh
-        printenv POD_IP
-        printenv CONTAINER_MEMORY_LIMIT_KIBIBYTES
-        exit
-        cat > self.yaml <<EOF
-        apiVersion: v1
-        kind: Pod
-        metadata: {name: self, labels: {team: blue}}
-        spec:
-          containers:
-          - name: main
-            image: busybox
-            command: [sleep, "9999"]
-            resources: {limits: {cpu: 250m}}
-            env:
-            - {name: HOST_IP, valueFrom: {fieldRef: {fieldPath: status.hostIP}}}
-            - {name: TEAM, valueFrom: {fieldRef: {fieldPath: "metadata.labels['team']"}}}
-            - {name: CPU_LIMIT_MILLICORES, valueFrom: {resourceFieldRef: {resource: limits.cpu, divisor: 1m}}}
-        EOF
-        kubectl create -f self.yaml
-        kubectl wait --for=condition=Ready pod/self
-        kubectl exec self -- env
-
-        """
 
     /// Runs `program` and returns its output; `state` is its state folder.
     ///
