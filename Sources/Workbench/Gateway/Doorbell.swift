@@ -17,7 +17,7 @@ final class Doorbell: Sendable {
         bell = FileHandle(fileDescriptor: ends.other, closeOnDealloc: true)
     }
 
-    /// A ring before `listen` is heard then.
+    /// An earlier ring is delivered when `listen` starts.
     func ring() { Sockets.send([0], to: button.fileDescriptor) }
 
     /// Calls `action` after each ring, until `loop` ends. Call it on `loop`.

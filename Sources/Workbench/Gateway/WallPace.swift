@@ -13,8 +13,8 @@ struct WallPace {
     private let onSlow: () -> Void
     private let anchor: (wall: ContinuousClock.Instant, cluster: SimulatedInstant)
     private var lag = LagWatch()
-    /// Whether the last turn ran out of time.
-    private var wasCut = false
+    /// Whether the clock waits for requests to begin. It does after a turn that has moved it and run out of time.
+    private let awaitsRequests = Locked(false)
 
     /// `onSlow` is called when the cluster has become too busy for the wall's pace.
     init(
@@ -31,20 +31,25 @@ struct WallPace {
     mutating func takeTurn(until isOver: () -> Bool) -> Duration {
         let present = anchor.cluster.advanced(by: elapsed)
         // Requests do not wait until a busy cluster has caught up, only until its instant ends.
-        let step = wasCut ? .zero : Defaults.catchUpStep
-        let target = min(present, simulation.now.advanced(by: step))
+        let step = awaitsRequests.withLock { $0 } ? .zero : Defaults.catchUpStep
+        let start = simulation.now
+        let target = min(present, start.advanced(by: step))
         let end = ContinuousClock.now.advanced(by: Defaults.turnMax)
         var isCut = false
         simulation.advance(to: target, admittingOnce: true) {
             isCut = .now >= end
             return isCut || isOver()
         }
-        wasCut = isCut
+        if isCut, simulation.now > start {
+            awaitsRequests.withLock { $0 = true }
+            // This task runs after the requests that have come so far. Later ones cannot hold the clock back.
+            simulation.inject { [awaitsRequests] in awaitsRequests.withLock { $0 = false } }
+        }
         let elapsed = elapsed
         let behind = simulation.now.duration(to: anchor.cluster.advanced(by: elapsed))
         if !simulation.isTimeHeld, lag.take(lag: behind, at: elapsed) { onSlow() }
         if isCut { return .zero }
-        // The answer for which time stands still asks for a turn when it comes.
+        // While time is held, the answer from outside wakes the driver.
         if simulation.isTimeHeld { return Defaults.turnMax }
         if target < present { return .zero }
         let next = simulation.nextTimer.map(simulation.now.duration(to:)) ?? .hours(1)

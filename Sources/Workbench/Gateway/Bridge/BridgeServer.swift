@@ -86,6 +86,7 @@ package struct BridgeServer {
         withdraw { for source in signals { source.cancel() } }
         listener.endStreams(listener.driver.stop)
         _ = hasStopped.wait(timeout: .now() + .milliseconds(2 * Defaults.farewellMillis))
+        listener.driver.stop()
         listener.close()
     }
 }
