@@ -8,7 +8,7 @@ import UserFiles
 
 /// The results of exam tasks that were judged before the exam's end, in the files `N.judgement`.
 ///
-/// Such a file earns nothing by itself. It only saves the end of the exam a replay.
+/// Such a file is a cache, which saves the end of the exam a replay. `grade` replays the resulting proof like any other.
 extension Attempts {
     /// What `check` gives at the end of an attempt.
     package struct Judgement: Codable, Equatable {

@@ -44,7 +44,7 @@ package struct ForkPool {
         var job: Int
         var process: pid_t
         var descriptor: Int32
-        var start: ContinuousClock.Instant
+        var deadline: ContinuousClock.Instant
         var bytes: [UInt8] = []
         var isLate = false
     }
@@ -116,9 +116,10 @@ package struct ForkPool {
         return started.map { BackgroundJob(child: $0) }
     }
 
-    /// Waits until `job` has ended, or has exceeded its time.
-    package func finish(_ job: BackgroundJob) {
+    /// Waits until `job` has ended, and kills it if that takes longer than `patience`.
+    package func finish(_ job: BackgroundJob, within patience: Duration) {
         var children = [job.child]
+        children[0].deadline = clock.now + patience
         while children[0].descriptor >= 0 { wait(&children) }
         _ = reap(children[0])
     }
@@ -142,7 +143,8 @@ package struct ForkPool {
             close(ends[0])
             return nil
         }
-        return Child(job: job, process: process, descriptor: ends[0], start: clock.now)
+        return Child(
+            job: job, process: process, descriptor: ends[0], deadline: clock.now + limits.wallClock)
     }
 
     /// Makes the copy end when the process `parent` ends, which may have happened already.
@@ -187,7 +189,7 @@ package struct ForkPool {
         _ = poll(&polls, nfds_t(polls.count), 50)
         for index in children.indices {
             if polls[index].revents != 0 { receive(&children[index]) }
-            let isLate = clock.now - children[index].start > limits.wallClock
+            let isLate = clock.now > children[index].deadline
             if isLate, children[index].descriptor >= 0 {
                 kill(children[index].process, SIGKILL)
                 children[index].isLate = true

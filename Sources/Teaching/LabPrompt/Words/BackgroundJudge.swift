@@ -9,6 +9,8 @@ import Practice
 final class BackgroundJudge {
     /// A task gets as much processor time as `grade` gives one file.
     private let pool = ForkPool(limits: ForkPool.Limits(seconds: 60), width: 1)
+    /// How long the prompt waits for the task before. The exam's clock runs meanwhile.
+    private static let patience = Duration.seconds(3)
     private var job: ForkPool.BackgroundJob?
 
     /// Starts to judge the saved attempts at `task`.
@@ -17,9 +19,9 @@ final class BackgroundJudge {
         if ForkPool.canFork { job = pool.begin { closer.judgeAhead(task) } }
     }
 
-    /// Waits until no task is being judged.
+    /// Waits a moment for the task that is being judged, and then gives it up.
     func finish() {
-        if let job { pool.finish(job) }
+        if let job { pool.finish(job, within: Self.patience) }
         job = nil
     }
 }
