@@ -88,11 +88,12 @@ struct TrafficClient {
     }
 
     /// The pod that has had `address` at an earlier request, if it still has it. A pod that is
-    /// being deleted may have given its address to another one.
+    /// being deleted may have given its address to another one, and pods on a host's network share theirs.
     private func knownPod(at address: IPv4Address) -> Item? {
         guard let name = backends[address]?.pod,
             let pod = reader.item(.pod, name, in: target.namespace),
-            IPv4Address(pod.status.text("podIP")) == address, Pod(pod.value).isActive
+            IPv4Address(pod.status.text("podIP")) == address, Pod(pod.value).isActive,
+            pod.spec["hostNetwork"] != true
         else { return nil }
         return pod
     }
