@@ -6,7 +6,7 @@ final class SessionLog: Sendable {
         var entries: [InputLogEntry] = []
         /// The indices of the entries that bring something from the workspace folder.
         var outsidePlaces: [Int] = []
-        /// The lines of the first entries, as far as `lines` has been asked for.
+        /// The lines of the first entries, built on demand.
         var lines: [String] = []
     }
 

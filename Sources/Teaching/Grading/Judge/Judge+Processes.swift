@@ -63,7 +63,7 @@ extension Judge {
             if let whole = try? JSONEncoder().encode(verdict), whole.count <= limits.answer {
                 return Array(whole)
             }
-            // A caller that needs so long a screen replays the proof itself.
+            // The screen is too large to return, so a caller that needs it replays the proof.
             verdict.screen = nil
             return Array((try? JSONEncoder().encode(verdict)) ?? Data())
         } finished: { index, answer in

@@ -63,7 +63,7 @@ extension Judge {
         return core
     }
 
-    /// Replays `work` in a way that saves work. Returns nil if there is no such way.
+    /// Replays `work` with fewer checks, or while capturing the screen. Returns nil if neither applies.
     ///
     /// If the screen is needed, the replay captures it, which saves a second replay. Otherwise the
     /// replay leaves out the checks that only a learner needs (`LabProgress.explains`). Only the

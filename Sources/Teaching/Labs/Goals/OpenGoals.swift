@@ -56,6 +56,7 @@ package struct OpenGoals {
         let states = step.states
         var unmet: [(state: StateCondition, reason: Phrase)] = []
         var held: [StateCondition] = []
+        // Whether an unmet goal is listed above the goal with `rule`.
         func followsGap(_ rule: Goal.Rule) -> Bool {
             step.goals.prefix { $0.rule != rule }.contains { goal in
                 goal.isListed && !goal.isGuard
