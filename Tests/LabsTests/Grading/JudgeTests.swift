@@ -91,25 +91,6 @@ struct JudgeTests {
         #expect(verdict.differences.map(\.step) == [1])
     }
 
-    @Test("a replay without explanations gives the same proof with less work")
-    func replayWithoutExplanations() throws {
-        let learner = try TestLearner(root: RealLab.root)
-        let lab = try learner.library.lab("3")
-        let window = try learner.window(lab: lab)
-        window.type(
-            "kubectl get nodes", "hint", "kubectl create -f dow.yaml", "sleep 10", "hint",
-            "kubectl exec downward -- env", "kubectl get pods")
-        let recording = window.labSession.recording
-        let replays = try [true, false].map { explains in
-            let core = try TutorCore(learner.workbench, for: recording, known: lab)
-            core.progress.explains = explains
-            core.replay(recording.entries)
-            return core
-        }
-        #expect(replays.allSatisfy { $0.proof.rendered == window.labSession.proof.rendered })
-        #expect(replays[1].session.simulation.jobs < replays[0].session.simulation.jobs)
-    }
-
     @Test(
         "a replay that keeps the screen gives the same verdict, and the screen of a replay of its own"
     )

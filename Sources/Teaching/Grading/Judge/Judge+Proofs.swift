@@ -10,32 +10,18 @@ import Tutor
 extension Judge {
     // MARK: - This release and this version of the lab
 
-    private typealias Replay = (core: TutorCore, screen: ReplayedScreen?)
-
     func judgeCurrentProof(
         _ work: RecordedWork, proof: String, in fresh: LabWorkbench.FreshSession?
     ) throws(ClusterError) -> Verdict {
         if let refusal = refusal(of: work) { return refusal }
-        func finding(in core: TutorCore) -> (line: Int, message: String)? {
-            departure(of: proof, isSealed: work.seal != nil, from: core)
-        }
-        // A shortcut counts only if it reproduces the proof. Otherwise the plain replay decides.
-        let shortcut: Replay? = try replayByShortcut(
-            of: work, hasDigests: RecordingText.hasDigests(proof), in: fresh)
-        var played: Replay =
-            if let shortcut { shortcut } else { (try plainReplay(of: work, in: fresh), nil) }
-        var found = finding(in: played.core)
-        if found != nil, shortcut != nil {
-            played = (try plainReplay(of: work, in: nil), nil)
-            found = finding(in: played.core)
-        }
-        guard let found else {
+        let (core, screen) = try replay(work.recording, in: fresh)
+        guard let departure = departure(of: proof, isSealed: work.seal != nil, from: core) else {
             // Let the cluster finish if the text has no output digests. Such a text is the saved
             // session of an unfinished attempt, which the learner may have handed in during a
             // rollout.
-            if !RecordingText.hasDigests(proof) { played.core.settleAwaitedSteps() }
-            var verdict = scoreExactReplay(played.core, at: work.lastLine)
-            verdict.screen = played.screen
+            if !RecordingText.hasDigests(proof) { core.settleAwaitedSteps() }
+            var verdict = scoreExactReplay(core, at: work.lastLine)
+            verdict.screen = screen
             return verdict
         }
         var verdict: Verdict
@@ -46,37 +32,25 @@ extension Judge {
             verdict = scoreReceipts(reached, open: steps(besides: reached), at: work.lastLine)
             verdict.note(
                 unchecked: texts.madeWith(release: work.origin.release, version: nil)
-                    + texts.outputsDiffer(from: found.line))
+                    + texts.outputsDiffer(from: departure.line))
         } else {
-            verdict = refused(found.message, line: found.line)
+            verdict = refused(departure.message, line: departure.line)
         }
         verdict.replayDiffers = true
         return verdict
     }
 
-    private func plainReplay(
-        of work: RecordedWork, explains: Bool = true, in fresh: LabWorkbench.FreshSession?
-    ) throws(ClusterError) -> TutorCore {
-        let core = try TutorCore(workbench, for: work.recording, fresh: fresh, known: lab)
-        core.progress.explains = explains
-        core.replay(work.recording.entries)
-        return core
-    }
-
-    /// Replays `work` with fewer checks, or while capturing the screen. Returns nil if neither applies.
-    ///
-    /// If the screen is needed, the replay captures it, which saves a second replay. Otherwise the
-    /// replay leaves out the checks that only a learner needs (`LabProgress.explains`). Only the
-    /// digests can show that this has changed no output.
-    private func replayByShortcut(
-        of work: RecordedWork, hasDigests: Bool, in fresh: LabWorkbench.FreshSession?
-    ) throws(ClusterError) -> Replay? {
+    /// Replays `recording`, and captures the terminal's output if the judge `keepsScreen`.
+    private func replay(_ recording: SessionRecording, in fresh: LabWorkbench.FreshSession?)
+        throws(ClusterError) -> (core: TutorCore, screen: ReplayedScreen?)
+    {
         if keepsScreen {
-            let shown = try ConsoleTextFile.replay(work.recording, in: lab, workbench, fresh: fresh)
+            let shown = try ConsoleTextFile.replay(recording, in: lab, workbench, fresh: fresh)
             return (shown.core, shown.screen)
         }
-        guard hasDigests else { return nil }
-        return (try plainReplay(of: work, explains: false, in: fresh), nil)
+        let core = try TutorCore(workbench, for: recording, fresh: fresh, known: lab)
+        core.replay(recording.entries)
+        return (core, nil)
     }
 
     /// Compares the proof `text` with the proof that its replay `core` produces. Returns the number

@@ -43,12 +43,9 @@ package struct OpenGoals {
     /// - Parameter facts: The goals to see a value or to cause an effect that are not reached yet.
     /// - Parameter allFacts: The number of such goals in the step, reached or not.
     /// - Parameter prefersAdvice: Whether `sentences` has the goals' advice instead of their names.
-    /// - Parameter stopsAtFirstGap: Whether to leave out the conditions below an unmet goal, and all
-    ///   reasons. Only `isComplete` and `checklist.reachedInOrder` are then exact.
     /// - Parameter gap: Returns why one of `facts` is not reached, or why a `Guard` is broken.
     package init(
         _ step: Lab.Step, facts: [Fact], allFacts: Int = 0, prefersAdvice: Bool = false,
-        stopsAtFirstGap: Bool = false,
         gap: (Goal, _ held: [StateCondition]) -> Checklist.Gap? = { _, _ in nil },
         in view: any ClusterView, _ texts: Texts
     ) {
@@ -56,16 +53,8 @@ package struct OpenGoals {
         let states = step.states
         var unmet: [(state: StateCondition, reason: Phrase)] = []
         var held: [StateCondition] = []
-        // Whether an unmet goal is listed above the goal with `rule`.
-        func followsGap(_ rule: Goal.Rule) -> Bool {
-            step.goals.prefix { $0.rule != rule }.contains { goal in
-                goal.isListed && !goal.isGuard
-                    && (goal.fact.map(facts.contains) ?? unmet.contains { $0.state == goal.state })
-            }
-        }
         // If a pod is not running, skip the conditions that would run a command in that pod.
         for state in states where !unmet.contains(where: { state.needs($0.state) }) {
-            if stopsAtFirstGap, followsGap(.state(state)) { continue }
             switch view.holds(state) {
             case .holds: held.append(state)
             case .differs(let reason): unmet.append((state, reason))
@@ -95,13 +84,12 @@ package struct OpenGoals {
             switch goal.rule {
             case .state(let state):
                 if held.contains(state) { return .met }
-                guard !stopsAtFirstGap, !withSameReason.contains(state),
+                guard !withSameReason.contains(state),
                     let reason = unmet.first(where: { $0.state == state })?.reason
                 else { return .open(nil) }
                 return .open(Checklist.Gap(state, of: step, reason: reason, in: view, texts))
             case .fact(let fact):
-                guard facts.contains(fact) else { return .met }
-                return .open(stopsAtFirstGap ? nil : gap(goal, held)?.filled(in: view, texts))
+                return facts.contains(fact) ? .open(gap(goal, held)?.filled(in: view, texts)) : .met
             case .watch: return gap(goal, held).map { .open($0.filled(in: view, texts)) } ?? .met
             }
         }

@@ -301,11 +301,7 @@ package struct Scorecard {
     // MARK: - Steps
 
     /// Which of the open step's goals are reached; nil once the lab is done.
-    ///
-    /// - Parameter stopsAtFirstGap: See `OpenGoals`.
-    package func openGoals(_ texts: Texts, in view: any ClusterView, stopsAtFirstGap: Bool = false)
-        -> OpenGoals?
-    {
+    package func openGoals(_ texts: Texts, in view: any ClusterView) -> OpenGoals? {
         let view = midLine?.cluster(in: view) ?? view
         return step.map { step in
             if let failedSetUp { return OpenGoals(waitingWith: [texts.failedSetUp(failedSetUp)]) }
@@ -324,8 +320,7 @@ package struct Scorecard {
             }
             return OpenGoals(
                 step, facts: openFacts, allFacts: step.facts.count,
-                prefersAdvice: lab.hasDerivedGoals, stopsAtFirstGap: stopsAtFirstGap, gap: gap,
-                in: view, texts)
+                prefersAdvice: lab.hasDerivedGoals, gap: gap, in: view, texts)
         }
     }
 
@@ -358,16 +353,11 @@ package struct Scorecard {
     /// steps.
     ///
     /// - Parameter isAsked: Whether the learner has typed `check`.
-    /// - Parameter stopsAtFirstGap: See `OpenGoals`. A step that opens in this call is checked in full.
     /// - Returns: The goals of the step that stays open; nil if the lab is done.
     @discardableResult
-    package mutating func settle(
-        _ texts: Texts, in view: any ClusterView, isAsked: Bool = false,
-        stopsAtFirstGap: Bool = false
-    )
+    package mutating func settle(_ texts: Texts, in view: any ClusterView, isAsked: Bool = false)
         -> OpenGoals?
     {
-        let first = stepIndex
         if isAsked, failedSetUp == nil, let step, step.isJudgedOnRequest {
             let outcomeCheck = OutcomeCheck(step, texts)
             if step.givesPartialCredit {
@@ -384,9 +374,7 @@ package struct Scorecard {
                 finishStep(in: view)
             }
         }
-        while let goals = openGoals(
-            texts, in: view, stopsAtFirstGap: stopsAtFirstGap && stepIndex == first)
-        {
+        while let goals = openGoals(texts, in: view) {
             guard goals.isComplete || finishedEarly.contains(stepIndex) else {
                 while earlySteps.finishNext(in: view) { admitEarlySteps(in: view) }
                 return goals

@@ -250,18 +250,12 @@ package struct Quiz {
     /// Closes the unanswered prediction for the step with the index `place`, and counts it as
     /// wrong. Called when the learner starts working on that step.
     package mutating func closePrediction(before place: Int) {
-        guard let index = openPrediction(before: place) else { return }
-        note(isRight: false, for: questions[index].name)
-        settle(index, .closed)
-    }
-
-    /// Returns the index of the unanswered prediction for the step with the index `place`, if there is one.
-    package func openPrediction(before place: Int) -> Int? {
         guard
             let index = questions.firstIndex(where: { $0.place == place && $0.kind == .prediction }
             ), case .open = states[index]
-        else { return nil }
-        return index
+        else { return }
+        note(isRight: false, for: questions[index].name)
+        settle(index, .closed)
     }
 
     /// Judges the learner's prediction for the finished step with the index `place`. Returns the

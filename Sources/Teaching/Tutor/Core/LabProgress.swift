@@ -24,7 +24,6 @@ package final class LabProgress: Sendable {
         var requests: [PromptRequest] = []
         var presenter: StepPresenter?
         var waits = false
-        var explains = true
         /// How many goals of the open step were met at the last check. Nil if the step has not been
         /// checked yet.
         var reached: Int? = 0
@@ -272,7 +271,7 @@ package final class LabProgress: Sendable {
             && lab?.isExam == false
         let outcome = scorecard.observe(command, result, written: ended.written, in: view)
         state.value.scorecard = scorecard
-        if outcome != .nothing || !explains { return settle(texts, in: view, advance: advance) }
+        if outcome != .nothing { return settle(texts, in: view, advance: advance) }
         let notes =
             (scorecard.wasTyped ? [texts.typedYourself] : []) + counted.map(texts.countsAsHint)
             + (foundNoCause ? [texts.foundNoCause] : [])
@@ -318,11 +317,7 @@ package final class LabProgress: Sendable {
         let first = scorecard.stepIndex
         let earlyCount = scorecard.finishedEarly.count
         if givesUp { scorecard.finishStep(in: view) }
-        // Any newly reached goal closes a prediction, so all goals matter while one is open.
-        let needsAllGoals =
-            explains || isAsked || quiz.questions.openPrediction(before: scorecard.stepIndex) != nil
-        let goals = scorecard.settle(
-            texts, in: view, isAsked: isAsked, stopsAtFirstGap: !needsAllGoals)
+        let goals = scorecard.settle(texts, in: view, isAsked: isAsked)
         let setUp = scorecard.takeOpeningLines(texts)
         let foundValues = (first...scorecard.stepIndex).map {
             scorecard.takeFoundValues(ofStep: $0)
@@ -506,16 +501,6 @@ package final class LabProgress: Sendable {
             state.value.waits = newValue
             state.value.optional?.waits = newValue
         }
-    }
-
-    /// Whether somebody reads the events. If false, a command gets no advice, and the check after it
-    /// stops at the first unmet goal. A step is still finished only if all its goals are met.
-    ///
-    /// A goal's command can leave traces in the cluster, so a replay without some checks may differ
-    /// from the original session. The caller must compare the two.
-    package var explains: Bool {
-        get { state.value.explains }
-        set { state.value.explains = newValue }
     }
 
     var presenter: StepPresenter? {
