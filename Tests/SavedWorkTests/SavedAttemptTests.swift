@@ -263,10 +263,10 @@ struct SavedAttemptTests {
             #expect(Excess(of: SessionRecording(seed: 3, entries: entries)) == excess)
         }
         let recording = SessionRecording(seed: 3, entries: [first, first])
-        #expect(
-            RecordingText.proofBytes(
-                of: recording, plainBytes: RecordingText(recording).rendered.utf8.count)
-                == RecordingText(recording, outputs: []).rendered.utf8.count)
+        let plain = RecordingText(recording).rendered.utf8.count
+        let whole = RecordingText(recording, outputs: []).rendered.utf8.count
+        #expect(!RecordingText.proof(of: recording, plainBytes: plain, exceeds: whole))
+        #expect(RecordingText.proof(of: recording, plainBytes: plain, exceeds: whole - 1))
     }
 
     // MARK: - A class
