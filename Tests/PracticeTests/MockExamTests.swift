@@ -15,6 +15,8 @@ import Testing
 
 @Suite("Mock exams and their review", .contained)
 struct MockExamTests {
+    private struct Replayed: Error {}
+
     private let now = Locked(1000)
 
     private func window(at learner: TestLearner) throws -> TestLearner.Window {
@@ -43,7 +45,6 @@ struct MockExamTests {
         "a task that was judged ahead needs no replay at the end, and gets the same proof",
         arguments: [true, false])
     func judgedAhead(isMock: Bool) throws {
-        struct Replayed: Error {}
         func proofs(judgesAhead: Bool) throws -> [String?] {
             let learner = try TestLearner(root: BuiltProgram.root)
             let (window, solution) = try begin(at: learner, isMock: isMock)
