@@ -55,7 +55,7 @@ package struct Judge {
             }
             let hasTextAbove = ConsoleTextFile.proof(in: text) != nil
             var judge = self
-            judge.keepsScreen = keepsScreen || hasTextAbove && RecordingText.hasDigests(proof)
+            judge.keepsScreen = keepsScreen || hasTextAbove
             var verdict = try judge.judgeProof(proof, in: fresh)
             verdict.kind = .proof
             verdict.isSealed = Seal(in: RecordingText.withOwnLineEnds(proof)) != nil
