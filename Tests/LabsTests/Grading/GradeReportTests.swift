@@ -269,6 +269,20 @@ struct GradeFormatTests {
         #expect(!text.unicodeScalars.contains { $0.value < 32 && $0 != "\n" })
     }
 
+    @Test("a lost step of a drill costs no more than the points that are missing")
+    func partialCredit() {
+        var verdict = Verdict(
+            .failed,
+            steps: [
+                StepVerdict(name: "a", points: 6),
+                StepVerdict(name: "b", points: 10, reason: "lost"),
+            ])
+        verdict.limit = 10
+        let row = GradeReport.Row(
+            ReceivedHandIn(learner: "bob", path: "bob.txt", lab: "03-x"), verdict)
+        #expect(row.feedback(Texts(.english)) == ["step 2 (-4): lost"])
+    }
+
     @Test("the text table has no control characters, and shows points instead of pass or fail")
     func table() {
         let lines = text(.table).components("\n")

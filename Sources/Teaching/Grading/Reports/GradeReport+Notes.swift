@@ -24,16 +24,20 @@ extension GradeReport.Row {
                 runs.append([(number, step)])
             }
         }
+        // The steps of a drill can be worth more than its total.
+        let missing = verdict.mostPoints - verdict.points
         return runs.flatMap { run -> [String] in
             let reason = run[0].step.reason ?? ""
             guard run.count >= 3 else {
                 return run.map {
                     texts.lost(
-                        texts.stepName($0.number, $0.step.title), points: $0.step.points, reason)
+                        texts.stepName($0.number, $0.step.title),
+                        points: min($0.step.points, missing), reason)
                 }
             }
             let steps = texts.stepRange(run[0].number, run[run.count - 1].number)
-            return [texts.lost(steps, points: run.reduce(0) { $0 + $1.step.points }, reason)]
+            let points = run.reduce(0) { $0 + $1.step.points }
+            return [texts.lost(steps, points: min(points, missing), reason)]
         }
     }
 
