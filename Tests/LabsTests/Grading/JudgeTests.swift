@@ -110,7 +110,7 @@ struct JudgeTests {
 
     @Test("the prompt judges the same work once")
     func rememberedVerdict() throws {
-        let lab = try TestLearner().library.lab("1")
+        let lab = try SampleLab.lab()
         var asked: [String] = []
         let judge = VerdictMemory().consulting { text, _ in
             asked.append(text)
