@@ -15,6 +15,8 @@ struct DestructionTests {
         "Workbench/Gateway/PrivateFile.swift": "the lock beside a kubeconfig",
         "Development/RealEtcd/TemporaryFolder.swift": "a temporary folder",
         "Development/kubarium-dev/CommandBenchmarks.swift": "a temporary folder",
+        "Development/kubarium-dev/CommandBenchmarks+Judging.swift": "a temporary folder",
+        "Development/kubarium-dev/CommandBenchmarks+WhatIf.swift": "a temporary folder",
         "ControlPlane/Etcd/Disk/CommitMark.swift": "a database's mark",
         "ControlPlane/Etcd/Disk/DataDirectory.swift": "a database's own files",
     ]
