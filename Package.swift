@@ -23,7 +23,8 @@ let settings: [SwiftSetting] =
 func optimization(of name: String, at path: String) -> [SwiftSetting] {
     // Labs spend most of their time in these modules.
     let hot = ["API", "Encoding", "Machine", "Raft", "Simulation"]
-    // Optimizing these takes less time than it saves in the tests. That does not hold for Userland.
+    // Optimizing these takes less time than it saves in the tests. Userland is left out, because it would add a
+    // fifth to the first build.
     let warm = [
         "APIServer", "Client", "Drills", "Etcd", "JQ", "Kubelet", "Labs", "PKI", "Patterns",
         "Phrases", "PodNetwork",
