@@ -18,12 +18,12 @@ class ExamTests(InFolder):
 
     def test_the_end_gives_the_same_results_with_and_without_the_earlier_judgements(self):
         solution = self.solution_of_first_task()
-        # The first task is judged unsolved, and again after it is solved. A switch waits a moment for the judge before it.
+        # The first task is judged unsolved, and again after it is solved. Each switch waits for the judge before it.
         typed = ["kubectl create configmap a", "exam 2", "exam 1", *solution, "exam 2", "exam 1"]
         self.kubarium(*EXAM, typed=typed, who="ann", code=None)
         self.assertEqual(self.proofs("ann"), {})
         shutil.copytree(self.folder / ".ann", self.folder / ".bob", ignore=shutil.ignore_patterns("*.judgement"))
-        self.assertGreaterEqual(len(list((self.folder / ".ann").rglob("*.judgement"))), 1)
+        self.assertGreaterEqual(len(list((self.folder / ".ann").rglob("*.judgement"))), 2)
         for who in "ann", "bob":
             self.assertIn("In all: 10 of 20", self.kubarium("exam", "end", who=who))
         self.assertEqual(self.proofs("ann"), self.proofs("bob"))

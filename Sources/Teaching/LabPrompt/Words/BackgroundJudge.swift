@@ -9,19 +9,17 @@ import Practice
 final class BackgroundJudge {
     /// A task gets as much processor time as `grade` gives one file.
     private let pool = ForkPool(limits: ForkPool.Limits(seconds: 60), width: 1)
-    /// How long the prompt waits for the task before. The exam's clock runs meanwhile.
-    private static let patience = Duration.seconds(3)
     private var job: ForkPool.BackgroundJob?
 
-    /// Starts to judge the saved attempts at `task`.
+    /// Starts to judge the saved attempts at `task`. Order: after `finish`.
     func begin(_ task: Lab, with closer: ExamCloser) {
-        finish()
         if ForkPool.canFork { job = pool.begin { closer.judgeAhead(task) } }
     }
 
-    /// Waits a moment for the task that is being judged, and then gives it up.
-    func finish() {
-        if let job { pool.finish(job, within: Self.patience) }
+    /// Waits for the task that is being judged. A person at a terminal waits only a moment, because the exam's
+    /// clock runs meanwhile; the task is then judged at the end.
+    func finish(atTerminal: Bool) {
+        if let job { pool.finish(job, within: atTerminal ? .seconds(3) : .seconds(240)) }
         job = nil
     }
 }

@@ -103,12 +103,13 @@ extension LabSession {
             if request.leavesTask || runner.running == nil { try saveUnsavedTask() }
             if host.isTerminal, let note = runner.note(before: request) { say(note) }
             let left = progress.lab
-            if case .end = request { backgroundJudge.finish() }
+            if case .end = request { backgroundJudge.finish(atTerminal: host.isTerminal) }
             let answer = try runner.answer(request, open: left?.name)
             say(lines: answer.lines)
             if let task = answer.task, task.name != progress.lab?.name {
                 switchTo(task)
                 if let left, runner.admits(left) {
+                    backgroundJudge.finish(atTerminal: host.isTerminal)
                     backgroundJudge.begin(left, with: runner.closer)
                 }
             }
