@@ -246,6 +246,14 @@ class RecordingTests(InFolder):
         for place, work in enumerate(case.lazy):
             self.assertFalse(*self.is_done(case, work, str(place)))
 
+    def test_lint_reports_a_value_that_goal_and_solution_have_but_the_task_lacks(self) -> None:
+        typed = ["# Create a ConfigMap prices with tea=12.", "kubectl create configmap prices --from-literal=tea=12"]
+        self.kubarium("record", "lab.md", typed=typed)
+        lesson = self.folder / "lab.md"
+        text, fence, rest = lesson.read_text().partition("```goals")
+        lesson.write_text(text + fence + rest.replace("12", "13"))
+        self.assertIn("needs the name tea=13, but no earlier text", self.kubarium("lint", "lab.md", code=1))
+
     def test_a_recording_passes_lint_accepts_other_correct_work_and_refuses_lazy_work(self) -> None:
         with ThreadPoolExecutor(os.cpu_count()) as pool:
             for case, future in [(case, pool.submit(self.check, case)) for case in CASES]:

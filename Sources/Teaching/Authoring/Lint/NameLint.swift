@@ -25,13 +25,17 @@ struct NameLint {
         var mentioned = lab.files.values.reduce(into: Set<String>()) { mentioned, file in
             mentioned.formUnion(Self.names(in: String(decoding: file, as: UTF8.self)))
         }
+        let demanded = namesInGoals
         var findings: [LintFinding] = []
         for (index, step) in lab.steps.enumerated() {
             mentioned.formUnion(Self.names(in: lab.prose(before: index) + " " + step.task))
-            let commands = lab.section(of: step).commands.filter { !$0.isEditor }
-            let chosen =
-                commands.flatMap { $0.input.flatMap(Self.chosen) }.filter(matters) + checked(step)
-            for name in chosen where !Self.names(in: name).isSubset(of: mentioned) {
+            let commands = Solution(lab).commands(of: step).filter { !$0.isEditor }
+            // The learner is free to change each word of a command that no goal mentions.
+            let typed = commands.flatMap { $0.input.flatMap(Self.chosen) }.filter {
+                !Self.names(in: $0).intersection(demanded).isSubset(of: mentioned)
+            }
+            let inspected = checked(step).filter { !Self.names(in: $0).isSubset(of: mentioned) }
+            for name in typed + inspected.filter({ !typed.contains($0) }) {
                 findings.append(
                     LintFinding(.names, lab.file, step.line, texts.unmentionedName(step.name, name))
                 )
@@ -44,13 +48,12 @@ struct NameLint {
         return findings
     }
 
-    /// Whether any goal of the lab mentions `name`. If not, the learner is free to use another
-    /// name.
-    private func matters(_ name: String) -> Bool {
+    /// The words of all goals of the lab.
+    private var namesInGoals: Set<String> {
         let goals = lab.steps.flatMap {
             $0.states.map(\.description) + $0.facts.map(\.text)
         }
-        return !Self.names(in: name).isDisjoint(with: Self.names(in: goals.joined(separator: " ")))
+        return Self.names(in: goals.joined(separator: " "))
     }
 
     /// Returns the names of the cluster objects that the step's goals inspect.
