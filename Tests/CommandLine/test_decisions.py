@@ -67,6 +67,12 @@ class DecisionTests(InFolder):
         self.assertIn("the class word fits no proof", self.refusal("--seed-per-learner", "Spring"))
         self.assertEqual(self.fill(*WORD), (["100", "", "100"], ""))
 
+    def test_a_single_proof_without_the_class_word_needs_a_decision(self) -> None:
+        self.write({"in/Ann Lee.proof": self.proof()})
+        grades, decisions = self.fill(*WORD)
+        self.assertEqual(grades, ["", "", ""])
+        self.assertIn("made without the learner's own seed or the class word", decisions)
+
     def test_one_run_asks_for_the_lab_and_the_class_word(self) -> None:
         self.write({"in/a.proof": self.proof("Ann Lee"), "in/b.proof": self.proof("Ann Wong", ("ls",), "0")})
         self.assertRegex(self.refusal(), r"(?s)--lab.*--seed-per-learner")

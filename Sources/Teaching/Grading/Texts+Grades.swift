@@ -80,11 +80,6 @@ extension Texts {
             "the class word fits no proof. Check its spelling and case, and that the files or the roster have the names that the learners gave to --learner",
             "班级口令与所有证明都不符。请检查口令的拼写和大小写，并确认文件名或名单中的名字与学员在 --learner 后输入的一致")[language]
     }
-    var nobodyUsedClassWord: String {
-        Phrase(
-            "no proof was made with a class word; leave out --seed-per-learner",
-            "没有一份证明使用了班级口令；请去掉 --seed-per-learner")[language]
-    }
     func noFileToAccept(_ path: String) -> String {
         Phrase(
             "--accept: there is no hand-in \(path); write its path as grade lists it",

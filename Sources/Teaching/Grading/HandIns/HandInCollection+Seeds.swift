@@ -11,8 +11,8 @@ extension HandInCollection {
     ///
     /// - Parameter word: The class word. Together with a learner's name, it determines that
     ///   learner's seed.
-    /// - Throws: If `word` fits no proof, or if `word` is nil and at least half of the proofs have
-    ///   an unknown seed.
+    /// - Throws: If `word` fits no proof although some were made with a class word, or if `word` is
+    ///   nil and at least half of the proofs have an unknown seed.
     package mutating func checkSeeds(
         word: LearnerSeed?, roster: Roster?, labs: [Lab], _ texts: Texts
     )
@@ -52,9 +52,8 @@ extension HandInCollection {
         }
         if isOfClass { return }
         if word != nil {
-            if fitting.isEmpty, !unfitting.isEmpty {
-                let withoutWord = unfitting.allSatisfy { all[$0].doubts.contains(.labSeed) }
-                throw LabError(withoutWord ? texts.nobodyUsedClassWord : texts.classWordFitsNobody)
+            if fitting.isEmpty, unfitting.contains(where: { all[$0].doubts.contains(.otherSeed) }) {
+                throw LabError(texts.classWordFitsNobody)
             }
             doubtSharedSeeds(ownSeeds)
         } else {
