@@ -14,6 +14,8 @@ SIZE = "const pane = document.querySelector(arguments[0]); return [pane.offsetWi
 class PaneTests(PageCase):
     def test_a_download_with_a_class_word_has_the_name_and_earns_its_points(self):
         page = self.enterContext(Browser(self.serve(options=["--learner", "Ann Lee", "--class", "frost"])))
+        self.server.stdout.readline()
+        self.assertEqual(self.server.stdout.readline(), 'You work as "Ann Lee", with the class word "frost".\n')
         page.sees(".xterm-rows", re.escape(PROMPT))
         page.open_lab(0)
         page.type("kubectl run hello --image=nginx; sleep 20")

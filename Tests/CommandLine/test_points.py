@@ -124,7 +124,16 @@ class PointsTests(InFolder):
         self.assertEqual(self.submitted(), 10)
         shown = self.kubarium("run", LAB, "--learner", "ann", "--class", "ww", typed=[FIRST, "submit"])
         self.assertIn('class word is "ww"', shown)
-        self.assertRegex(self.kubarium("submit", LAB, "teacher.proof"), r"(?s)so it stays.*10/10.*with 4 points")
+        self.assertRegex(self.kubarium("submit", LAB, "teacher.proof"), r"(?s)so it stays.*10/10.*--seed \d+ \(4 points")
+
+    def test_attempts_shows_the_class_word_and_continue_advises_only_attempts_with_that_word(self):
+        ann = ["--learner", "ann", "--class", "w"]
+        self.kubarium("run", LAB, typed=[FIRST])
+        self.kubarium("run", LAB, *ann, typed=["kubectl create configmap other"])
+        rows = self.kubarium("attempts", LAB).splitlines()[1:]
+        self.assertEqual(["--learner ann --class w" in row for row in rows], [False, True])
+        self.assertNotIn("got further", self.kubarium("run", LAB, "--continue", typed=[FIRST]))
+        self.assertIn("attempt 3 got further", self.kubarium("run", LAB, "--attempt", 2))
 
     def test_a_drill_keeps_its_own_seed_whatever_the_options_say(self):
         drill = "drill-1-1-74b3fb"

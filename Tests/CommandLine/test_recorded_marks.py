@@ -263,7 +263,7 @@ class RecordedMarksTests(InFolder):
         coffee = "kubectl create configmap coffee"
         self.kubarium("record", "lab.md", typed=["# Create tea.", tea, "# Create coffee.", coffee])
         self.kubarium("run", "lab.md", typed=[coffee], code=None)
-        self.assertIn("Step create-tea of lab lab.md is not done yet", self.kubarium("submit", "lab.md"))
+        self.assertIn('Step "Create tea" of lab lab.md is not done yet', self.kubarium("submit", "lab.md"))
 
     def test_work_that_is_submitted_while_its_pods_start_earns_its_points(self) -> None:
         typed = ["kubectl create configmap tea", "kubectl create deploy web --image nginx --replicas 2"]

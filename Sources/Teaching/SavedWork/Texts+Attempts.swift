@@ -176,13 +176,12 @@ extension Texts {
     }
     package func otherSeeds(_ seeds: [(seed: UInt64, points: Int?)]) -> String {
         let list = seeds.map { seed, points in
-            String(seed)
-                + (points.map { Phrase(" with \(counted($0, "point"))", "：\($0) 分")[language] }
-                    ?? "")
+            "--seed \(seed)"
+                + (points.map { Phrase(" (\(counted($0, "point")))", "（\($0) 分）")[language] } ?? "")
         }.joined(separator: ", ")
         return Phrase(
-            "you also have attempts from other seeds (\(list)); --seed chooses among them",
-            "你还有使用其他种子（\(list)）的尝试；可用 --seed 选择")[language]
+            "you also have attempts with another seed or class word. To hand one in, add: \(list)",
+            "你还有使用其他种子或班级口令的尝试。如需提交，请加上：\(list)")[language]
     }
     package func fileIsBetter(_ file: String) -> String {
         Phrase(

@@ -51,6 +51,12 @@ package struct ClassServer: Sendable {
                 Phrase(
                     "Open \(url)#\(record.key)\nCtrl-C ends it.",
                     "请打开 \(url)#\(record.key)\n按 Ctrl-C 结束。")[settings.library.language])
+            if let (learner, word) = settings.ownEnrolment {
+                show(
+                    Phrase(
+                        "You work as \"\(learner)\", with the class word \"\(word)\".",
+                        "你的名字是“\(learner)”，班级口令是“\(word)”。")[settings.library.language])
+            }
         } else if folder == nil {
             loop.execute { [key = record.key] in
                 let seat = Seat("", settings, on: loop)

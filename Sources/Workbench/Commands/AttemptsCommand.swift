@@ -17,7 +17,8 @@ struct AttemptsCommand: ParsableCommand {
     func run() throws {
         let found = try language.lab(lab).lab
         let texts = language.texts
-        let attempts = try state.requiredStore().attempts(at: found)
+        let store = try state.requiredStore()
+        let attempts = store.attempts(at: found)
         let proofs = attempts.proofs
         let unfinished = attempts.unfinished
         let numbers = Set(attempts.numbers + proofs.map(\.attempt)).sorted()
@@ -25,7 +26,11 @@ struct AttemptsCommand: ParsableCommand {
             throw Failure("lab \(lab) has no attempt yet; start with: kubarium run \(lab)", code: 1)
         }
         let rows = numbers.map { number -> [String] in
-            let remark = number == unfinished ? texts.goesOnWithContinue : ""
+            let enrolment = attempts.seed(ofAttempt: number).flatMap(store.enrolment(with:))
+            let remark = [
+                enrolment?.options, number == unfinished ? texts.goesOnWithContinue : nil,
+            ]
+            .compactMap(\.self).joined(separator: "; ")
             guard let summary = attempts.summary(of: number), summary.isUncounted != true else {
                 return [String(number), "-", "-", "-", remark]
             }

@@ -249,7 +249,7 @@ struct SubmitCommand: ParsableCommand {
             // The finished steps need not be the first ones.
             let seal = attempts.openSessions.first { $0.attempt == number }?.seal
             guard let step = found.step(at: seal?.openPlace(in: found) ?? done) else { return [] }
-            return [texts.leftOpen(step.name, of: found, library)]
+            return [texts.leftOpen(step.label, of: found, library)]
         }
         let noProof =
             [texts.noProofYet(lab, doneSteps: store.book.doneSteps(of: found))]

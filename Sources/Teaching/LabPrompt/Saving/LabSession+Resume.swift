@@ -269,14 +269,21 @@ extension LabSession {
         state.attempt.earlierFiles = placed
     }
 
+    /// Names the unfinished attempt that has finished the most steps, if it has more than this
+    /// attempt. An attempt with another seed is left out, because it lacks this class word or
+    /// belongs to another learner.
     private func sayIfAnotherGotFurther() {
-        guard let lab = progress.lab, let attempts = store?.attempts(at: lab) else { return }
-        let others = attempts.numbers.compactMap { number in
-            attempts.summary(of: number).flatMap { $0.isFinished ? nil : (number, $0.steps) }
+        guard seat == nil, let lab = progress.lab, let attempts = store?.attempts(at: lab) else {
+            return
         }
-        if let (number, steps) = others.max(by: { ($0.1, $0.0) < ($1.1, $1.0) }),
-            steps > progress.receipts(of: lab).count, seat == nil
-        {
+        let done = progress.receipts(of: lab).count
+        let further = attempts.numbers.compactMap { number -> (steps: Int, number: Int)? in
+            guard let summary = attempts.summary(of: number), !summary.isFinished,
+                summary.steps > done, attempts.seed(ofAttempt: number) == core.plan.seed
+            else { return nil }
+            return (summary.steps, number)
+        }
+        if let (steps, number) = further.max(by: <) {
             say(texts.furtherAttempt(number, steps: steps, of: lab, workbench.library))
         }
     }
