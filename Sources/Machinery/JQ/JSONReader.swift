@@ -163,16 +163,18 @@ package struct JSONReader {
                 continue
             }
             rest.removeFirst()
-            guard
-                let meant = byte != 92
-                    ? byte
-                    : [34: 34, 92: 92, 47: 47, 98: 8, 102: 12, 110: 10, 114: 13, 116: 9][
-                        rest.popFirst() ?? 0]
-            else { throw JQError("Invalid escape") }
+            guard let meant = byte != 92 ? byte : Self.escapes[rest.popFirst() ?? 0] else {
+                throw JQError("Invalid escape")
+            }
             result.append(meant)
         }
         return String(decoding: result, as: UTF8.self)
     }
+
+    /// The byte that each character after a backslash stands for.
+    private static let escapes: [UInt8: UInt8] = [
+        34: 34, 92: 92, 47: 47, 98: 8, 102: 12, 110: 10, 114: 13, 116: 9,
+    ]
 }
 
 extension JQValue {

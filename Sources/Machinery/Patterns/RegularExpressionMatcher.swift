@@ -138,7 +138,8 @@ struct RegularExpressionMatcher {
         if byte < 128 {
             return byte == 95 || (48...57).contains(byte) || (97...122).contains(byte | 32)
         }
-        let start = text[...position].suffix(4).lastIndex { $0 & 0xc0 != 0x80 } ?? position
+        let start =
+            text[max(0, position - 3)...position].lastIndex { $0 & 0xc0 != 0x80 } ?? position
         return scalar(at: start).0.properties.isAlphabetic
     }
 
