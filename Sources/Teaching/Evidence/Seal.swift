@@ -131,11 +131,12 @@ package struct Seal: Hashable, Sendable {
     /// The seal's lines, each split into its fields, in the form that `RecordingText.seal` stores.
     package var lines: [[String]] {
         let counts = understanding.map { [$0.understood, $0.questions, $0.hints].map(String.init) }
-        let all: [(Line, [String])] =
-            [(.lab, [lab, version?.description ?? "", labSeed?.description ?? ""])]
-            + [(.total, total.map { [String($0)] } ?? [])]
-            + receipts.map { (.step, $0.words) }
-            + [(.open, openSteps), (.understood, counts ?? []), (.spent, spent)]
+        var all: [(Line, [String])] = [
+            (.lab, [lab, version?.description ?? "", labSeed?.description ?? ""])
+        ]
+        if let total { all.append((.total, [String(total)])) }
+        all += receipts.map { (.step, $0.words) }
+        all += [(.open, openSteps), (.understood, counts ?? []), (.spent, spent)]
         return all.filter { !$0.1.isEmpty }.map { [$0.0.rawValue] + $0.1 }
     }
 

@@ -38,7 +38,10 @@ package struct TaskReview {
         let found = findings.map { ["", texts.asLeft] + texts.lines(of: $0) } ?? []
         let asked = PlainMarkdown.lines(
             lab.prose(before: 0) + "\n\n" + texts.task(lab.steps[0].task))
-        return [.notes([texts.heading(ofReview: task), ""] + asked + [""] + own + found + [""])]
+        let parts: [[String]] = [
+            [texts.heading(ofReview: task), ""], asked, [""], own, found, [""],
+        ]
+        return [.notes(Array(parts.joined()))]
             + (lab.drill?.solutionEvents(texts) ?? [])
             + [.notes(texts.ways(inReviewOf: task))]
     }

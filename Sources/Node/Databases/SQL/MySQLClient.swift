@@ -73,7 +73,7 @@ struct MySQLClient: DataClient {
 
     private func read(_ console: SQLConsole, _ options: Options, _ call: Call) async throws {
         let isTyped = call.process.streams.terminal != nil && !options.has("execute")
-        func take(_ line: String, isSourced: Bool = false) async throws {
+        nonisolated(nonsending) func take(_ line: String, isSourced: Bool = false) async throws {
             if console.pending.isEmpty, line.lowercased().hasPrefix("source ") {
                 guard !isSourced else {
                     throw SQLDialect.mySQL.unsupported("source in a sourced file")

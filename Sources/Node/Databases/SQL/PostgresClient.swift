@@ -85,7 +85,7 @@ struct PostgresClient: DataClient {
             }
         }
         guard commands.isEmpty || options.has("file") else { return status }
-        func take(_ line: String) async throws {
+        nonisolated(nonsending) func take(_ line: String) async throws {
             for statement in try statements(after: line, console) {
                 do { try await show(statement, console, options, call) } catch let error
                     as DataError

@@ -46,9 +46,10 @@ package struct Options {
         stopsAtOperand: Bool = false
     ) throws(AppletFailure) {
         let table = zip(letters, letters.dropFirst() + " ").filter { $0.0 != ":" }.map {
-            letter, next in
-            ([String(letter)] + long.filter { $0.value == letter }.keys.sorted()).joined(
-                separator: ",") + (next == ":" ? "=" : "")
+            letter, next -> String in
+            let longNames: [String] = long.filter { $0.value == letter }.keys.sorted()
+            let names = ([String(letter)] + longNames).joined(separator: ",")
+            return next == ":" ? names + "=" : names
         }
         try self.init(words, table: table.joined(separator: " "), stopsAtOperand: stopsAtOperand)
     }

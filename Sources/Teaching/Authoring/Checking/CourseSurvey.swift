@@ -122,6 +122,7 @@ extension Texts {
         let colon = Phrase(": ", "：")[language]
         let reason = result.reason.replacing(word + colon, with: "")
         let rest = reason.count > Self.longestReason ? "…" : ""
-        return reason.isEmpty ? word : word + colon + reason.prefix(Self.longestReason) + rest
+        return reason.isEmpty
+            ? word : word + colon + String(reason.prefix(Self.longestReason)) + rest
     }
 }

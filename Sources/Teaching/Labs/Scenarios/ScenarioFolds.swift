@@ -97,7 +97,7 @@ struct ScenarioFolds {
             }
             spans = spans.drop { $0.range.lowerBound < rest.startIndex }
             let plain = rest[..<(spans.first?.range.lowerBound ?? rest.endIndex)]
-            let opening = plain.firstMatch(of: /<!--|```+/)
+            let opening = plain.firstMatch(of: #/<!--|```+/#)
             let text = plain[..<(opening?.range.lowerBound ?? plain.endIndex)]
             add(MarkdownNode.decodingEntities(String(text)))
             if let opening {

@@ -182,7 +182,7 @@ struct StampedScreen {
                 instant: entries[end - 1].instant,
                 input: .labFile(path: Workspace.path(of: name), contents: contents))
         }
-        return Array(entries[..<end]) + files + entries[end...]
+        return Array(entries[..<end]) + files + Array(entries[end...])
     }
 
     /// Replays `recording`, and returns its entries together with the files that the learner saved

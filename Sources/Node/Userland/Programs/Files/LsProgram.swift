@@ -152,12 +152,13 @@ struct LsProgram: Applet {
                 call.isGNU
                     ? rows.map { $0[column].text.count }.max() ?? 0 : abs(rows[0][column].width)
             }
-            let lines = zip(items, rows).map { item, cells in
-                zip(cells, widths).map {
-                    ($0.width < 0 ? $0.text.leftAligned($1) : $0.text.rightAligned($1)) + " "
-                }.joined() + item.name
-                    + (isLong && item.status.kind == .link
-                        ? " -> " + ((try? call.files.readLink(item.path)) ?? "") : mark(item))
+            let lines = zip(items, rows).map { item, cells -> String in
+                let aligned = zip(cells, widths).map { cell, width -> String in
+                    cell.width < 0 ? cell.text.leftAligned(width) : cell.text.rightAligned(width)
+                }
+                let line = (aligned + [item.name]).joined(separator: " ")
+                guard isLong, item.status.kind == .link else { return line + mark(item) }
+                return "\(line) -> \((try? call.files.readLink(item.path)) ?? "")"
             }
             let width = max(
                 20, try options.number("w") ?? call.process.streams.terminal?.size.columns ?? 80)
@@ -169,12 +170,12 @@ struct LsProgram: Applet {
             case "C":
                 try await call.print(Columns.layOut(lines, width: width, areEqual: !call.isGNU))
             case "m" where !lines.isEmpty:
-                try await call.print(
-                    lines.dropFirst().reduce(lines[0]) {
-                        $0
-                            + ($0.reversed().prefix { $0 != "\n" }.count + $1.count + 2 < width
-                                ? ", " : ",\n") + $1
-                    })
+                let list = lines.dropFirst().reduce(lines[0]) { list, name -> String in
+                    let column: Int = list.reversed().prefix { $0 != "\n" }.count
+                    return column + name.count + 2 < width
+                        ? "\(list), \(name)" : "\(list),\n\(name)"
+                }
+                try await call.print(list)
             default: try await call.print(lines)
             }
         }

@@ -80,7 +80,7 @@ enum LinePrograms {
         var key = [UInt8]()
         var count = 0
         var output = [UInt8]()
-        func endGroup() async throws {
+        let endGroup: () async throws -> Void = {
             for line in group where shown.contains(count) {
                 output +=
                     (counts ? String(count).rightAligned(7) + " " : "").bytes + line + [

@@ -83,7 +83,7 @@ enum SiteDirectives {
                 "the pattern \"\(source)\" is invalid or not supported by Kubarium")
         }
         let alone = SiteConfiguration(block: [directive])
-        let isValid =
+        let isValid: Bool =
             switch directive.name {
             case "allow", "deny": first.contains(":") || addresses(first) != nil
             case "listen":

@@ -78,7 +78,8 @@ extension SiteRequest {
             turn -= peer.weight
             return turn >= 0
         }
-        return (active.dropFirst(passed.count) + passed + peers.filter(\.isBackup)).map(\.endpoint)
+        let rotated = Array(active.dropFirst(passed.count)) + Array(passed)
+        return (rotated + peers.filter(\.isBackup)).map(\.endpoint)
     }
 
     /// The address of `host`; nil, with a line in the error log, if it has none.
