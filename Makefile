@@ -65,6 +65,11 @@ browser-test: ## run the tests of the page
 test-releases: build ## grade all fixtures of earlier releases, not only a sample
 	@ALL=1 KUBARIUM=$(CURDIR)/.build/release/kubarium $(PYTHON) -B -m unittest discover -s Tests/Releases
 
+test-arm: ## build for arm64, play each lab under qemu, and grade the proofs here
+	@Scripts/setup.sh debian-archive-keyring debootstrap
+	@Scripts/build.sh quick --product kubarium
+	@Scripts/cross/arm64.sh $(ARGS)
+
 check-generated: ## fail if generate would change a file
 	@Scripts/generate/check.sh
 
