@@ -8,11 +8,11 @@ fail() { echo "kubarium: $*" >&2; exit 1; }
 [ "$(uname -s)" = Linux ] || fail "this set-up is for Debian and its relatives; on $(uname -s) use a Debian container or virtual machine."
 
 swift=${SWIFT:-swift}
-command -v "$swift" >/dev/null || fail "no Swift compiler found; install Swift 6.2 or newer from https://www.swift.org/install/linux and put it on your PATH."
+command -v "$swift" >/dev/null || fail "no Swift compiler found; install Swift 6.3 from https://www.swift.org/install/linux and put it on your PATH."
 version=$("$swift" --version 2>/dev/null | sed -n 's/.*Swift version \([0-9]*\)\.\([0-9]*\).*/\1 \2/p' | head -1)
 read -r major minor <<<"${version:-0 0}"
 if [ "$major" -lt 6 ] || { [ "$major" -eq 6 ] && [ "$minor" -lt 2 ]; }; then
-    fail "Swift $major.$minor is too old; install Swift 6.2 or newer from https://www.swift.org/install/linux."
+    fail "Swift $major.$minor is too old; install Swift 6.3 from https://www.swift.org/install/linux."
 fi
 
 missing=()
