@@ -73,6 +73,16 @@ class DecisionTests(InFolder):
         self.assertEqual(grades, ["", "", ""])
         self.assertIn("made without the learner's own seed or the class word", decisions)
 
+    def test_a_second_run_says_how_to_get_the_earlier_marks_back_and_to_add_late_work(self) -> None:
+        self.write({"in/a.proof": self.proof("Ann Lee"), "late/b.proof": self.proof("Juergen Mueller")})
+        self.assertEqual(self.fill(*WORD)[0], ["100", "", ""])
+        self.assertIn("put it into a folder", self.kubarium("grade", "late/b.proof", *WORD, code=2))
+        shown = self.kubarium("grade", "late", "--fill", "sheet.csv", *WORD, code=None)
+        self.kubarium("restore", re.search(r"`kubarium restore (\d+)` brings them back", shown)[1])
+        self.kubarium("grade", "late", "--fill", "sheet-graded.csv", *WORD, code=None)
+        (self.folder / "sheet-graded-graded.csv").replace(self.folder / "sheet-graded.csv")
+        self.assertEqual(self.column("Grade"), ["100", "", "100"])
+
     def test_one_run_asks_for_the_lab_and_the_class_word(self) -> None:
         self.write({"in/a.proof": self.proof("Ann Lee"), "in/b.proof": self.proof("Ann Wong", ("ls",), "0")})
         self.assertRegex(self.refusal(), r"(?s)--lab.*--seed-per-learner")

@@ -80,6 +80,13 @@ extension Texts {
             "the class word fits no proof. Check its spelling and case, and that the files or the roster have the names that the learners gave to --learner",
             "班级口令与所有证明都不符。请检查口令的拼写和大小写，并确认文件名或名单中的名字与学员在 --learner 后输入的一致")[language]
     }
+    /// Says that `--fill` has replaced its earlier copy at `path`, which is now `entry` in the trash.
+    package func replacedMarks(_ path: String, _ entry: String) -> String {
+        Phrase(
+            "\(path) had the marks of an earlier run; `kubarium restore \(entry)` brings them back. To add late hand-ins to those marks, give that file to --fill",
+            "\(path) 中原有上一次评分的结果；可用 `kubarium restore \(entry)` 恢复。如需在那些成绩上补录迟交的作业，请把该文件交给 --fill"
+        )[language]
+    }
     func noFileToAccept(_ path: String) -> String {
         Phrase(
             "--accept: there is no hand-in \(path); write its path as grade lists it",

@@ -222,9 +222,12 @@ struct GradeCommand: ParsableCommand {
 
     private func files() throws(Failure) -> [HandInFile] {
         do { return try HandInFile.all(at: folder) } catch {
+            guard FileManager.default.fileExists(atPath: folder) else {
+                throw Failure("there is no folder or zip archive \(folder)")
+            }
             throw Failure(
                 error == .unreadable || error == .notRegular
-                    ? "\(folder) is not a folder or a zip archive that can be read"
+                    ? "\(folder) is not a folder or a zip archive that can be read. To grade a single hand-in, put it into a folder"
                     : "\(folder): \(language.texts.refused(error))")
         }
     }
@@ -310,12 +313,13 @@ struct GradeCommand: ParsableCommand {
     private func write(_ book: Gradebook, into worksheet: Worksheet) throws(Failure) {
         let (text, notes) = worksheet.table.filled(from: book, language.texts)
         let bytes = Array(((worksheet.needsMark ? "\u{FEFF}" : "") + text).utf8)
-        do {
-            try FileKeeper.write(bytes, toPath: worksheet.copyPath, cause: "kubarium grade --fill")
-        } catch {
-            throw Failure("\(worksheet.copyPath) cannot be written: \(error)")
+        let path = worksheet.copyPath
+        var keeper = FileKeeper(cause: "kubarium grade --fill")
+        do { try keeper.write(bytes, to: FilePlace(path: path), mode: nil) } catch {
+            throw Failure("\(path) cannot be written: \(error)")
         }
-        for note in notes + [language.texts.saved(worksheet.copyPath)] {
+        let replaced = keeper.keptEntries.map { [language.texts.replacedMarks(path, $0)] } ?? []
+        for note in notes + replaced + [language.texts.saved(path)] {
             StandardError.write(note + "\n")
         }
     }

@@ -11,8 +11,8 @@ extension HandInCollection {
     ///
     /// - Parameter word: The class word. Together with a learner's name, it determines that
     ///   learner's seed.
-    /// - Throws: If `word` fits no proof although some were made with a class word, or if `word` is
-    ///   nil and at least half of the proofs have an unknown seed.
+    /// - Throws: If `word` fits no proof, and some proof lacks its lab's default seed; or if `word`
+    ///   is nil and at least half of the proofs have an unknown seed.
     package mutating func checkSeeds(
         word: LearnerSeed?, roster: Roster?, labs: [Lab], _ texts: Texts
     )
