@@ -124,11 +124,13 @@ class PointsTests(InFolder):
         self.assertEqual(self.submitted(), 10)
         shown = self.kubarium("run", LAB, "--learner", "ann", "--class", "ww", typed=[FIRST, "submit"])
         self.assertIn('class word is "ww"', shown)
-        self.assertRegex(self.kubarium("submit", LAB, "teacher.proof"), r"(?s)so it stays.*10/10.*--seed \d+ \(4 points")
+        shown = self.kubarium("submit", LAB, "teacher.proof")
+        self.assertRegex(shown, r"(?s)so it stays.*10/10.*--seed \d+ \(4 points, --learner ann --class ww\)")
 
     def test_attempts_shows_the_class_word_and_continue_advises_only_attempts_with_that_word(self):
         ann = ["--learner", "ann", "--class", "w"]
         self.kubarium("run", LAB, typed=[FIRST])
+        self.assertIn("begin the lab again", self.kubarium("run", LAB, "--continue", *ann, code=2))
         self.kubarium("run", LAB, *ann, typed=["kubectl create configmap other"])
         rows = self.kubarium("attempts", LAB).splitlines()[1:]
         self.assertEqual(["--learner ann --class w" in row for row in rows], [False, True])

@@ -246,7 +246,7 @@ class RecordingTests(InFolder):
         for place, work in enumerate(case.lazy):
             self.assertFalse(*self.is_done(case, work, str(place)))
 
-    def test_lint_reports_a_value_that_goal_and_solution_have_but_the_task_lacks(self) -> None:
+    def test_lint_reports_a_value_that_is_missing_from_the_task(self) -> None:
         typed = ["# Create a ConfigMap prices with tea=12.", "kubectl create configmap prices --from-literal=tea=12"]
         self.kubarium("record", "lab.md", typed=typed)
         lesson = self.folder / "lab.md"

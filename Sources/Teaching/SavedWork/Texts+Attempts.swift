@@ -174,14 +174,17 @@ extension Texts {
             "it counts only if your teacher grades it with seed \(seed), not with the lab's own",
             "仅当老师使用种子 \(seed)（而非实验默认的种子）评分时才有效")[language]
     }
-    package func otherSeeds(_ seeds: [(seed: UInt64, points: Int?)]) -> String {
-        let list = seeds.map { seed, points in
-            "--seed \(seed)"
-                + (points.map { Phrase(" (\(counted($0, "point")))", "（\($0) 分）")[language] } ?? "")
+    package func otherSeeds(_ seeds: [(seed: UInt64, points: Int?, enrolment: Enrolment?)])
+        -> String
+    {
+        let list = seeds.map { seed, points, enrolment -> String in
+            let origin = enrolment?.options ?? Phrase("no class word", "无班级口令")[language]
+            let earned = points.map { Phrase(counted($0, "point") + ", ", "\($0) 分，")[language] }
+            return "--seed \(seed) (\(earned ?? "")\(origin))"
         }.joined(separator: ", ")
         return Phrase(
-            "you also have attempts with another seed or class word. To hand one in, add: \(list)",
-            "你还有使用其他种子或班级口令的尝试。如需提交，请加上：\(list)")[language]
+            "you also have attempts with other seeds. To hand one in instead, submit with: \(list)",
+            "你还有使用其他种子的尝试。如需改交其中之一，请在提交时使用：\(list)")[language]
     }
     package func fileIsBetter(_ file: String) -> String {
         Phrase(

@@ -230,7 +230,8 @@ package struct SessionOptions: ParsableArguments {
     func requireContinuing(_ recording: SessionRecording) throws(Failure) -> SessionRecording {
         guard let fitting = continuing(recording) else {
             throw Failure(
-                "a session goes on with the cluster that it began on; leave out --seed, --learner, --class, --nodes, --etcd-members, --addons and the admission plugins"
+                "a session goes on with the cluster that it began on; leave out --seed, --learner, --class, --nodes, --etcd-members, --addons and the admission plugins. "
+                    + "To use one of these, such as a class word, begin the lab again without --continue or --attempt"
             )
         }
         return fitting

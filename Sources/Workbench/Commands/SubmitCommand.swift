@@ -183,10 +183,9 @@ struct SubmitCommand: ParsableCommand {
         guard let own = enrolments.first(where: { $0.seed == task.drill?.name.seed }) else {
             return enrolments.suffix(1).map(texts.examWithoutWord) + [texts.nameTheFolder(folder)]
         }
-        return [
-            texts.gradedWithWord(own.word, learner: own.learner),
-            texts.nameTheFolder(folder, after: own.learner),
-        ]
+        let condition = texts.gradedWithWord(own.word, learner: own.learner)
+        if URL(fileURLWithPath: folder).lastPathComponent == own.learner { return [condition] }
+        return [condition, texts.nameTheFolder(folder, after: own.learner)]
     }
 
     /// The proof `text` of a file, if it is to stay in place of `best`. It may come from another computer, or
@@ -322,7 +321,9 @@ struct SubmitCommand: ParsableCommand {
             notes.append(texts.takenForOther(learner, own, lab: word))
         }
         if case let others = own.filter({ $0 != best.seed }), !others.isEmpty {
-            let claims = others.map { ($0, attempts.claimedPoints(in: found, with: $0)) }
+            let claims = others.map {
+                ($0, attempts.claimedPoints(in: found, with: $0), store.enrolment(with: $0))
+            }
             notes.append(texts.otherSeeds(claims))
         }
         if let learner {

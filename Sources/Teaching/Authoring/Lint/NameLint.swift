@@ -30,12 +30,16 @@ struct NameLint {
         for (index, step) in lab.steps.enumerated() {
             mentioned.formUnion(Self.names(in: lab.prose(before: index) + " " + step.task))
             let commands = Solution(lab).commands(of: step).filter { !$0.isEditor }
-            // The learner is free to change each word of a command that no goal mentions.
-            let typed = commands.flatMap { $0.input.flatMap(Self.chosen) }.filter {
+            // Report a name only if a goal needs one of its words, and no earlier text has that word.
+            let missingInCommands = commands.flatMap { $0.input.flatMap(Self.chosen) }.filter {
                 !Self.names(in: $0).intersection(demanded).isSubset(of: mentioned)
             }
-            let inspected = checked(step).filter { !Self.names(in: $0).isSubset(of: mentioned) }
-            for name in typed + inspected.filter({ !typed.contains($0) }) {
+            let missingInChecks = checked(step).filter {
+                !Self.names(in: $0).isSubset(of: mentioned)
+            }
+            for name in missingInCommands
+                + missingInChecks.filter({ !missingInCommands.contains($0) })
+            {
                 findings.append(
                     LintFinding(.names, lab.file, step.line, texts.unmentionedName(step.name, name))
                 )

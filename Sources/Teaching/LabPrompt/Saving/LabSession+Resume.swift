@@ -270,8 +270,7 @@ extension LabSession {
     }
 
     /// Names the unfinished attempt that has finished the most steps, if it has more than this
-    /// attempt. An attempt with another seed is left out, because it lacks this class word or
-    /// belongs to another learner.
+    /// attempt. Ignores attempts with another seed, such as those without the class word.
     private func sayIfAnotherGotFurther() {
         guard seat == nil, let lab = progress.lab, let attempts = store?.attempts(at: lab) else {
             return
