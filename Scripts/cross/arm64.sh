@@ -40,7 +40,8 @@ setup() {
 
 build() {
     mkdir -p .build "$folder/build" "$root$PWD"
-    # In this namespace, .build is the folder for arm64. This machine's SwiftPM fetches the libraries, with its git settings.
+    # In this namespace, .build is the folder for arm64.
+    # The libraries are fetched outside the chroot, with the host's git settings.
     # With --triple, SwiftPM passes on neither -sdk nor -fPIC.
     # shellcheck disable=SC2016
     env folder="$folder" root="$root" unshare --mount-proc="$root/proc" bash -ec '
@@ -54,7 +55,7 @@ build() {
 
 play() {
     local file
-    # qemu adds a thread, and Kubarium forks only if it has one thread. Paths below -L hide the real ones.
+    # Kubarium forks only if /proc/self/task lists one thread, and qemu adds one. This folder below -L hides it.
     mkdir -p "$root/arm64/proc/self/task/1"
     rm -rf "$played"
     mkdir -p "$played/routes" "$played/proofs"
@@ -63,7 +64,7 @@ play() {
     done
     "$root/usr/bin/qemu-aarch64" -L "$root/arm64" -E "LD_LIBRARY_PATH=$resources/linux" \
         "$folder/build/quick/$target/release/kubarium" check "$played/routes" --homework "$played/proofs"
-    # grade would also read the screens.
+    # Remove the console texts, so that only the proofs are graded.
     rm "$played"/proofs/*.txt
 }
 
