@@ -114,6 +114,23 @@ class UnfinishedTests(InFolder):
         self.assertIn("Step milk of lab 3 is not done yet. To go on with it, type `lab 3`.", copy)
         self.assertIn("Step tea of lab 4 is not done yet. To go on with it, type `lab 4`.", copy)
 
+    def test_a_learner_with_a_class_word_is_not_offered_an_attempt_without_it(self):
+        self.screen([TEA], "run", "3")
+        word = ["--learner", "ann", "--class", "w"]
+        prompt = self.prompt(*word)
+        prompt.expect(PROMPT)
+        self.assertNotIn("Go on where", prompt.type("lab 3", until=f"Go on where|{PROMPT}"))
+        prompt.type(TEA)
+        prompt.leave()
+        self.screen([TEA], "run", "3")
+        prompt = self.prompt(*word)
+        prompt.expect(PROMPT)
+        prompt.type("lab 3", until="Go on where")
+        prompt.type("y")
+        prompt.type(MILK)
+        prompt.leave()
+        self.assertRegex(self.run_program(KUBARIUM, "submit", "3"), r'(?s)2/2.*class word is "w"')
+
     def test_the_output_of_a_continued_pipe_needs_the_first_one(self):
         first = self.run_program(KUBARIUM, "run", "3", typed=TEA + "\n")
         second = self.run_program(KUBARIUM, "run", "3", "--continue", typed=MILK + "\n")

@@ -66,8 +66,7 @@ extension LabSession {
     private func attemptToRestore(at lab: Lab, in store: ProgressStore) -> Int? {
         let attempts = store.attempts(at: lab)
         guard let latest = attempts.latest else { return nil }
-        if participant.isInClass || participant.ownSeed == nil { return latest }
-        return attempts.seed(ofAttempt: latest) == participant.seed(for: lab) ? latest : nil
+        return participant.mayContinue(latest, of: attempts, at: lab) ? latest : nil
     }
 
     /// Saves the name of the open lab, so that `takeSeat` can reopen the lab after a restart.

@@ -1,4 +1,5 @@
 import Labs
+import SavedWork
 
 /// Identifies the learner to a teacher, either by a connection to the class's server or by a
 /// personal seed.
@@ -13,4 +14,11 @@ final class Participant {
 
     /// The seed of this learner's cluster for `lab`.
     func seed(for lab: Lab) -> UInt64 { lab.hasFixedSeed ? lab.seed : ownSeed ?? lab.seed }
+
+    /// Whether this learner may continue attempt `number` at `lab`. A learner with a class word
+    /// continues only attempts with that word, because the others earn nothing.
+    func mayContinue(_ number: Int, of attempts: Attempts, at lab: Lab) -> Bool {
+        guard let ownSeed, !isInClass, !lab.hasFixedSeed else { return true }
+        return attempts.seed(ofAttempt: number) == ownSeed
+    }
 }

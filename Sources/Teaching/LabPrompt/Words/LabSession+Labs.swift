@@ -42,12 +42,16 @@ extension LabSession {
         }
         save()
         let attempts = store?.attempts(at: lab)
-        let unfinished = lab.isExam ? attempts?.latest : attempts?.unfinished
+        func mayContinue(_ number: Int) -> Bool {
+            attempts.map { participant.mayContinue(number, of: $0, at: lab) } ?? false
+        }
+        let latest = attempts?.latestFirst.first(where: mayContinue)
+        let unfinished = lab.isExam ? latest : attempts?.unfinished(where: mayContinue)
         // In the web page, also offer to reopen a finished attempt. Otherwise a click on the lab
         // would seem to discard the learner's work.
         let finished =
             continuesDrill || texts.isBesideLesson && asks && lab.drill == nil
-            ? attempts?.latest : nil
+            ? latest : nil
         // Name the lab in the question if the web page is open, because the learner may have
         // clicked instead of typing the lab's name.
         let question =
