@@ -144,7 +144,7 @@ final class HandInAdviser {
         {
             let claimed = attempts.claimedPoints(in: lab, with: seed)
             return [texts.howToSubmit(lab, library, seed: nil)] + points(with: own)
-                + (claimed == nil ? [] : [texts.otherSeeds([(seed, claimed)])])
+                + (claimed == nil ? [] : [texts.otherSeeds([(seed, claimed, nil)])])
         }
         // Omit `--seed` from the suggested command only if `kubarium submit` would pick this seed
         // anyway, even after further attempts.
