@@ -179,7 +179,9 @@ class PaperTests(InFolder):
         lines = re.findall(r"(?m)^@\d+ \S+ line ?(.*)", (self.folder / "model").read_text())[1:]
         typed = [line.replace("\\20;", " ").replace("\\5c;", "\\") for line in lines]
         self.assertIn("10/10", self.kubarium("exam", typed=[*typed, "exam end"], who=who))
-        return task[1], self.kubarium("submit", "exam", f"in/{who}", who=who)
+        shown = self.kubarium("submit", "exam", f"in/{who}", who=who)
+        self.assertNotIn("call the folder", shown)
+        return task[1], shown
 
     def test_one_learners_extra_exam_changes_nobodys_grade(self):
         self.write(
