@@ -53,7 +53,8 @@ class ReleaseTests(InFolder):
         lab.write_text(lab.read_text().replace("configmap/coffee", "configmap/cocoa"))
         self.kubarium("course", "add", "spring")
         row = self.rows()["ann"]
-        self.assertEqual((row["outcome"], row["points"], row["release"]), ("passed", "10", "6"))
+        release = self.kubarium("--version").split(".")[0]
+        self.assertEqual((row["outcome"], row["points"], row["release"]), ("passed", "10", release))
         step = row["not_confirmed"]
         self.assertIn(step + "=", row["steps"])
         [entry] = json.loads(self.kubarium("grade", "in", "--format", "json"))["submissions"]
@@ -70,7 +71,8 @@ class ReleaseTests(InFolder):
         lab = ["run", "spring/labs/01-prices"]
         self.kubarium(*lab, typed=[FIRST, SECOND])
         for path in (self.folder / ".teacher/attempts").glob("*/*"):
-            path.write_text(re.sub(r"(?m)^seal .*\n", "", path.read_text()).replace("session 6", "session 3"))
+            unsealed = re.sub(r"(?m)^seal .*\n", "", path.read_text())
+            path.write_text(re.sub(r"kubarium-session \d+", "kubarium-session 3", unsealed))
         text = self.folder / "spring/labs/01-prices/lab.md"
         text.write_text(text.read_text().replace("configmap/coffee", "configmap/cocoa"))
         self.kubarium("course", "add", "spring")

@@ -13,7 +13,7 @@ import UserFiles
 /// "learner": "ann", "classes": [{"learner": "ann", "word": "spring", "seed": "54914944476773"}],
 /// "drills": [{"name": "drill-1-2-569f2f", "solved": true, "hints": 0}],
 /// "proofs": [{"lab": "03-downward-env", "steps": 5, "points": 15, "finished": true,
-///             "learnersSeed": false, "text": "kubarium-session 6\n..."}]
+///             "learnersSeed": false, "text": "kubarium-session 7\n..."}]
 /// ```
 package struct ProgressExport {
     private struct Proof {

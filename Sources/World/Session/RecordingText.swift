@@ -8,7 +8,7 @@ import Simulation
 /// A recording as text, for files: one line for each entry.
 ///
 /// ```
-/// kubarium-session 6
+/// kubarium-session 7
 /// seed 3
 /// nodes 3
 /// etcd-members 5
@@ -46,7 +46,7 @@ package struct RecordingText: Sendable {
     package var release = RecordingText.currentRelease
 
     /// The running release. The first line of a recording names it as its format.
-    package static let currentRelease = 6
+    package static let currentRelease = 7
 
     /// The first line, up to the release that wrote the text.
     package static let magic = "kubarium-session "

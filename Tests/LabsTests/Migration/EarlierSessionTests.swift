@@ -59,7 +59,7 @@ struct EarlierSessionTests {
 
     @Test(
         "a carried-over step without a lab version counts only if it comes from before release 5",
-        arguments: 3...6)
+        arguments: 3...RecordingText.currentRelease)
     func carriedVersions(release: Int) throws {
         let step = CarriedStep(name: "create", points: 3, isShown: false, release: release)
         let origin = try #require(
