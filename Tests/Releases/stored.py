@@ -1,4 +1,7 @@
-"""What the tests of each release share. With ALL=1 every file is graded, else a sample."""
+"""What the tests of each release share.
+
+With ALL=1 the tests grade every file. Otherwise they grade a sample, which the number in KUBARIUM_SAMPLE chooses.
+"""
 
 import csv
 import io
@@ -13,6 +16,7 @@ from pathlib import Path
 HERE = Path(__file__).resolve().parent
 KUBARIUM = os.environ.get("KUBARIUM", str(HERE.parents[1] / ".build/quick/release/kubarium"))
 IS_ALL = os.environ.get("ALL") == "1"
+SAMPLE = int(os.environ.get("KUBARIUM_SAMPLE") or 0)
 
 
 class StoredWork(unittest.TestCase):
@@ -57,7 +61,7 @@ class StoredWork(unittest.TestCase):
 
     def assert_points(self, expected, step):
         """`expected` has the points by a path below the folder. A sample is every `step`th file."""
-        chosen = dict(list(expected.items())[:: 1 if IS_ALL else step])
+        chosen = expected if IS_ALL else dict(list(expected.items())[SAMPLE % step :: step])
         for path in chosen:
             (self.folder / "chosen" / path).parent.mkdir(parents=True, exist_ok=True)
             (self.folder / path).rename(self.folder / "chosen" / path)
