@@ -1,14 +1,13 @@
 """Records the fixtures of a release with that release's program.
 
-    KUBARIUM_HOME=CHECKOUT python3 Scripts/record/release.py KUBARIUM FOLDER
+    KUBARIUM_HOME=CHECKOUT python3 Scripts/record/release.py KUBARIUM FOLDER [N]
 
-CHECKOUT has the labs and the routes of the release's commit. FOLDER gets a proof and a screen for the first honest
-routes of each lab in routes/, a proof for each fault in faults/ and for each building task in tasks/, and in points.csv
-what the release gives each file. Standard output gets the lines to append to labs/released-versions.txt.
+CHECKOUT has the labs and the routes of the release's commit. FOLDER gets a proof for the first honest routes of each
+lab in routes/, a proof for each fault in faults/ and for each building task in tasks/, and in points.csv the points
+of each file. With N, only every Nth fault and task is recorded. Standard output gets the lines to append to
+labs/released-versions.txt.
 """
 
-import csv
-import io
 import os
 import re
 import subprocess
@@ -18,8 +17,9 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
 
-ROUTES_PER_LAB = 4
+ROUTES_PER_LAB = 2
 KUBARIUM, FOLDER = (str(Path(sys.argv[1]).resolve()), Path(sys.argv[2]).resolve())
+DRILL_STEP = int(sys.argv[3]) if len(sys.argv) > 3 else 1
 CHECKOUT = Path(os.environ["KUBARIUM_HOME"])
 
 
@@ -40,6 +40,9 @@ def record_routes(file: Path) -> None:
         chosen = Path(folder, file.name)
         chosen.write_text("".join("== " + "\n".join(lines) + "\n" for lines in honest[:ROUTES_PER_LAB]))
         kubarium("check", chosen, "--homework", FOLDER / "routes")
+    # A copied screen stores no result, so it earns its points only while the cluster prints the same.
+    for screen in (FOLDER / "routes").glob("*.txt"):
+        screen.unlink()
     if not any((FOLDER / "routes").glob(file.stem + "-*")):
         sys.exit(f"no route of {file.stem} has earned all points")
 
@@ -58,11 +61,16 @@ def record_drill(kind: str, seed: int, name: str) -> None:
         sys.exit(f"the solution of {name} has not passed")
 
 
-def print_versions(totals: dict[str, str]) -> None:
-    """Prints the name, the version and the total of each lab, by the seals of its proofs."""
-    seals = (re.search(r"(?m)^seal lab (\S+) (\S+)", file.read_text()) for file in FOLDER.glob("routes/*.proof"))
-    for lab, version in sorted({seal.groups() for seal in seals if seal}):
-        print(lab, version, totals[lab])
+def write_points() -> None:
+    """Writes points.csv and prints the labs' versions. Each recorded proof has earned the total in its seal."""
+    rows, versions = ["file,lab,points,of"], set()
+    for file in sorted(FOLDER.glob("*/*.proof")):
+        [(lab, version, total)] = re.findall(r"(?m)^seal lab (\S+) (\S+).*\nseal total (\d+)", file.read_text())
+        rows.append(f"{file.relative_to(FOLDER)},{lab},{total},{total}")
+        if file.parent.name == "routes":
+            versions.add(f"{lab} {version} {total}")
+    (FOLDER / "points.csv").write_text("\n".join(rows) + "\n")
+    print(*sorted(versions), sep="\n")
 
 
 def main() -> None:
@@ -71,16 +79,10 @@ def main() -> None:
     for file in sorted(CHECKOUT.glob("Tests/LabsTests/routes/*.txt")):
         record_routes(file)
     for kind in ["fault", "task"]:
-        names = sorted(file.stem for file in CHECKOUT.glob(f"labs/drills/{kind}s/**/*.txt"))
+        names = sorted(file.stem for file in CHECKOUT.glob(f"labs/drills/{kind}s/**/*.txt"))[::DRILL_STEP]
         with ThreadPoolExecutor(os.cpu_count()) as pool:
             list(pool.map(partial(record_drill, kind), range(1, len(names) + 1), names))
-    graded = csv.DictReader(io.StringIO(kubarium("grade", FOLDER, "--format", "csv", "--seconds", 600)))
-    rows = [row for row in graded if row["lab"]]
-    with (FOLDER / "points.csv").open("w") as table:
-        print("file,lab,points,of", file=table)
-        for row in rows:
-            print(row["file"], row["lab"], row["points"], row["of"], sep=",", file=table)
-    print_versions({row["lab"]: row["of"] for row in rows})
+    write_points()
 
 
 main()

@@ -74,12 +74,12 @@ class StoredWork(unittest.TestCase):
     def points(self, table):
         return {row["file"]: row["points"] for row in csv.DictReader(io.StringIO(table.read_text()))}
 
-    def assert_versions_are_listed(self):
+    def assert_versions_are_listed(self, labs=43):
         self.unpack("recorded.tar.gz", self.folder)
         listed = (HERE.parents[1] / "labs/released-versions.txt").read_text().splitlines()
         rows = list(csv.DictReader(io.StringIO((self.folder / "points.csv").read_text())))
         proofs = [row for row in rows if re.fullmatch(r"routes/.*\.proof", row["file"])]
-        self.assertEqual(len({row["lab"] for row in proofs}), 43)
+        self.assertEqual(len({row["lab"] for row in proofs}), labs)
         for row in proofs:
             version = re.search(r"(?m)^seal lab \S+ (\S+)", (self.folder / row["file"]).read_text())[1]
             self.assertIn(f"{row['lab']} {version} {row['of']}", listed)
