@@ -98,7 +98,6 @@ let libraries: [Package.Dependency] = [
     .package(url: "https://github.com/apple/swift-asn1", exact: "1.7.4"),
     .package(url: "https://github.com/apple/swift-collections", exact: "1.6.0"),
     .package(url: "https://github.com/apple/swift-argument-parser", exact: "1.8.2"),
-    .package(url: "https://github.com/groue/GRDB.swift", exact: "7.10.0"),
     .package(url: "https://github.com/swiftcsv/SwiftCSV", exact: "0.10.0"),
     .package(url: "https://github.com/grpc/grpc-swift-2", exact: "2.4.3"),
     .package(url: "https://github.com/grpc/grpc-swift-nio-transport", exact: "2.9.2"),
@@ -136,7 +135,6 @@ let asn1: Target.Dependency = .product(name: "SwiftASN1", package: "swift-asn1")
 let crypto: Target.Dependency = .product(name: "Crypto", package: "swift-crypto")
 let cryptoExtras: Target.Dependency = .product(name: "CryptoExtras", package: "swift-crypto")
 let csv: Target.Dependency = .product(name: "SwiftCSV", package: "SwiftCSV")
-let grdb: Target.Dependency = .product(name: "GRDB", package: "GRDB.swift")
 let heap: Target.Dependency = .product(name: "HeapModule", package: "swift-collections")
 let nioEmbedded: Target.Dependency = .product(name: "NIOEmbedded", package: "swift-nio")
 let nioTLS: Target.Dependency = .product(name: "NIOTLS", package: "swift-nio")
@@ -171,9 +169,10 @@ let machinery: [Target] = [
 let controlPlane: [Target] = [
     module("ControlPlane/Raft"),
     systemLibrary("ControlPlane/CSQLite", debianPackages: "libsqlite3-dev"),
+    module("ControlPlane/SQLite", imports: ["CSQLite", "Simulation"]),
     module(
         "ControlPlane/Etcd",
-        imports: ["CSQLite", "Digests", "Encoding", "Raft", "Simulation", grdb]),
+        imports: ["CSQLite", "Digests", "Encoding", "Raft", "SQLite", "Simulation"]),
     module("ControlPlane/Kinds", imports: ["API", "CEL", "Encoding", "PKI", "Simulation"]),
     module(
         "ControlPlane/APIServer",
@@ -333,8 +332,8 @@ let world: [Target] = [
             "ContainerRuntime", "ControllerManager", "DNS", "Databases", "Docker", "Encoding",
             "Etcd", "Etcdctl", "HAProxy", "Helm", "ImageCatalog", "Ingress", "Kubeadm", "Kubectl",
             "Kubelet", "LoadBalancer", "LogCollection", "Machine", "Metrics", "NodeTools", "PKI",
-            "PodNetwork", "Proxy", "PublicFiles", "Scheduler", "Settings", "Simulation", "Storage",
-            "UserFiles", "Userland", grdb,
+            "PodNetwork", "Proxy", "PublicFiles", "SQLite", "Scheduler", "Settings", "Simulation",
+            "Storage", "UserFiles", "Userland",
         ],
         embedsFiles: true),
     module("World/Forking", imports: ["Platform"]),

@@ -1,5 +1,5 @@
 import Foundation
-import GRDB
+import SQLite
 import Simulation
 import TestSupport
 import Testing
@@ -200,9 +200,9 @@ struct DataDirectoryTests {
             }
         case .foreignDatabase:
             for path in [file, log, mark] { try manager.removeItem(atPath: path) }
-            let queue = try DatabaseQueue(path: file)
-            try queue.write { try $0.execute(sql: "CREATE TABLE notes (text TEXT)") }
-            try queue.close()
+            try SQLiteDatabase(path: file).transaction {
+                try $0.run("CREATE TABLE notes (text TEXT)")
+            }
         case .olderLayout: try change(file) { $0[63] = 1 }
         }
     }

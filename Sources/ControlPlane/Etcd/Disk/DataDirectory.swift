@@ -1,5 +1,5 @@
 import CSQLite
-import GRDB
+import SQLite
 
 #if canImport(Glibc)
     import Glibc
@@ -36,14 +36,14 @@ final class DataDirectory: Sendable {
     private static let fileNames = ["etcd.db", "etcd.db-wal", "etcd.mark"]
 
     let path: String
-    private let queue: DatabaseQueue
+    private let database: SQLiteDatabase
     private let mark: CommitMark
 
     /// Opens the directory, creating it if need be; `fill` writes the first rows.
     ///
     /// - Throws: `.disk` with a sentence for the user.
     init(
-        _ path: String, _ kind: Kind, fill: (Database) throws -> Void
+        _ path: String, _ kind: Kind, fill: (SQLiteConnection) throws -> Void
     ) throws(EtcdError) {
         self.path = path
         try makeDirectories(path)
@@ -58,13 +58,7 @@ final class DataDirectory: Sendable {
             } else {
                 try Self.create(file, in: path, kind, fill)
             }
-            queue = try DatabaseQueue(
-                path: file, configuration: Self.configuration(keepsLog: Self.hasLog(file)))
-            if let maximumPages = kind.maximumPages {
-                try queue.writeWithoutTransaction {
-                    try $0.execute(sql: "PRAGMA max_page_count = \(maximumPages)")
-                }
-            }
+            database = try Self.openWithLog(file, maximumPages: kind.maximumPages)
         } catch {
             mark.withdrawIfUnused()
             throw describe(error, in: path).naming(path)
@@ -75,13 +69,14 @@ final class DataDirectory: Sendable {
     ///
     /// - Throws: `.disk` if it is damaged, or behind what was acknowledged.
     func load<Contents>(
-        _ body: (Database) throws -> (contents: Contents, commit: Int64)
+        _ body: (SQLiteConnection) throws -> (contents: Contents, commit: Int64)
     ) throws(EtcdError) -> Contents {
         do {
-            let (contents, found) = try queue.read { database in
-                let verdict = try String.fetchOne(database, sql: "PRAGMA quick_check(1)") ?? ""
-                guard verdict == "ok" else { throw EtcdError.disk("etcd.db: \(verdict)") }
-                return try body(database)
+            let (contents, found) = try database.withConnection { connection in
+                if let damage = try connection.firstDamage() {
+                    throw EtcdError.disk("etcd.db: \(damage)")
+                }
+                return try body(connection)
             }
             let acknowledged = try mark.read() ?? 0
             guard found >= acknowledged else {
@@ -104,14 +99,14 @@ final class DataDirectory: Sendable {
     /// Carries out `body` as the commit `number`, wholly or not at all, and marks it.
     ///
     /// - Throws: `.noSpace`, `.disk`.
-    func commit(_ number: Int64, _ body: (Database) throws -> Void) throws(EtcdError) {
+    func commit(_ number: Int64, _ body: (SQLiteConnection) throws -> Void) throws(EtcdError) {
         do {
-            try queue.write { database in
-                Self.setKeepsLog(false, of: database)
-                try body(database)
+            try database.transaction { connection in
+                connection.setKeepsLogOnClose(false)
+                try body(connection)
             }
             try mark.write(number)
-        } catch let error as DatabaseError where error.resultCode == .SQLITE_FULL {
+        } catch let error as SQLiteError where error.code == SQLITE_FULL {
             throw .noSpace
         } catch {
             throw describe(error, in: path)
@@ -119,10 +114,8 @@ final class DataDirectory: Sendable {
     }
 
     func size() -> (total: Int64, inUse: Int64) {
-        let pages = try? queue.read { database in
-            let all = try Int64.fetchOne(database, sql: "PRAGMA page_count") ?? 0
-            let free = try Int64.fetchOne(database, sql: "PRAGMA freelist_count") ?? 0
-            return (all, free)
+        let pages = try? database.withConnection {
+            try ($0.pragma("page_count"), $0.pragma("freelist_count"))
         }
         guard let (all, free) = pages else { return (0, 0) }
         return (all * Defaults.pageBytes, (all - free) * Defaults.pageBytes)
@@ -130,41 +123,42 @@ final class DataDirectory: Sendable {
 
     func defragment() throws(EtcdError) {
         do {
-            queue.writeWithoutTransaction { Self.setKeepsLog(false, of: $0) }
-            try queue.vacuum()
+            try database.withConnection { connection in
+                connection.setKeepsLogOnClose(false)
+                try connection.run(script: "VACUUM")
+            }
         } catch { throw describe(error, in: path) }
     }
 
     func close() {
-        try? queue.close()
+        database.close()
         mark.withdrawIfUnused()
         mark.unlock()
     }
 
-    private static func configuration(keepsLog: Bool) -> Configuration {
-        var configuration = Configuration()
-        configuration.label = "etcd"
-        configuration.prepareDatabase { database in
-            setKeepsLog(keepsLog, of: database)
-            try database.execute(sql: "PRAGMA locking_mode = EXCLUSIVE")
-            try database.execute(sql: "PRAGMA journal_mode = WAL")
-            try database.execute(sql: "PRAGMA synchronous = FULL")
+    /// Opens `file` with a write-ahead log. If the file has a log already, closing keeps that log
+    /// unless a commit has followed (invariant 1).
+    private static func openWithLog(_ file: String, maximumPages: Int?) throws -> SQLiteDatabase {
+        let hasLog = sizeOfFile(file + "-wal") != nil
+        let database = try SQLiteDatabase(path: file)
+        try database.withConnection { connection in
+            connection.setKeepsLogOnClose(hasLog)
+            try connection.run(
+                script: """
+                    PRAGMA locking_mode = EXCLUSIVE;
+                    PRAGMA journal_mode = WAL;
+                    PRAGMA synchronous = FULL
+                    """)
+            if let maximumPages { try connection.run("PRAGMA max_page_count = \(maximumPages)") }
         }
-        return configuration
-    }
-
-    private static func hasLog(_ file: String) -> Bool { sizeOfFile(file + "-wal") != nil }
-
-    /// Whether the log of earlier commits outlives the connection, or is merged into the database
-    /// when that closes.
-    private static func setKeepsLog(_ keepsLog: Bool, of database: Database) {
-        _ = csqlite_keep_log_on_close(database.sqliteConnection, keepsLog ? 1 : 0)
+        return database
     }
 
     /// Makes the database under another name and moves it into place when it is whole: an empty
     /// `etcd.db` is then always damage, never a beginning.
     private static func create(
-        _ file: String, in directory: String, _ kind: Kind, _ fill: (Database) throws -> Void
+        _ file: String, in directory: String, _ kind: Kind,
+        _ fill: (SQLiteConnection) throws -> Void
     ) throws {
         let draft = file + ".new"
         func removeDraft() { for suffix in ["", "-wal", "-journal"] { unlink(draft + suffix) } }
@@ -174,16 +168,16 @@ final class DataDirectory: Sendable {
         let descriptor = open(draft, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
         guard descriptor >= 0 else { throw SystemError(code: errno, path: draft) }
         closeDescriptor(descriptor)
-        let queue = try DatabaseQueue(path: draft)
-        try queue.write { database in
-            try database.execute(sql: "PRAGMA application_id = \(SQLiteHeader.applicationID)")
-            try database.execute(sql: "PRAGMA user_version = \(kind.version)")
-            try database.execute(sql: kind.schema)
-            try fill(database)
+        let database = try SQLiteDatabase(path: draft)
+        try database.transaction { connection in
+            try connection.run("PRAGMA application_id = \(SQLiteHeader.applicationID)")
+            try connection.run("PRAGMA user_version = \(kind.version)")
+            try connection.run(script: kind.schema)
+            try fill(connection)
         }
         // Last, so that all before is in the database itself, and opening it changes nothing.
-        try queue.writeWithoutTransaction { try $0.execute(sql: "PRAGMA journal_mode = WAL") }
-        try queue.close()
+        try database.withConnection { try $0.run(script: "PRAGMA journal_mode = WAL") }
+        database.close()
         guard rename(draft, file) == 0 else { throw SystemError(code: errno, path: file) }
         try flush(directory: directory)
     }

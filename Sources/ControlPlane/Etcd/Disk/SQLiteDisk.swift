@@ -1,5 +1,5 @@
 import Encoding
-import GRDB
+import SQLite
 import Simulation
 
 /// The data directory of a single-member etcd.
@@ -50,7 +50,7 @@ final class SQLiteDisk: Disk {
     /// Drops all keys and leases, and writes `batch`, in one commit.
     func replace(by batch: DiskBatch) throws(EtcdError) {
         try files.commit(batch.header.raftIndex) { database in
-            try database.execute(sql: "DELETE FROM revision; DELETE FROM lease")
+            try database.run(script: "DELETE FROM revision; DELETE FROM lease")
             try Self.write(batch, to: database)
         }
     }
@@ -78,73 +78,73 @@ final class SQLiteDisk: Disk {
 
     // MARK: - Writing
 
-    private static func write(_ batch: DiskBatch, to database: Database) throws {
-        let insert = try database.cachedStatement(
-            sql: "INSERT INTO revision VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)")
+    private static func write(_ batch: DiskBatch, to database: SQLiteConnection) throws {
         for record in batch.change.records {
-            let row = DiskRow(record)
-            try insert.execute(arguments: row.arguments)
+            try database.run(
+                "INSERT INTO revision VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)", DiskRow(record).arguments
+            )
         }
-        let drop = try database.cachedStatement(
-            sql: "DELETE FROM revision WHERE main = ? AND sub = ?")
         for revision in batch.change.dropped {
-            try drop.execute(arguments: [revision.main, revision.sub])
+            try database.run(
+                "DELETE FROM revision WHERE main = ? AND sub = ?",
+                [.integer(revision.main), .integer(revision.sub)])
         }
         for lease in batch.change.granted {
-            try database.execute(
-                sql: "INSERT OR REPLACE INTO lease VALUES (?, ?)",
-                arguments: [lease.id, lease.seconds])
+            try database.run(
+                "INSERT OR REPLACE INTO lease VALUES (?, ?)",
+                [.integer(lease.id), .integer(lease.seconds)])
         }
         for id in batch.change.revoked {
-            try database.execute(sql: "DELETE FROM lease WHERE id = ?", arguments: [id])
+            try database.run("DELETE FROM lease WHERE id = ?", [.integer(id)])
         }
         if let settings = batch.settings { try insertSettings(settings, into: database) }
         try insertHeader(batch.header, into: database)
     }
 
     /// Users, roles, alarms and members: small, and written as a whole when they change.
-    private static func insertSettings(_ settings: StateSettings, into database: Database) throws {
+    private static func insertSettings(_ settings: StateSettings, into database: SQLiteConnection)
+        throws
+    {
         let value = settings.wireBytes
-        let statement = try database.cachedStatement(
-            sql: "INSERT OR REPLACE INTO setting VALUES (1, ?, ?)")
-        try statement.execute(arguments: [
-            blob(DatabaseValue.Storage.blob, value), checksum(of: value),
-        ])
+        try database.run(
+            "INSERT OR REPLACE INTO setting VALUES (1, ?, ?)",
+            [.blob(value), .integer(checksum(of: value))])
     }
 
-    private static func insertHeader(_ header: DiskHeader, into database: Database) throws {
-        let statement = try database.cachedStatement(
-            sql: "INSERT OR REPLACE INTO header VALUES (1, ?, ?, ?, ?, ?)")
-        try statement.execute(arguments: [
+    private static func insertHeader(_ header: DiskHeader, into database: SQLiteConnection) throws {
+        let numbers = [
             header.revision, header.compactRevision, header.raftTerm, header.raftIndex,
             header.instant.nanosecondsSinceEpoch,
-        ])
+        ]
+        try database.run(
+            "INSERT OR REPLACE INTO header VALUES (1, ?, ?, ?, ?, ?)",
+            numbers.map(SQLiteValue.integer))
     }
 }
 
 // MARK: - Reading
 
-private func readContents(_ database: Database) throws -> DiskContents {
+private func readContents(_ database: SQLiteConnection) throws -> DiskContents {
     var contents = DiskContents()
-    guard let row = try Row.fetchOne(database, sql: "SELECT * FROM header WHERE id = 1") else {
+    guard let row = try database.run("SELECT * FROM header WHERE id = 1").first else {
         throw EtcdError.disk("its header is missing")
     }
     contents.header = DiskHeader(
-        revision: row["revision"], compactRevision: row["compactRevision"],
-        raftTerm: row["raftTerm"], raftIndex: row["raftIndex"],
-        instant: SimulatedInstant(nanosecondsSinceEpoch: row["instant"]))
+        revision: row.integer("revision"), compactRevision: row.integer("compactRevision"),
+        raftTerm: row.integer("raftTerm"), raftIndex: row.integer("raftIndex"),
+        instant: SimulatedInstant(nanosecondsSinceEpoch: row.integer("instant")))
     contents.origin = try DiskOrigin(from: database)
-    if let row = try Row.fetchOne(database, sql: "SELECT * FROM setting WHERE id = 1") {
-        let value = bytes(row["value"])
-        guard row["checksum"] == checksum(of: value),
+    if let row = try database.run("SELECT * FROM setting WHERE id = 1").first {
+        let value = row.blob("value")
+        guard row.integer("checksum") == checksum(of: value),
             let settings = try? StateSettings(wireBytes: value)
         else { throw EtcdError.disk("the row of users, alarms and members is damaged") }
         contents.settings = settings
     }
-    let leases = try Row.fetchCursor(database, sql: "SELECT id, seconds FROM lease ORDER BY id")
-    while let row = try leases.next() { contents.leases[row["id"]] = row["seconds"] }
-    let rows = try Row.fetchCursor(database, sql: "SELECT * FROM revision ORDER BY main, sub")
-    while let row = try rows.next() {
+    for row in try database.run("SELECT id, seconds FROM lease ORDER BY id") {
+        contents.leases[row.integer("id")] = row.integer("seconds")
+    }
+    for row in try database.run("SELECT * FROM revision ORDER BY main, sub") {
         let found = DiskRow(row)
         guard found.checksum == found.computedChecksum else {
             throw EtcdError.disk("revision \(found.main) has a wrong checksum")
@@ -179,22 +179,22 @@ private struct DiskRow {
         checksum = computedChecksum
     }
 
-    init(_ row: Row) {
-        main = row["main"]
-        sub = row["sub"]
-        isTombstone = row["isTombstone"]
-        key = bytes(row["key"])
-        value = bytes(row["value"])
-        createRevision = row["createRevision"]
-        version = row["version"]
-        lease = row["lease"]
-        checksum = row["checksum"]
+    init(_ row: SQLiteRow) {
+        main = row.integer("main")
+        sub = row.integer("sub")
+        isTombstone = row.integer("isTombstone") != 0
+        key = row.blob("key")
+        value = row.blob("value")
+        createRevision = row.integer("createRevision")
+        version = row.integer("version")
+        lease = row.integer("lease")
+        checksum = row.integer("checksum")
     }
 
-    var arguments: StatementArguments {
+    var arguments: [SQLiteValue] {
         [
-            main, sub, isTombstone, blob(DatabaseValue.Storage.blob, key),
-            blob(DatabaseValue.Storage.blob, value), createRevision, version, lease, checksum,
+            .integer(main), .integer(sub), .integer(isTombstone ? 1 : 0), .blob(key), .blob(value),
+            .integer(createRevision), .integer(version), .integer(lease), .integer(checksum),
         ]
     }
 
@@ -226,17 +226,17 @@ extension DiskOrigin {
             id INTEGER PRIMARY KEY, seed INTEGER NOT NULL, start INTEGER NOT NULL);
         """
 
-    func insert(into database: Database) throws {
-        try database.execute(
-            sql: "INSERT INTO origin VALUES (1, ?, ?)",
-            arguments: [Int64(bitPattern: seed), start.nanosecondsSinceEpoch])
+    func insert(into database: SQLiteConnection) throws {
+        try database.run(
+            "INSERT INTO origin VALUES (1, ?, ?)",
+            [.unsigned(seed), .integer(start.nanosecondsSinceEpoch)])
     }
 
-    init?(from database: Database) throws {
-        guard let row = try Row.fetchOne(database, sql: "SELECT * FROM origin WHERE id = 1")
+    init?(from database: SQLiteConnection) throws {
+        guard let row = try database.run("SELECT * FROM origin WHERE id = 1").first
         else { return nil }
         self.init(
-            seed: UInt64(bitPattern: row["seed"] as Int64),
-            start: SimulatedInstant(nanosecondsSinceEpoch: row["start"]))
+            seed: row.unsigned("seed"),
+            start: SimulatedInstant(nanosecondsSinceEpoch: row.integer("start")))
     }
 }

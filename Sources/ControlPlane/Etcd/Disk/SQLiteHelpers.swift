@@ -1,5 +1,6 @@
+import CSQLite
 import Encoding
-import GRDB
+import SQLite
 
 #if canImport(Glibc)
     import Glibc
@@ -17,18 +18,6 @@ func checksum(of bytes: [UInt8]) -> Int64 {
     return Int64(bitPattern: hash.value)
 }
 
-/// GRDB's blobs are Foundation's `Data`; these two keep that name out of the component.
-func blob<Blob: DatabaseValueConvertible & RangeReplaceableCollection>(
-    _ kind: (Blob) -> DatabaseValue.Storage, _ bytes: [UInt8]
-) -> DatabaseValue where Blob.Element == UInt8 {
-    Blob(bytes).databaseValue
-}
-
-func bytes(_ value: DatabaseValue) -> [UInt8] {
-    if case .blob(let data) = value.storage { return Array(data) }
-    return []
-}
-
 // MARK: - Saying what is wrong
 
 /// A failed system call.
@@ -42,7 +31,7 @@ func describe(_ error: any Error, in directory: String) -> EtcdError {
     case let error as EtcdError: return error
     case let error as SystemError:
         return .disk("etcd: cannot use \(error.path): \(String(cString: strerror(error.code)))")
-    case let error as DatabaseError:
+    case let error as SQLiteError:
         return .disk(sentence(for: error, in: directory))
     default: return .disk("etcd: cannot use the data in \(directory): \(error)")
     }
@@ -56,16 +45,16 @@ extension EtcdError {
     }
 }
 
-private func sentence(for error: DatabaseError, in directory: String) -> String {
-    let detail = error.message ?? "SQLite error \(error.resultCode.rawValue)"
-    switch error.resultCode {
-    case .SQLITE_FULL: return "etcd: the disk under \(directory) is full"
-    case .SQLITE_READONLY, .SQLITE_PERM: return "etcd: \(directory) is read-only (\(detail))"
-    case .SQLITE_CANTOPEN: return "etcd: cannot open or create etcd.db in \(directory) (\(detail))"
-    case .SQLITE_BUSY, .SQLITE_LOCKED:
+private func sentence(for error: SQLiteError, in directory: String) -> String {
+    let detail = error.message
+    switch error.code {
+    case SQLITE_FULL: return "etcd: the disk under \(directory) is full"
+    case SQLITE_READONLY, SQLITE_PERM: return "etcd: \(directory) is read-only (\(detail))"
+    case SQLITE_CANTOPEN: return "etcd: cannot open or create etcd.db in \(directory) (\(detail))"
+    case SQLITE_BUSY, SQLITE_LOCKED:
         return
             "etcd: \(directory) is in use by another process; stop it or choose another directory"
-    case .SQLITE_CORRUPT, .SQLITE_NOTADB:
+    case SQLITE_CORRUPT, SQLITE_NOTADB:
         return "etcd: the data in \(directory) is damaged: \(detail)"
     default: return "etcd: the disk under \(directory) failed: \(detail)"
     }

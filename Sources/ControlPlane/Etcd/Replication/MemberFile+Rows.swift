@@ -1,6 +1,6 @@
 import Encoding
-import GRDB
 import Raft
+import SQLite
 import Simulation
 
 extension MemberFile.Header {
@@ -13,41 +13,39 @@ extension MemberFile.Header {
         ]
     }
 
-    func write(to database: Database) throws {
-        let statement = try database.cachedStatement(
-            sql: "INSERT OR REPLACE INTO header VALUES (1, ?, ?, ?, ?, ?, ?, ?, ?)")
-        let values = numbers.map { Int64(bitPattern: $0) } + [checksum(of: numbers, [])]
-        try statement.execute(arguments: StatementArguments(values))
+    func write(to database: SQLiteConnection) throws {
+        try database.run(
+            "INSERT OR REPLACE INTO header VALUES (1, ?, ?, ?, ?, ?, ?, ?, ?)",
+            numbers.map(SQLiteValue.unsigned) + [.integer(checksum(of: numbers, []))])
     }
 
-    init(from database: Database) throws {
-        guard let row = try Row.fetchOne(database, sql: "SELECT * FROM header WHERE id = 1") else {
+    init(from database: SQLiteConnection) throws {
+        guard let row = try database.run("SELECT * FROM header WHERE id = 1").first else {
             throw EtcdError.disk("its header is missing")
         }
-        number = row["number"]
-        starts = row["starts"]
-        members = row["members"]
-        instant = SimulatedInstant(nanosecondsSinceEpoch: row["instant"])
-        let vote = unsigned(row["vote"])
+        number = row.integer("number")
+        starts = row.integer("starts")
+        members = row.integer("members")
+        instant = SimulatedInstant(nanosecondsSinceEpoch: row.integer("instant"))
+        let vote = row.unsigned("vote")
         hardState = HardState(
-            term: Term(unsigned(row["term"])), vote: vote == 0 ? nil : NodeID(vote),
-            commitIndex: LogIndex(unsigned(row["commitIndex"])))
-        guard row["checksum"] == checksum(of: numbers, []) else {
+            term: Term(row.unsigned("term")), vote: vote == 0 ? nil : NodeID(vote),
+            commitIndex: LogIndex(row.unsigned("commitIndex")))
+        guard row.integer("checksum") == checksum(of: numbers, []) else {
             throw EtcdError.disk("its header has a wrong checksum")
         }
     }
 }
 
 extension MemberFile.Found {
-    init(from database: Database) throws {
+    init(from database: SQLiteConnection) throws {
         header = try MemberFile.Header(from: database)
         origin = try DiskOrigin(from: database)
         contents.hardState = header.hardState
-        if let row = try Row.fetchOne(database, sql: "SELECT * FROM snapshot WHERE id = 1") {
+        if let row = try database.run("SELECT * FROM snapshot WHERE id = 1").first {
             try readSnapshot(row)
         }
-        let rows = try Row.fetchCursor(database, sql: "SELECT * FROM entry ORDER BY position")
-        while let row = try rows.next() {
+        for row in try database.run("SELECT * FROM entry ORDER BY position") {
             let entry = try EntryRow(row).entry()
             // The log goes on where the snapshot ends, without gaps, and terms only grow.
             let last = contents.entries.last?.position ?? contents.base.position
@@ -58,12 +56,12 @@ extension MemberFile.Found {
         }
     }
 
-    private mutating func readSnapshot(_ row: Row) throws {
-        let term = unsigned(row["term"])
-        let position = unsigned(row["position"])
-        let membership = bytes(row["membership"])
-        let state = bytes(row["state"])
-        guard row["checksum"] == checksum(of: [term, position], membership + state),
+    private mutating func readSnapshot(_ row: SQLiteRow) throws {
+        let term = row.unsigned("term")
+        let position = row.unsigned("position")
+        let membership = row.blob("membership")
+        let state = row.blob("state")
+        guard row.integer("checksum") == checksum(of: [term, position], membership + state),
             let members = try? MembershipMessage(wireBytes: membership).membership,
             let store = try? DiskContents(wireBytes: state)
         else { throw EtcdError.disk("its snapshot has a wrong checksum") }
@@ -109,26 +107,26 @@ struct EntryRow {
         }
     }
 
-    init(_ row: Row) throws {
-        position = unsigned(row["position"])
-        term = unsigned(row["term"])
-        member = unsigned(row["member"])
-        command = bytes(row["command"])
-        guard let found = Kind(rawValue: unsigned(row["kind"])) else {
+    init(_ row: SQLiteRow) throws {
+        position = row.unsigned("position")
+        term = row.unsigned("term")
+        member = row.unsigned("member")
+        command = row.blob("command")
+        guard let found = Kind(rawValue: row.unsigned("kind")) else {
             throw EtcdError.disk("entry \(position) is of an unknown kind")
         }
         kind = found
-        guard row["checksum"] == sum else {
+        guard row.integer("checksum") == sum else {
             throw EtcdError.disk("entry \(position) has a wrong checksum")
         }
     }
 
     private var sum: Int64 { checksum(of: [position, term, kind.rawValue, member], command) }
 
-    var arguments: StatementArguments {
+    var arguments: [SQLiteValue] {
         [
-            Int64(bitPattern: position), Int64(bitPattern: term), Int64(kind.rawValue),
-            Int64(bitPattern: member), blob(DatabaseValue.Storage.blob, command), sum,
+            .unsigned(position), .unsigned(term), .unsigned(kind.rawValue), .unsigned(member),
+            .blob(command), .integer(sum),
         ]
     }
 
@@ -145,10 +143,6 @@ struct EntryRow {
         }
         return Entry(term: Term(term), index: LogIndex(position), payload: payload)
     }
-}
-
-func unsigned(_ value: DatabaseValue) -> UInt64 {
-    UInt64(bitPattern: Int64.fromDatabaseValue(value) ?? 0)
 }
 
 /// FNV-1a over numbers and what follows them.

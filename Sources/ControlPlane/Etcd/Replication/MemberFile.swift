@@ -1,6 +1,6 @@
 import Encoding
-import GRDB
 import Raft
+import SQLite
 import Simulation
 
 /// The data directory of one member of a group: its hard state, latest snapshot and log.
@@ -88,16 +88,14 @@ final class MemberFile: Sendable {
             try header.write(to: database)
             if let base = change.base {
                 try MemberFile.replace(base.metadata, base.state, in: database)
-                if change.dropsLog { try database.execute(sql: "DELETE FROM entry") }
+                if change.dropsLog { try database.run(script: "DELETE FROM entry") }
             }
             guard let first = change.entries.first else { return }
-            try database.execute(
-                sql: "DELETE FROM entry WHERE position >= ?",
-                arguments: [Int64(first.index.rawValue)])
-            let insert = try database.cachedStatement(
-                sql: "INSERT INTO entry VALUES (?, ?, ?, ?, ?, ?)")
+            try database.run(
+                "DELETE FROM entry WHERE position >= ?", [.unsigned(first.index.rawValue)])
             for entry in change.entries {
-                try insert.execute(arguments: EntryRow(entry).arguments)
+                try database.run(
+                    "INSERT INTO entry VALUES (?, ?, ?, ?, ?, ?)", EntryRow(entry).arguments)
             }
         }
     }
@@ -124,21 +122,18 @@ final class MemberFile: Sendable {
         """
 
     private static func replace(
-        _ base: SnapshotMetadata, _ state: DiskContents, in database: Database
+        _ base: SnapshotMetadata, _ state: DiskContents, in database: SQLiteConnection
     ) throws {
         let membership = MembershipMessage(base.membership).wireBytes
         let bytes = state.wireBytes
         let term = base.position.term.rawValue
         let position = base.position.index.rawValue
-        try database.execute(
-            sql: "INSERT OR REPLACE INTO snapshot VALUES (1, ?, ?, ?, ?, ?)",
-            arguments: [
-                Int64(bitPattern: term), Int64(bitPattern: position),
-                blob(DatabaseValue.Storage.blob, membership),
-                blob(DatabaseValue.Storage.blob, bytes),
-                checksum(of: [term, position], membership + bytes),
+        try database.run(
+            "INSERT OR REPLACE INTO snapshot VALUES (1, ?, ?, ?, ?, ?)",
+            [
+                .unsigned(term), .unsigned(position), .blob(membership), .blob(bytes),
+                .integer(checksum(of: [term, position], membership + bytes)),
             ])
-        try database.execute(
-            sql: "DELETE FROM entry WHERE position <= ?", arguments: [Int64(bitPattern: position)])
+        try database.run("DELETE FROM entry WHERE position <= ?", [.unsigned(position)])
     }
 }

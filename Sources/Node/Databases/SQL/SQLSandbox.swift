@@ -6,10 +6,6 @@ import Userland
 
 /// Runs a learner's SQL statement on an SQLite database in memory, which is opened from bytes.
 ///
-/// Kubarium's own databases use GRDB. This type uses SQLite's C API, because GRDB offers none of
-/// the limits below, and because GRDB's dispatch queues start threads: a process that replays
-/// sessions must keep to one thread, so that it can fork.
-///
 /// **Invariants**
 /// 1. No statement reaches a file: attaching is off, and the connection cannot open files.
 /// 2. No result depends on the real clock or on real randomness: those functions are replaced.

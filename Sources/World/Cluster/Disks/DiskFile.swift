@@ -1,7 +1,7 @@
 import CSQLite
 import Encoding
 import Foundation
-import GRDB
+import SQLite
 import UserFiles
 
 /// `machines.db` in a data folder: the rows in which `KeptDisks` stores files and images.
@@ -43,7 +43,7 @@ final class DiskFile: Sendable {
     private static let applicationID = 1_801_745_259
 
     private let path: String
-    private let queue: DatabaseQueue
+    private let database: SQLiteDatabase
 
     /// Opens the file in `directory`, and makes it if it is missing.
     init(directory: String) throws(ClusterError) {
@@ -53,14 +53,14 @@ final class DiskFile: Sendable {
                 // Written whole, so that an empty file is always damage and never a beginning.
                 try PrivateFolder(directory).write(try Self.emptyDatabase(), to: Self.name)
             }
-            queue = try DatabaseQueue(path: path)
+            database = try SQLiteDatabase(path: path)
         } catch { throw Self.refusal(of: path, error) }
     }
 
     private static func emptyDatabase() throws -> [UInt8] {
-        try DatabaseQueue().writeWithoutTransaction { database in
-            try database.execute(
-                sql: """
+        try SQLiteDatabase(path: ":memory:").withConnection { connection in
+            try connection.run(
+                script: """
                     PRAGMA auto_vacuum = FULL;
                     PRAGMA application_id = \(applicationID);
                     PRAGMA user_version = \(version);
@@ -69,12 +69,7 @@ final class DiskFile: Sendable {
                         value BLOB NOT NULL, checksum INTEGER NOT NULL,
                         PRIMARY KEY (store, name, part));
                     """)
-            var size: Int64 = 0
-            guard let start = sqlite3_serialize(database.sqliteConnection, "main", &size, 0) else {
-                throw DatabaseError(resultCode: .SQLITE_NOMEM)
-            }
-            defer { sqlite3_free(start) }
-            return Array(UnsafeBufferPointer(start: start, count: Int(size)))
+            return try connection.serialized()
         }
     }
 
@@ -84,39 +79,36 @@ final class DiskFile: Sendable {
     func load(_ body: ([String: [Row]]) throws -> Void) throws(ClusterError) {
         do {
             try body(
-                queue.read { database in
-                    try check(database)
-                    return try Self.rows(in: database)
+                database.withConnection { connection in
+                    try check(connection)
+                    return try Self.rows(in: connection)
                 })
         } catch { throw Self.refusal(of: path, error) }
     }
 
-    private func check(_ database: Database) throws {
-        guard try Int.fetchOne(database, sql: "PRAGMA application_id") == Self.applicationID else {
+    private func check(_ connection: SQLiteConnection) throws {
+        guard try connection.pragma("application_id") == Self.applicationID else {
             throw Damage("it is not a file of Kubarium")
         }
-        let version = try Int.fetchOne(database, sql: "PRAGMA user_version") ?? 0
+        let version = try connection.pragma("user_version")
         guard version <= Self.version else {
             throw ClusterError(
                 "\(path) was written by a newer release of Kubarium (data folder version "
                     + "\(version)); use that release")
         }
-        let verdict = try String.fetchOne(database, sql: "PRAGMA quick_check(1)") ?? ""
-        guard verdict == "ok" else { throw Damage("SQLite's check of it fails") }
+        guard try connection.firstDamage() == nil else {
+            throw Damage("SQLite's check of it fails")
+        }
     }
 
-    private static func rows(in database: Database) throws -> [String: [Row]] {
+    private static func rows(in connection: SQLiteConnection) throws -> [String: [Row]] {
         var stores: [String: [Row]] = [:]
-        let found = try GRDB.Row.fetchCursor(
-            database, sql: "SELECT * FROM record ORDER BY store, name, part")
-        while let columns = try found.next() {
-            let store = try columns.decode(String.self, forColumn: "store")
+        for columns in try connection.run("SELECT * FROM record ORDER BY store, name, part") {
+            let store = columns.text("store")
             let row = Row(
-                name: String(
-                    decoding: try columns.decode(Data.self, forColumn: "name"), as: UTF8.self),
-                part: try columns.decode(Int.self, forColumn: "part"),
-                value: Array(try columns.decode(Data.self, forColumn: "value")))
-            guard try columns.decode(Int64.self, forColumn: "checksum") == checksum(store, row)
+                name: String(decoding: columns.blob("name"), as: UTF8.self),
+                part: Int(columns.integer("part")), value: columns.blob("value"))
+            guard columns.integer("checksum") == checksum(store, row)
             else { throw Damage("\(GoText.quoted(row.name)) has a wrong checksum") }
             stores[store, default: []].append(row)
         }
@@ -129,36 +121,37 @@ final class DiskFile: Sendable {
     func commit(_ edits: [Edit]) throws(ClusterError) {
         guard !edits.isEmpty else { return }
         do {
-            try queue.write { database in
-                for edit in edits { try Self.apply(edit, to: database) }
+            try database.transaction { connection in
+                for edit in edits { try Self.apply(edit, to: connection) }
             }
         } catch { throw ClusterError("cannot write \(path): \(Self.reason(error))") }
     }
 
-    private static func apply(_ edit: Edit, to database: Database) throws {
-        func run(_ sql: String, _ arguments: StatementArguments) throws {
-            try database.cachedStatement(sql: sql).execute(arguments: arguments)
-        }
+    private static func apply(_ edit: Edit, to connection: SQLiteConnection) throws {
+        func blob(_ name: String) -> SQLiteValue { .blob(Array(name.utf8)) }
         switch edit {
         case .set(let store, let row):
-            try run(
+            try connection.run(
                 "INSERT OR REPLACE INTO record VALUES (?, ?, ?, ?, ?)",
-                [store, Data(row.name.utf8), row.part, Data(row.value), checksum(store, row)])
+                [
+                    .text(store), blob(row.name), .integer(Int64(row.part)), .blob(row.value),
+                    .integer(checksum(store, row)),
+                ])
         case .drop(let store, let name, let part):
-            try run(
+            try connection.run(
                 "DELETE FROM record WHERE store = ? AND name = ? AND part >= ?",
-                [store, Data(name.utf8), part])
+                [.text(store), blob(name), .integer(Int64(part))])
         case .dropTree(let store, let path):
-            try apply(.drop(store: store, name: path), to: database)
+            try apply(.drop(store: store, name: path), to: connection)
             // "0" is the character after "/".
             let stem = path == "/" ? "" : path
-            try run(
+            try connection.run(
                 "DELETE FROM record WHERE store = ? AND name > ? AND name < ?",
-                [store, Data("\(stem)/".utf8), Data("\(stem)0".utf8)])
+                [.text(store), blob("\(stem)/"), blob("\(stem)0")])
         }
     }
 
-    func close() { try? queue.close() }
+    func close() { database.close() }
 
     /// SQLite itself does not notice a changed byte of a value.
     private static func checksum(_ store: String, _ row: Row) -> Int64 {
@@ -182,9 +175,9 @@ final class DiskFile: Sendable {
 
     private static func refusal(of path: String, _ error: any Error) -> ClusterError {
         if let error = error as? ClusterError { return error }
-        let damage: [ResultCode] = [.SQLITE_CORRUPT, .SQLITE_NOTADB, .SQLITE_ERROR]
+        let damage = [SQLITE_CORRUPT, SQLITE_NOTADB, SQLITE_ERROR]
         let isDamage =
-            (error as? DatabaseError).map { damage.contains($0.resultCode) }
+            (error as? SQLiteError).map { damage.contains($0.code) }
             ?? !(error is FileProblem)
         guard isDamage else { return ClusterError("cannot use \(path): \(reason(error))") }
         return ClusterError(
@@ -193,6 +186,6 @@ final class DiskFile: Sendable {
     }
 
     private static func reason(_ error: any Error) -> String {
-        (error as? DatabaseError)?.message ?? "\(error)"
+        (error as? SQLiteError)?.message ?? "\(error)"
     }
 }
