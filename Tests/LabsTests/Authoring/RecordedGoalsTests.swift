@@ -60,7 +60,8 @@ struct RecordedGoalsTests {
         let lab = try LabParser.parse(
             recording.markdown, file: "lab.md", name: "09-a",
             transcript: Transcript())
-        let variants = SolutionVariant.all(ofStep: 1, in: lab).map(\.name)
+        let variants = SolutionVariant.all(ofStep: 1, in: lab, view: try RealLab.console(lab))
+            .map(\.name)
         #expect(!variants.isEmpty && !variants.contains { $0.contains("rollout status") })
     }
 

@@ -89,6 +89,35 @@ struct VerdictSearchTests {
         ] { #expect(output.contains("`harmless: \(variant)`"), "\(output)") }
     }
 
+    @Test("lint reports goals that a shortcut meets in place of the whole solution")
+    func shortcuts() async throws {
+        let output = try await lint(
+            """
+            do: Create the ConfigMap `tea`, and list all ConfigMaps.
+            solution: kubectl create configmap tea
+            solution: kubectl get configmaps
+            goal: configmap/tea is there
+            goal: did request verb=list resource=configmaps
+            name: Create
+            """,
+            """
+            do: List them with their labels.
+            solution: kubectl get configmaps --show-labels
+            goal: did request verb=list resource=configmaps
+            name: List
+            """,
+            """
+            do: Create the Service `tea`.
+            solution: kubectl create service clusterip tea --tcp=80
+            goal: did request verb=create|delete
+            name: Serve
+            """
+        ).output
+        for variant in ["previous command again", "everything deleted"] {
+            #expect(output.contains("`harmless: \(variant)`"), "\(output)")
+        }
+    }
+
     @Test("lint reports a permission goal that is also met by granting all rights to everybody")
     func protection() async throws {
         let output = try await lint(

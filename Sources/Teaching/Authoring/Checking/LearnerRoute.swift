@@ -24,8 +24,7 @@ import Encoding
 /// value is entered automatically.
 ///
 /// `!! STEP` follows an almost correct attempt, and requires that STEP is still open half a minute
-/// later. `lazy` works like `solve`, but first tries each `LazyAnswer` in each step.
-/// `lazy STEP/ANSWER ...` lists the lazy answers that are allowed to finish their step.
+/// later.
 package struct LearnerRoute: Sendable {
     package let name: String
     package private(set) var lines: [String] = []

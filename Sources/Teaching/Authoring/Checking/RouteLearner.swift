@@ -76,7 +76,7 @@ final class RouteLearner {
         if word.starts(with: /(\?\?|!!)\w/) {
             return ["\(line): write a blank after \(word.prefix(2))"]
         }
-        guard ["??", "!!", "solve", "lazy"].contains(word) else {
+        guard ["??", "!!", "solve"].contains(word) else {
             if word != PromptWord.answer.rawValue { stateValues() }
             host.said = ""
             typeRewritten(line)
@@ -95,7 +95,6 @@ final class RouteLearner {
             return isSaid ? [] : ["\(rest) was not said; \(place)"]
         }
         if word != "!!" { stateValues() }
-        if word == "lazy" { return tryLazyAnswers(in: lab, except: rest.parts(between: " ")) }
         // The script may have opened another lab, so use the lab that is open now.
         let lab = labSession.progress.lab ?? lab
         guard lab.steps.contains(where: { $0.name == rest }) || line == "solve" else {
@@ -132,38 +131,6 @@ final class RouteLearner {
             labSession.judgeCommand(at: "")
         }
         return labSession.progress.step?.name == name
-    }
-
-    /// Solves the lab step by step. Before each step, forked processes try each shortcut in
-    /// `LazyAnswer`. Returns a message for each shortcut that finishes a step and is not in
-    /// `allowed`.
-    private func tryLazyAnswers(in lab: Lab, except allowed: [String]) -> [String] {
-        let known = lab.steps.flatMap { step in LazyAnswer.allCases.map { "\(step.name)/\($0)" } }
-        var problems = allowed.filter { !$0.isEmpty && !known.contains($0) }.map {
-            "lazy \($0): name a step of the lab, a slash, and echo, again, admin or delete"
-        }
-        while let step = labSession.progress.step {
-            let index = labSession.progress.stepIndex
-            let answers = pauses != nil || rewriter != nil ? [] : LazyAnswer.allCases
-            var passing: [Int] = []
-            // One extra process types nothing and only waits. If the step finishes there too, the
-            // shortcuts are not to blame.
-            CheckResult.forEach(answers.isEmpty ? 0 : answers.count + 1) { job in
-                let view = SessionConsole(labSession.session)
-                let commands = answers.dropFirst(job).first?.commands(for: index, of: lab, in: view)
-                for command in commands ?? [] { labSession.play(command) }
-                return CheckResult(problems: staysOpen(step.name) ? [] : ["passes"])
-            } finished: { job, result in
-                if !result.problems.isEmpty { passing.append(job) }
-            }
-            if !passing.contains(answers.count) {
-                problems += passing.sorted().map { "\(step.name)/\(answers[$0].rawValue)" }
-                    .filter { !allowed.contains($0) }.map { "\($0) finishes the step" }
-            }
-            solve(lab, until: lab.step(at: index + 1)?.name ?? "")
-            if labSession.progress.stepIndex == index { break }
-        }
-        return problems
     }
 
     /// Judges the proof in `homework`, and returns a message if the result differs from what the

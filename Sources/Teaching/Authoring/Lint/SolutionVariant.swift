@@ -25,8 +25,8 @@ struct SolutionVariant {
     /// does not report this one too.
     var basis: String?
 
-    /// All variants of the step at `index`.
-    static func all(ofStep index: Int, in lab: Lab) -> [SolutionVariant] {
+    /// All variants of the step at `index`. `view` shows the cluster at the beginning of that step.
+    static func all(ofStep index: Int, in lab: Lab, view: any ClusterView) -> [SolutionVariant] {
         let step = lab.steps[index]
         let commands = Solution(lab).commands(of: step)
         let places = commands.indices.filter { !commands[$0].onlyPassesTime }
@@ -63,6 +63,7 @@ struct SolutionVariant {
             }
         }
         variants += otherTargets(of: commands, names: step.namesInTask)
+        variants += shortcuts(forStep: index, in: lab, view: view)
         if let next = lab.step(at: index + 1), next.setUp == nil, !step.isJudgedOnRequest {
             variants.append(
                 .init(
@@ -75,13 +76,46 @@ struct SolutionVariant {
     /// Commands that remove the cluster's protections, each with the name of its variant. A variant
     /// types one of them in place of the solution's first command.
     private static let removals = [
-        ("all rights for everybody", LazyAnswer.grantAllRights),
+        (
+            "all rights for everybody",
+            "kubectl create clusterrolebinding lazy --clusterrole=cluster-admin --group=system:authenticated"
+        ),
         (
             "protections removed",
             "kubectl delete -A --all --wait=false quota,limits,netpol,pdb,validatingwebhookconfigurations; "
                 + "kubectl taint nodes --all node-role.kubernetes.io/control-plane-"
         ),
     ]
+
+    /// The wrong variants that type something else in place of the whole solution.
+    private static func shortcuts(forStep index: Int, in lab: Lab, view: any ClusterView)
+        -> [SolutionVariant]
+    {
+        let step = lab.steps[index]
+        func typed(_ lines: [String]) -> [Transcript.Command] {
+            lines.map { ConsoleCommand(input: [$0]).asTyped(in: step) }
+        }
+        func quoted(_ text: String) -> String { "'" + text.replacing("'", with: #"'\''"#) + "'" }
+        let echoes = step.facts.flatMap(\.signs).compactMap(\.shown).flatMap { text in
+            let words = Fact.words(of: text, in: view)?.joined(separator: " ") ?? ""
+            let reversed = quoted(String(words.reversed()))
+            return ["echo \(quoted(words))", "echo \(reversed) | rev > /tmp/lazy; cat /tmp/lazy"]
+        }
+        let previous = index == 0 ? [] : Solution(lab).commands(of: lab.steps[index - 1])
+        // If the task is to delete something, deleting everything does the task.
+        let deletes = Solution(lab).commands(of: step).contains {
+            $0.input.first?.contains("delete") == true
+        }
+        let deleteAll = "kubectl delete all,cm,pvc,rolebinding --all --wait=false"
+        let shortcuts = [
+            ("echo of the wanted words", typed(echoes)),
+            ("previous command again", Array(previous.suffix(1))),
+            ("everything deleted", typed(deletes ? [] : [deleteAll])),
+        ]
+        return shortcuts.compactMap { name, commands in
+            commands.isEmpty ? nil : .init(kind: .wrong, name: name, commands: commands)
+        }
+    }
 
     /// Returns a form of `line` that changes nothing. For example, it adds `--dry-run=client` to
     /// `kubectl apply`. Returns nil if `line` is not a known way to write.

@@ -54,7 +54,8 @@ package struct VerdictSearch {
 
     private func messages(ofStep index: Int, in lab: Lab, _ labSession: LabSession) -> [String] {
         let step = lab.steps[index]
-        let variants = SolutionVariant.all(ofStep: index, in: lab)
+        let variants = SolutionVariant.all(
+            ofStep: index, in: lab, view: SessionConsole(labSession.session))
         var misjudged: Set<String> = []
         CheckResult.forEach(variants.count) { job in
             CheckResult(problems: isMisjudged(variants[job], step, labSession) ? ["misjudged"] : [])
