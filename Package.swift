@@ -23,11 +23,11 @@ let settings: [SwiftSetting] =
 func optimization(of name: String, at path: String) -> [SwiftSetting] {
     // Labs spend most of their time in these modules.
     let hot = ["API", "Encoding", "Machine", "Raft", "Simulation"]
-    // Optimizing these takes less time than it saves in the tests. Userland is left out, because it would add a
-    // fifth to the first build.
+    // Optimizing these takes less time than it saves in the tests. Userland and Labs are left out, because each
+    // would add minutes to the first build, while the modules that import it wait.
     let warm = [
-        "APIServer", "Client", "Drills", "Etcd", "JQ", "Kubelet", "Labs", "PKI", "Patterns",
-        "Phrases", "PodNetwork",
+        "APIServer", "Client", "Drills", "Etcd", "JQ", "Kubelet", "PKI", "Patterns", "Phrases",
+        "PodNetwork",
     ]
     if buildMode == "quick" {
         // The flag overrides that build's `-Onone`. It compiles faster than `-O`, and runs as fast.
