@@ -8,7 +8,7 @@ PYTHON = /usr/bin/python3
 PAGE_PACKAGES = libjs-xterm node-xterm libjs-codemirror libjs-marked
 CLASS_PACKAGES = $(PAGE_PACKAGES) python3-websocket
 BROWSER_PACKAGES = $(CLASS_PACKAGES) chromium-driver firefox-esr python3-selenium
-TEST_PACKAGES = curl python3
+TEST_PACKAGES = curl git python3 python3-yaml
 LONG_TEST_PACKAGES = $(TEST_PACKAGES) $(BROWSER_PACKAGES) iproute2 openssl
 COMPARE = Scripts/compare/with/$(or $(WITH),objects).sh
 

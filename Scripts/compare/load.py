@@ -177,17 +177,18 @@ ROWS = {
     **request_rows(Server.flood, "32 connections", 5000),
 }
 
-servers = [Server(*sys.argv[1:3]), Server(*sys.argv[3:5])]
-print("| answers for a second of processor time | Kubarium | kube-apiserver and etcd | ratio |")
-print("| --- | --- | --- | --- |")
-for name, (turns, load) in ROWS.items():
-    for server in servers:
-        server.reconnect()
-    answers, seconds = [0, 0], [0.0, 0.0]
-    for turn in range(turns):
-        for index, server in enumerate(servers):
-            before = server.seconds()
-            answers[index] += load(server, turn)
-            seconds[index] += server.seconds() - before
-    rates = [count / spent for count, spent in zip(answers, seconds)]
-    print(f"| {name} | {rates[0]:,.1f} | {rates[1]:,.1f} | {rates[0] / rates[1]:.1f} |", flush=True)
+if __name__ == "__main__":
+    servers = [Server(*sys.argv[1:3]), Server(*sys.argv[3:5])]
+    print("| answers for a second of processor time | Kubarium | kube-apiserver and etcd | ratio |")
+    print("| --- | --- | --- | --- |")
+    for name, (turns, load) in ROWS.items():
+        for server in servers:
+            server.reconnect()
+        answers, seconds = [0, 0], [0.0, 0.0]
+        for turn in range(turns):
+            for index, server in enumerate(servers):
+                before = server.seconds()
+                answers[index] += load(server, turn)
+                seconds[index] += server.seconds() - before
+        rates = [count / spent for count, spent in zip(answers, seconds)]
+        print(f"| {name} | {rates[0]:,.1f} | {rates[1]:,.1f} | {rates[0] / rates[1]:.1f} |", flush=True)

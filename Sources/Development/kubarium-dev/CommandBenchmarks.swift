@@ -26,31 +26,18 @@ struct CommandBenchmarks {
     /// What one order costs in a search that plays one order at a time, in forked copies.
     private var search: Benchmark {
         Benchmark("search: one order of a race", aim: "5 ms") {
-            try withFolder { folder in
-                let file = folder.appendingPathComponent("puzzle.yaml")
-                try Data(Self.puzzle.utf8).write(to: file)
-                let all = try Benchmark("", runs: 3, note: "") {
-                    try run(["lint", "--puzzles", file.path])
-                }.measure().median
-                let rate = Int(Duration.seconds(Self.orders) / all)
-                return Measurement(
-                    median: all / Self.orders, note: "\(rate) orders per second, on one core")
-            }
+            let all = try Benchmark("", runs: 3, note: "") {
+                try run(["lint", "--puzzles", Self.puzzle])
+            }.measure().median
+            let rate = Int(Duration.seconds(Self.orders) / all)
+            return Measurement(
+                median: all / Self.orders, note: "\(rate) orders per second, on one core")
         }
     }
 
+    private static let puzzle = "Scripts/compare/race.yaml"
+    /// How many orders that puzzle allows.
     private static let orders = 500
-
-    /// A race of the ReplicaSet controller that has more orders than the search may try.
-    private static let puzzle = """
-        actors: [replicaset]
-        setup: kubectl create deployment web --image=nginx --replicas=0; sleep 1
-        opening: [kubectl scale deployment web --replicas=3]
-        rules:
-          - {text: Never more than three pods, holds: .pods | length <= 3, finding: more pods}
-        crashes: 2
-        orders: \(orders)
-        """
 
     /// How the cost of a session grows with its length.
     private var sessions: [Benchmark] {
