@@ -32,7 +32,8 @@ struct CheckCommand: ParsableCommand {
     var homework: String?
     @Option(
         help: ArgumentHelp(
-            "With --homework, the longest pause. (default: 20)", valueName: "seconds"))
+            "With --homework, the longest pause; with 0, the expectations count. (default: 20)",
+            valueName: "seconds"))
     var pause: UInt16?
     @Flag(
         help: """
@@ -160,10 +161,11 @@ extension CheckCommand {
 
     private func play(_ routes: [Route], finished: (Route, [String]) -> Void) throws(Failure) {
         guard let library = routes.first?.library else { return }
+        let hasPauses = homework != nil && pause != 0
         let player = RoutePlayer(
             LabWorkbench(library: library, texts: chosenLanguage.texts),
-            pauses: homework.map { _ in .init(longest: Double(pause ?? 20), seed: seed ?? 1) },
-            rewriteSeed: rewrite ? seed ?? 1 : nil)
+            pauses: hasPauses ? .init(longest: Double(pause ?? 20), seed: seed ?? 1) : nil,
+            rewriteSeed: rewrite ? seed ?? 1 : nil, keepsHomework: homework != nil)
         do {
             try player.play(routes.map { ($0.route, $0.lab) }) { index, result in
                 let route = routes[index]

@@ -48,19 +48,31 @@ struct CheckCommandTests {
         }
     }
 
-    private func play(_ batch: Batch) async throws {
+    /// Plays `batch` with the `options` that belong to its folder, and then calls `inspect` with that folder.
+    private func play(
+        _ batch: Batch, options: @escaping @Sendable (String) -> [String] = { _ in [] },
+        inspect: @escaping @Sendable (String) throws -> Void = { _ in }
+    ) async throws {
         try await with(["\(batch.lab).txt": batch.routes.map { "== \($0)\n" }.joined()]) { folder in
-            let (output, code) = try Self.check([folder])
+            let (output, code) = try Self.check([folder] + options(folder))
             #expect(code == 0, "\(output)")
             #expect(output.contains(": passed (\(batch.routes.count) route"), "\(output)")
+            try inspect(folder)
         }
     }
 
     @Test(
-        "the first route (a scripted way through a lab) of each lab finishes the lab",
+        "the first route (a scripted way through a lab) of each lab finishes the lab, and its proof passes",
         arguments: RealLab.chosen)
     func firstRoute(_ lab: String) async throws {
-        try await play(Batch(lab: lab, routes: Self.texts(ofRoutesOf: lab).prefix(1)))
+        try await play(Batch(lab: lab, routes: Self.texts(ofRoutesOf: lab).prefix(1))) { folder in
+            ["--homework", folder + "/out", "--pause", "0"]
+        } inspect: { folder in
+            let (output, code) = try BuiltProgram.run(
+                ["verify", lab, "\(folder)/out/\(lab)-1-1.proof"],
+                environment: ["KUBARIUM_HOME": RealLab.root])
+            #expect(code == 0, "\(output)")
+        }
     }
 
     @Test(

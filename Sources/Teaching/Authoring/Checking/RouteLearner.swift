@@ -46,7 +46,8 @@ final class RouteLearner {
     var stepName: String? { labSession.progress.step?.name }
 
     /// Types `route`, starting from the session's current state, and returns its unmet expectations.
-    func follow(_ route: LearnerRoute, through lab: Lab) -> CheckResult {
+    func follow(_ route: LearnerRoute, through lab: Lab, keepsHomework: Bool = false) -> CheckResult
+    {
         random = SeededGenerator(seed: pauses?.seed ?? 0, stream: lab.name + route.name)
         rewriter = rewriteSeed.map { RouteRewriter(seed: $0, route: lab.name + route.name) }
         let width = rewriter?.width()
@@ -66,7 +67,7 @@ final class RouteLearner {
             proof: labSession.proof.rendered)
         if rewriter != nil { problems += disagreements(about: homework, in: lab) }
         let isKept =
-            pauses != nil && isDone && labSession.progress.book.points(of: lab) == lab.points
+            keepsHomework && isDone && labSession.progress.book.points(of: lab) == lab.points
         return CheckResult(problems: problems, homework: isKept ? homework : nil)
     }
 

@@ -22,15 +22,21 @@ package struct RoutePlayer {
     private let workbench: LabWorkbench
     private let pauses: Pauses?
     private let rewriteSeed: UInt64?
+    private let keepsHomework: Bool
 
     /// - Parameter pauses: Adds random pauses between commands. A script's expectations are then
-    ///   ignored, and its result contains what the learner would hand in.
+    ///   ignored.
     /// - Parameter rewriteSeed: If set, commands are respelled at random, such as `k` for
     ///   `kubectl`. The resulting proof must earn the same points as the learner got at the prompt.
-    package init(_ workbench: LabWorkbench, pauses: Pauses? = nil, rewriteSeed: UInt64? = nil) {
+    /// - Parameter keepsHomework: Whether a script's result contains what the learner would hand in.
+    package init(
+        _ workbench: LabWorkbench, pauses: Pauses? = nil, rewriteSeed: UInt64? = nil,
+        keepsHomework: Bool = false
+    ) {
         self.workbench = workbench
         self.pauses = pauses
         self.rewriteSeed = rewriteSeed
+        self.keepsHomework = keepsHomework
     }
 
     /// Plays `routes`, and calls `finished` with the index of each route, in any order.
@@ -42,8 +48,8 @@ package struct RoutePlayer {
     ) throws(ClusterError) {
         var waiting = Array(routes.indices)
         // Let the scripts of a lab share one run of the solution, unless random pauses or spellings
-        // are added.
-        if pauses == nil, rewriteSeed == nil {
+        // are added, or each script needs its own screen.
+        if pauses == nil, rewriteSeed == nil, !keepsHomework {
             let byLab = Dictionary(grouping: waiting) {
                 [routes[$0].lab.file, routes[$0].lab.name]
             }
@@ -62,7 +68,9 @@ package struct RoutePlayer {
             let learner = try RouteLearner(
                 workbench, clusterOf: model, pauses: pauses, rewriteSeed: rewriteSeed)
             CheckResult.forEach(alike.count) { job in
-                learner.follow(routes[alike[job]].route, through: routes[alike[job]].lab)
+                learner.follow(
+                    routes[alike[job]].route, through: routes[alike[job]].lab,
+                    keepsHomework: keepsHomework)
             } finished: { job, result in
                 finished(alike[job], result)
             }
