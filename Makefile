@@ -54,16 +54,17 @@ test-long: ## run the tests that Tests/long.txt lists
 	@Scripts/setup.sh $(LONG_TEST_PACKAGES)
 	@Scripts/test.sh --tier long --seconds 1800 $(ARGS)
 
-test-all: ## run the quick and the long tests
+test-commit: ## run the quick tests, and the long ones that CI chooses for this commit
 	@Scripts/setup.sh $(LONG_TEST_PACKAGES)
-	@Scripts/test.sh --tier all --seconds 1800 $(ARGS)
+	@Scripts/test.sh --tier commit --seconds 1800 $(ARGS)
+
+test-all: ## run the quick and the long tests, and grade all stored work of earlier releases
+	@Scripts/setup.sh $(LONG_TEST_PACKAGES)
+	@ALL=1 Scripts/test.sh --tier all --seconds 3600 $(ARGS)
 
 browser-test: ## run the tests of the page
 	@Scripts/setup.sh $(BROWSER_PACKAGES)
 	@ONLY=Browser Scripts/test.sh
-
-test-releases: build ## grade all fixtures of earlier releases, not only a sample
-	@ALL=1 KUBARIUM=$(CURDIR)/.build/release/kubarium $(PYTHON) -B -m unittest discover -s Tests/Releases
 
 test-arm: ## build for arm64, play each lab under qemu, and grade the proofs here
 	@Scripts/setup.sh debian-archive-keyring debootstrap
@@ -120,8 +121,13 @@ pictures: server ## take the pictures of the README and the manual again
 
 ## Measure
 
-bench: dev ## run the benchmarks; ARGS=etcd chooses rows
+bench: $(if $(filter instructions,$(ARGS)),server,dev) ## run the benchmarks; ARGS=etcd chooses rows, ARGS=instructions counts instead of timing
+ifeq ($(ARGS),instructions)
+	@Scripts/setup.sh python3-yaml valgrind
+	@$(PYTHON) -B Scripts/compare/instructions.py .build/release/kubarium-server
+else
 	@.build/release/kubarium-dev bench $(ARGS)
+endif
 
 bench-class: server ## measure a class of many learners
 	@Scripts/setup.sh $(CLASS_PACKAGES) procps

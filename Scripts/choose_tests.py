@@ -21,6 +21,7 @@ class LongLine:
 
     prefix: str
     shares: int = 1
+    plays_each_lab: bool = False
 
 
 @dataclass
@@ -32,9 +33,17 @@ class Group:
     share: str = ""
 
 
+def rows(name: str) -> list[list[str]]:
+    """The words of each line in the file `name` of Tests, without comments. An indented line continues a line."""
+    lines = re.sub(r"\n +", " ", (TESTS / name).read_text()).splitlines()
+    return [line.split() for line in lines if line and not line.startswith("#")]
+
+
 def long_lines() -> list[LongLine]:
-    rows = [line.split() for line in (TESTS / "long.txt").read_text().splitlines() if not line.startswith("#")]
-    return [LongLine(row[0], *map(int, row[1:])) for row in rows if row]
+    return [
+        LongLine(prefix, next(map(int, filter(str.isdigit, words)), 1), "each-lab" in words)
+        for prefix, *words in rows("long.txt")
+    ]
 
 
 def python_tests() -> list[str]:
@@ -108,7 +117,7 @@ def groups(names: list[str], lines: list[LongLine], tier: str) -> list[Group]:
             shares = [f"{number + 1}/{line.shares}" for number in range(line.shares)] if line.shares > 1 else [""]
             long += [Group(name, suite.tests, share) for share in shares]
         names = [name for name in names if not name.startswith(line.prefix)]
-    return {"quick": by_suite(names), "long": long, "all": long + by_suite(names)}[tier]
+    return ([] if tier == "quick" else long) + ([] if tier == "long" else by_suite(names))
 
 
 def by_suite(names: list[str]) -> list[Group]:

@@ -6,6 +6,7 @@ last is the one that hangs or has crashed.
 
   ONLY=Scheduler,Tutor   builds and runs only the tests in the folders of these names
   BUILD=debug            uses a second build, which takes long at first, but then recompiles single files
+  SINCE=COMMIT           with `--tier commit`, the changes are those after this commit
 """
 
 import argparse
@@ -22,6 +23,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 import choose_tests
+import commit_tests
 
 ROOT = Path(__file__).resolve().parent.parent
 # What Swift Testing and unittest print when a test or one of its cases starts.
@@ -137,15 +139,16 @@ def build(mode: str, prefixes: list[str], lines: list[choose_tests.LongLine]) ->
             sys.exit(code)
 
 
-def suite(group: choose_tests.Group, build: Path) -> Suite:
+def suite(group: choose_tests.Group, build: Path, variables: dict[str, str]) -> Suite:
     if group.name.endswith(".py"):
         folder, file = group.name.split("/")
         program = build / ("kubarium-server" if folder == "Browser" else "kubarium")
+        variables = variables | {"KUBARIUM": str(program)}
         command = [sys.executable, "-B", "-W", "ignore", "-m", "unittest", "discover", "-v"]
-        return Suite(group.name, [*command, "-s", f"Tests/{folder}", "-p", file], {"KUBARIUM": str(program)})
+        return Suite(group.name, [*command, "-s", f"Tests/{folder}", "-p", file], variables)
     chosen = "^(" + "|".join(map(re.escape, group.tests)) + ")"
     command = [*swift_program(build), "--no-parallel", "--filter", chosen]
-    return Suite(group.name, command, {"KUBARIUM_SHARE": group.share}, group.share)
+    return Suite(group.name, command, variables | {"KUBARIUM_SHARE": group.share}, group.share)
 
 
 class Progress:
@@ -220,11 +223,19 @@ def report(done: list[Run], progress: Progress, times: bool) -> int:
     return 1 if failed else 0
 
 
+def exit_if_a_line_names_no_test(lines: list[choose_tests.LongLine], names: list[str]) -> None:
+    """Passes over the lines of folders that were not built."""
+    built = set(map(choose_tests.top_folder, names))
+    for line in lines:
+        if choose_tests.top_folder(line.prefix) in built and not any(name.startswith(line.prefix) for name in names):
+            sys.exit(f"Tests/long.txt: no test begins with {line.prefix}; correct or remove that line.")
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(
         prog="Scripts/test.sh", description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
     )
-    parser.add_argument("--tier", choices=["quick", "long", "all"], default="all", help="see Tests/long.txt")
+    parser.add_argument("--tier", choices=["quick", "long", "commit", "all"], default="all", help="see Tests/README.md")
     parser.add_argument("--filter", type=re.compile, default="", help="only tests whose name matches this pattern")
     parser.add_argument("--seconds", type=float, default=600, help="the time limit of each test or case (600)")
     parser.add_argument("--times", action="store_true", help="list each suite's processor time and memory")
@@ -237,24 +248,34 @@ def main() -> int:
     lines = choose_tests.long_lines()
     if mode not in BUILD_FOLDERS:
         parser.exit(2, f"kubarium: BUILD is quick or debug, not {mode}.\n")
+    choice = None
     try:
         prefixes = choose_tests.chosen_prefixes(only, options.tier, lines)
+        if options.tier == "commit":
+            commit = commit_tests.read_commit(ROOT, os.environ.get("SINCE", ""))
+            choice = commit_tests.choose(commit, lines, commit_tests.read_concerns())
+            prefixes = [prefix for prefix in prefixes if prefix not in choice.left_tests]
     except choose_tests.ChoiceError as error:
         parser.exit(2, f"kubarium: {error}\n")
     build(mode, prefixes, lines)
 
     folder = BUILD_FOLDERS[mode]
     names = choose_tests.python_tests() + (swift_tests(folder) if choose_tests.swift_targets(prefixes) else [])
-    if not only and options.tier != "quick":
-        for line in lines:
-            if not any(name.startswith(line.prefix) for name in names):
-                sys.exit(f"Tests/long.txt: no test begins with {line.prefix}; correct or remove that line.")
+    exit_if_a_line_names_no_test(lines, names)
     names = [name for name in names if name.startswith(tuple(prefixes)) and options.filter.search(name)]
-    chosen = [suite(group, folder) for group in choose_tests.groups(names, lines, options.tier)]
+    if choice:
+        names = [name for name in names if not name.startswith(tuple(choice.left_tests))]
+    chosen = [
+        suite(group, folder, choice.variables(group) if choice else {})
+        for group in choose_tests.groups(names, lines, options.tier)
+    ]
     if not chosen:
         sys.exit(f"No test matches '{options.filter.pattern}'. Names look like LabsTests.LintTests/texts().")
     progress = Progress(len(chosen))
-    return report(run_all(chosen, options.seconds, progress), progress, options.times)
+    done = run_all(chosen, options.seconds, progress)
+    if choice:
+        progress.say(choice.what_is_left)
+    return report(done, progress, options.times)
 
 
 if __name__ == "__main__":

@@ -1,4 +1,5 @@
-# Runs the parts of .ci/run side by side. The release workflow calls this one for each architecture.
+# Runs .ci/run. One job builds, and runs all chosen tests; the linters need no build, and run beside it.
+# The release workflow calls this one for each architecture, and then every test runs.
 name: ci
 
 on:
@@ -21,15 +22,18 @@ jobs:
       fail-fast: false
       matrix:
         # The linters find the same on each architecture.
-        part: ${{ fromJSON(endsWith(inputs.runner, '-arm') && '["test", "test-long"]' || '["lint", "test", "test-long"]') }}
+        part: ${{ fromJSON(!inputs.runner && '["lint", "test-commit"]' || endsWith(inputs.runner, '-arm') && '["test-all"]' || '["lint", "test-all"]') }}
     runs-on: ${{ inputs.runner || 'ubuntu-24.04' }}
-    timeout-minutes: 90
+    timeout-minutes: ${{ inputs.runner && 300 || 90 }}
     container:
       image: swift:6.3-bookworm
       # Chromium needs more shared memory than Docker's 64 MB. Without --init, nothing reaps orphans.
       options: --shm-size 1g --init
     steps:
       - uses: actions/checkout@v6
+        with:
+          # The history tells which files have changed.
+          fetch-depth: 0
       - name: Install tools
         id: tools
         run: |
@@ -38,7 +42,6 @@ jobs:
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
           echo "swift=$(swift --version 2>&1 | cksum | cut -d' ' -f1)" >>"$GITHUB_OUTPUT"
       - uses: mamba-org/setup-micromamba@v3
-        if: matrix.part != 'test'
         with:
           init-shell: none
           generate-run-shell: false
@@ -51,4 +54,8 @@ jobs:
             .build/standard-O0.h*
           key: build-${{ runner.arch }}-${{ steps.tools.outputs.swift }}-${{ hashFiles('Package.swift', 'Scripts/build.sh') }}
           restore-keys: build-${{ runner.arch }}-${{ steps.tools.outputs.swift }}-
-      - run: .ci/run ${{ matrix.part }}
+      - name: Run
+        env:
+          BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
+        # After the first push of a branch, or a forced one, the clone has no such commit.
+        run: SINCE=$(git rev-parse --verify --quiet "$BASE^{commit}" || true) .ci/run ${{ matrix.part }}

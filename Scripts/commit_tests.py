@@ -1,0 +1,131 @@
+"""Chooses the long tests that run for one commit: those that concern its changes, and a share of the others.
+
+The commit's hash chooses the share, so a second run of the same commit repeats the first.
+"""
+
+import subprocess
+from dataclasses import dataclass
+from pathlib import Path
+
+import choose_tests
+
+# One commit runs one of this many shares.
+SHARES = 10
+# Without a base, the changes are those of the commits that were made within this time before the last one.
+RECENT_SECONDS = 3 * 3600
+# In Tests/concerns.txt, the path that stands for every commit.
+EVERY_COMMIT = "*"
+
+
+@dataclass(frozen=True)
+class Commit:
+    """The commit's hash as a number, and the paths of the changed files."""
+
+    number: int
+    changed: list[str]
+
+
+@dataclass(frozen=True)
+class Choice:
+    """What one commit runs of the long tier. Tests are given by the beginning of their names."""
+
+    # The tests that play each lab, and the labs that they play for this commit.
+    lab_tests: list[str]
+    labs: list[str]
+    left_labs: list[str]
+    left_tests: list[str]
+    # Chooses the sample of each release's stored work.
+    sample: int
+
+    def variables(self, group: choose_tests.Group) -> dict[str, str]:
+        """The environment variables that limit the tests of `group` to this commit's labs and sample."""
+        plays_each_lab = group.tests[0].startswith(tuple(self.lab_tests))
+        return {"KUBARIUM_SAMPLE": str(self.sample)} | ({"LABS": ",".join(self.labs)} if plays_each_lab else {})
+
+    @property
+    def what_is_left(self) -> str:
+        tests = " ".join(test.rstrip("(/.") for test in self.left_tests)
+        labs = " ".join(lab.partition("-")[0] for lab in self.left_labs)
+        return (
+            "Left to other commits and to `make test-all`:\n"
+            f"  {len(self.left_tests)} long suites: {tests}\n"
+            f"  the long tests of {len(self.left_labs)} labs: {labs}\n"
+            "  the files of earlier releases that are not in this commit's sample"
+        )
+
+
+def read_commit(root: Path, since: str) -> Commit:
+    """The last commit in `root`, with all changes after the commit `since`, also those that are not committed."""
+
+    def git(*words: str) -> str:
+        result = subprocess.run(["git", *words], cwd=root, capture_output=True, text=True, check=False)
+        if result.returncode:
+            raise choose_tests.ChoiceError(f"git cannot list the changed files: {result.stderr.strip()}")
+        return result.stdout
+
+    name, seconds = git("log", "-1", "--format=%H %ct").split()
+    commits = f"{since}..HEAD" if since else f"--since=@{int(seconds) - RECENT_SECONDS}"
+    changed = git("log", "--format=", "--name-only", "--no-renames", "-z", commits, "--")
+    changed += git("diff", "--name-only", "--no-renames", "-z", "HEAD")
+    changed += git("ls-files", "--others", "--exclude-standard", "-z")
+    return Commit(int(name[:8], 16), sorted(set(changed.split("\0")) - {""}))
+
+
+def read_concerns() -> dict[str, list[str]]:
+    """Tests/concerns.txt: for the beginning of a path, the beginnings of the tests' names."""
+    return {row[0]: row[1:] for row in choose_tests.rows("concerns.txt")}
+
+
+def long_suites(lines: list[choose_tests.LongLine]) -> list[str]:
+    """What a commit runs or leaves as a whole: a file of Python tests, or a line of Swift tests."""
+    files = choose_tests.python_tests()
+    return [
+        suite
+        for line in lines
+        if not line.plays_each_lab
+        for suite in [file for file in files if file.startswith(line.prefix)] or [line.prefix]
+    ]
+
+
+def is_own_file(path: str, suite: str) -> bool:
+    """Whether `path` holds the tests of `suite`, or code or data that their folder shares."""
+    folder = choose_tests.top_folder(suite)
+    if not path.startswith(f"Tests/{folder[:-1]}/"):
+        return False
+    if suite.endswith(".py"):
+        return path == f"Tests/{suite}" or not Path(path).name.startswith("test_")
+    return suite == folder or suite.startswith(f"{folder}{Path(path).stem}/")
+
+
+def choose(commit: Commit, lines: list[choose_tests.LongLine], concerns: dict[str, list[str]]) -> Choice:
+    concerned = tuple(
+        test
+        for start, tests in concerns.items()
+        if start == EVERY_COMMIT or any(path.startswith(start) for path in commit.changed)
+        for test in tests
+    )
+    suites = long_suites(lines)
+    tests = [
+        suite
+        for place, suite in enumerate(suites)
+        if place % SHARES == commit.number % SHARES
+        or suite.startswith(concerned)
+        or any(is_own_file(path, suite) for path in commit.changed)
+    ]
+    all_labs = sorted(file.stem for file in (choose_tests.TESTS / "LabsTests/routes").glob("*.txt"))
+    labs = [
+        lab
+        for place, lab in enumerate(all_labs)
+        if place % SHARES == commit.number % SHARES or any(is_lab_file(path, lab) for path in commit.changed)
+    ]
+    return Choice(
+        lab_tests=[line.prefix for line in lines if line.plays_each_lab],
+        labs=labs,
+        left_labs=[lab for lab in all_labs if lab not in labs],
+        left_tests=[suite for suite in suites if suite not in tests],
+        sample=commit.number,
+    )
+
+
+def is_lab_file(path: str, lab: str) -> bool:
+    return path.startswith((f"labs/{lab}/", f"transcripts/{lab}.", f"Tests/LabsTests/routes/{lab}."))
