@@ -17,6 +17,8 @@ package struct SQLiteConnection {
         var statement: OpaquePointer?
         defer { sqlite3_finalize(statement) }
         try check(sqlite3_prepare_v2(handle, sql, -1, &statement, nil))
+        precondition(
+            sqlite3_bind_parameter_count(statement) == arguments.count, "one argument for each ?")
         for (position, argument) in zip(Int32(1)..., arguments) {
             try check(argument.bind(to: statement, at: position))
         }
@@ -103,8 +105,8 @@ package enum SQLiteValue {
 
 /// One row of a result.
 ///
-/// A column that is missing or has another type reads as zero or empty. Only a damaged file has such
-/// a column, and the callers' checksums notice the damage.
+/// A column that is missing or has another type reads as zero or empty. To notice a damaged value,
+/// store a checksum in the row.
 package struct SQLiteRow {
     fileprivate let names: [String]
     fileprivate let values: [SQLiteValue]

@@ -137,7 +137,7 @@ final class DataDirectory: Sendable {
     }
 
     /// Opens `file` with a write-ahead log. If the file has a log already, closing keeps that log
-    /// unless a commit has followed (invariant 1).
+    /// unless this process has committed (invariant 1).
     private static func openWithLog(_ file: String, maximumPages: Int?) throws -> SQLiteDatabase {
         let hasLog = sizeOfFile(file + "-wal") != nil
         let database = try SQLiteDatabase(path: file)

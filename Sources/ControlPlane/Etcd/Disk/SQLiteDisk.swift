@@ -30,15 +30,15 @@ final class SQLiteDisk: Disk {
         }
         let kind = DataDirectory.Kind(
             schema: Self.schema, version: 3, maximumPages: maximumPages)
-        files = try DataDirectory(directory, kind) { database in
-            try Self.insertHeader(DiskHeader(), into: database)
-            if let origin { try origin.insert(into: database) }
+        files = try DataDirectory(directory, kind) { connection in
+            try Self.insertHeader(DiskHeader(), into: connection)
+            if let origin { try origin.insert(into: connection) }
         }
     }
 
     func load() throws(EtcdError) -> DiskContents {
-        try files.load { database in
-            let contents = try readContents(database)
+        try files.load { connection in
+            let contents = try readContents(connection)
             return (contents, contents.header.raftIndex)
         }
     }
@@ -49,9 +49,9 @@ final class SQLiteDisk: Disk {
 
     /// Drops all keys and leases, and writes `batch`, in one commit.
     func replace(by batch: DiskBatch) throws(EtcdError) {
-        try files.commit(batch.header.raftIndex) { database in
-            try database.run(script: "DELETE FROM revision; DELETE FROM lease")
-            try Self.write(batch, to: database)
+        try files.commit(batch.header.raftIndex) { connection in
+            try connection.run(script: "DELETE FROM revision; DELETE FROM lease")
+            try Self.write(batch, to: connection)
         }
     }
 
@@ -78,45 +78,46 @@ final class SQLiteDisk: Disk {
 
     // MARK: - Writing
 
-    private static func write(_ batch: DiskBatch, to database: SQLiteConnection) throws {
+    private static func write(_ batch: DiskBatch, to connection: SQLiteConnection) throws {
         for record in batch.change.records {
-            try database.run(
+            try connection.run(
                 "INSERT INTO revision VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)", DiskRow(record).arguments
             )
         }
         for revision in batch.change.dropped {
-            try database.run(
+            try connection.run(
                 "DELETE FROM revision WHERE main = ? AND sub = ?",
                 [.integer(revision.main), .integer(revision.sub)])
         }
         for lease in batch.change.granted {
-            try database.run(
+            try connection.run(
                 "INSERT OR REPLACE INTO lease VALUES (?, ?)",
                 [.integer(lease.id), .integer(lease.seconds)])
         }
         for id in batch.change.revoked {
-            try database.run("DELETE FROM lease WHERE id = ?", [.integer(id)])
+            try connection.run("DELETE FROM lease WHERE id = ?", [.integer(id)])
         }
-        if let settings = batch.settings { try insertSettings(settings, into: database) }
-        try insertHeader(batch.header, into: database)
+        if let settings = batch.settings { try insertSettings(settings, into: connection) }
+        try insertHeader(batch.header, into: connection)
     }
 
     /// Users, roles, alarms and members: small, and written as a whole when they change.
-    private static func insertSettings(_ settings: StateSettings, into database: SQLiteConnection)
+    private static func insertSettings(_ settings: StateSettings, into connection: SQLiteConnection)
         throws
     {
         let value = settings.wireBytes
-        try database.run(
+        try connection.run(
             "INSERT OR REPLACE INTO setting VALUES (1, ?, ?)",
             [.blob(value), .integer(checksum(of: value))])
     }
 
-    private static func insertHeader(_ header: DiskHeader, into database: SQLiteConnection) throws {
+    private static func insertHeader(_ header: DiskHeader, into connection: SQLiteConnection) throws
+    {
         let numbers = [
             header.revision, header.compactRevision, header.raftTerm, header.raftIndex,
             header.instant.nanosecondsSinceEpoch,
         ]
-        try database.run(
+        try connection.run(
             "INSERT OR REPLACE INTO header VALUES (1, ?, ?, ?, ?, ?)",
             numbers.map(SQLiteValue.integer))
     }
@@ -124,27 +125,27 @@ final class SQLiteDisk: Disk {
 
 // MARK: - Reading
 
-private func readContents(_ database: SQLiteConnection) throws -> DiskContents {
+private func readContents(_ connection: SQLiteConnection) throws -> DiskContents {
     var contents = DiskContents()
-    guard let row = try database.run("SELECT * FROM header WHERE id = 1").first else {
+    guard let row = try connection.run("SELECT * FROM header WHERE id = 1").first else {
         throw EtcdError.disk("its header is missing")
     }
     contents.header = DiskHeader(
         revision: row.integer("revision"), compactRevision: row.integer("compactRevision"),
         raftTerm: row.integer("raftTerm"), raftIndex: row.integer("raftIndex"),
         instant: SimulatedInstant(nanosecondsSinceEpoch: row.integer("instant")))
-    contents.origin = try DiskOrigin(from: database)
-    if let row = try database.run("SELECT * FROM setting WHERE id = 1").first {
+    contents.origin = try DiskOrigin(from: connection)
+    if let row = try connection.run("SELECT * FROM setting WHERE id = 1").first {
         let value = row.blob("value")
         guard row.integer("checksum") == checksum(of: value),
             let settings = try? StateSettings(wireBytes: value)
         else { throw EtcdError.disk("the row of users, alarms and members is damaged") }
         contents.settings = settings
     }
-    for row in try database.run("SELECT id, seconds FROM lease ORDER BY id") {
+    for row in try connection.run("SELECT id, seconds FROM lease ORDER BY id") {
         contents.leases[row.integer("id")] = row.integer("seconds")
     }
-    for row in try database.run("SELECT * FROM revision ORDER BY main, sub") {
+    for row in try connection.run("SELECT * FROM revision ORDER BY main, sub") {
         let found = DiskRow(row)
         guard found.checksum == found.computedChecksum else {
             throw EtcdError.disk("revision \(found.main) has a wrong checksum")
@@ -226,14 +227,14 @@ extension DiskOrigin {
             id INTEGER PRIMARY KEY, seed INTEGER NOT NULL, start INTEGER NOT NULL);
         """
 
-    func insert(into database: SQLiteConnection) throws {
-        try database.run(
+    func insert(into connection: SQLiteConnection) throws {
+        try connection.run(
             "INSERT INTO origin VALUES (1, ?, ?)",
             [.unsigned(seed), .integer(start.nanosecondsSinceEpoch)])
     }
 
-    init?(from database: SQLiteConnection) throws {
-        guard let row = try database.run("SELECT * FROM origin WHERE id = 1").first
+    init?(from connection: SQLiteConnection) throws {
+        guard let row = try connection.run("SELECT * FROM origin WHERE id = 1").first
         else { return nil }
         self.init(
             seed: row.unsigned("seed"),

@@ -13,14 +13,14 @@ extension MemberFile.Header {
         ]
     }
 
-    func write(to database: SQLiteConnection) throws {
-        try database.run(
+    func write(to connection: SQLiteConnection) throws {
+        try connection.run(
             "INSERT OR REPLACE INTO header VALUES (1, ?, ?, ?, ?, ?, ?, ?, ?)",
             numbers.map(SQLiteValue.unsigned) + [.integer(checksum(of: numbers, []))])
     }
 
-    init(from database: SQLiteConnection) throws {
-        guard let row = try database.run("SELECT * FROM header WHERE id = 1").first else {
+    init(from connection: SQLiteConnection) throws {
+        guard let row = try connection.run("SELECT * FROM header WHERE id = 1").first else {
             throw EtcdError.disk("its header is missing")
         }
         number = row.integer("number")
@@ -38,14 +38,14 @@ extension MemberFile.Header {
 }
 
 extension MemberFile.Found {
-    init(from database: SQLiteConnection) throws {
-        header = try MemberFile.Header(from: database)
-        origin = try DiskOrigin(from: database)
+    init(from connection: SQLiteConnection) throws {
+        header = try MemberFile.Header(from: connection)
+        origin = try DiskOrigin(from: connection)
         contents.hardState = header.hardState
-        if let row = try database.run("SELECT * FROM snapshot WHERE id = 1").first {
+        if let row = try connection.run("SELECT * FROM snapshot WHERE id = 1").first {
             try readSnapshot(row)
         }
-        for row in try database.run("SELECT * FROM entry ORDER BY position") {
+        for row in try connection.run("SELECT * FROM entry ORDER BY position") {
             let entry = try EntryRow(row).entry()
             // The log goes on where the snapshot ends, without gaps, and terms only grow.
             let last = contents.entries.last?.position ?? contents.base.position

@@ -52,11 +52,11 @@ final class MemberFile: Sendable {
     /// - Throws: `.disk` with a sentence for the user.
     init(_ directory: String, members: Int, origin: DiskOrigin) throws(EtcdError) {
         let kind = DataDirectory.Kind(schema: Self.schema, version: Self.version)
-        files = try DataDirectory(directory, kind) { database in
+        files = try DataDirectory(directory, kind) { connection in
             var header = Header()
             header.members = Int64(members)
-            try header.write(to: database)
-            try origin.insert(into: database)
+            try header.write(to: connection)
+            try origin.insert(into: connection)
         }
     }
 
@@ -73,8 +73,8 @@ final class MemberFile: Sendable {
     ///   never followed.
     func load() throws(EtcdError) -> Found {
         do {
-            return try files.load { database in
-                let found = try Found(from: database)
+            return try files.load { connection in
+                let found = try Found(from: connection)
                 return (found, found.header.number)
             }
         } catch {
@@ -84,17 +84,17 @@ final class MemberFile: Sendable {
     }
 
     func commit(_ header: Header, _ change: Change) throws(EtcdError) {
-        try files.commit(header.number) { database in
-            try header.write(to: database)
+        try files.commit(header.number) { connection in
+            try header.write(to: connection)
             if let base = change.base {
-                try MemberFile.replace(base.metadata, base.state, in: database)
-                if change.dropsLog { try database.run(script: "DELETE FROM entry") }
+                try MemberFile.replace(base.metadata, base.state, in: connection)
+                if change.dropsLog { try connection.run(script: "DELETE FROM entry") }
             }
             guard let first = change.entries.first else { return }
-            try database.run(
+            try connection.run(
                 "DELETE FROM entry WHERE position >= ?", [.unsigned(first.index.rawValue)])
             for entry in change.entries {
-                try database.run(
+                try connection.run(
                     "INSERT INTO entry VALUES (?, ?, ?, ?, ?, ?)", EntryRow(entry).arguments)
             }
         }
@@ -122,18 +122,18 @@ final class MemberFile: Sendable {
         """
 
     private static func replace(
-        _ base: SnapshotMetadata, _ state: DiskContents, in database: SQLiteConnection
+        _ base: SnapshotMetadata, _ state: DiskContents, in connection: SQLiteConnection
     ) throws {
         let membership = MembershipMessage(base.membership).wireBytes
         let bytes = state.wireBytes
         let term = base.position.term.rawValue
         let position = base.position.index.rawValue
-        try database.run(
+        try connection.run(
             "INSERT OR REPLACE INTO snapshot VALUES (1, ?, ?, ?, ?, ?)",
             [
                 .unsigned(term), .unsigned(position), .blob(membership), .blob(bytes),
                 .integer(checksum(of: [term, position], membership + bytes)),
             ])
-        try database.run("DELETE FROM entry WHERE position <= ?", [.unsigned(position)])
+        try connection.run("DELETE FROM entry WHERE position <= ?", [.unsigned(position)])
     }
 }
