@@ -35,6 +35,7 @@ struct CommandBenchmarks {
         }
     }
 
+    /// `make bench` runs in the repository's folder.
     private static let puzzle = "Scripts/compare/race.yaml"
     /// How many orders that puzzle allows.
     private static let orders = 500

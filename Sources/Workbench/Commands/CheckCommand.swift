@@ -27,12 +27,12 @@ struct CheckCommand: ParsableCommand {
     var lab: String?
     @Option(
         help: ArgumentHelp(
-            "Type the routes with a person's pauses, expect nothing, and save each screen and proof here.",
+            "Type the routes with a person's pauses, which turn off their ?? and !! lines, and save each screen and proof here.",
             valueName: "folder"), completion: .directory)
     var homework: String?
     @Option(
         help: ArgumentHelp(
-            "With --homework, the longest pause; with 0, the expectations count. (default: 20)",
+            "With --homework, the longest pause. 0 adds none, and checks the routes' ?? and !! lines. (default: 20)",
             valueName: "seconds"))
     var pause: UInt16?
     @Flag(

@@ -48,7 +48,7 @@ struct CheckCommandTests {
         }
     }
 
-    /// Plays `batch` with the `options` that belong to its folder, and then calls `inspect` with that folder.
+    /// Plays `batch` in a temporary folder. `options` returns further arguments for that folder, and `inspect` then looks at it.
     private func play(
         _ batch: Batch, options: @escaping @Sendable (String) -> [String] = { _ in [] },
         inspect: @escaping @Sendable (String) throws -> Void = { _ in }
