@@ -10,6 +10,7 @@ CLASS_PACKAGES = $(PAGE_PACKAGES) python3-websocket
 BROWSER_PACKAGES = $(CLASS_PACKAGES) chromium-driver firefox-esr python3-selenium
 TEST_PACKAGES = curl git python3 python3-yaml
 LONG_TEST_PACKAGES = $(TEST_PACKAGES) $(BROWSER_PACKAGES) iproute2 openssl
+IS_COUNTING = $(filter instructions,$(ARGS))
 COMPARE = Scripts/compare/with/$(or $(WITH),objects).sh
 
 # No target is a file.
@@ -121,8 +122,8 @@ pictures: server ## take the pictures of the README and the manual again
 
 ## Measure
 
-bench: $(if $(filter instructions,$(ARGS)),server,dev) ## run the benchmarks; ARGS=etcd chooses rows, ARGS=instructions counts instead of timing
-ifeq ($(ARGS),instructions)
+bench: $(if $(IS_COUNTING),server,dev) ## run the benchmarks; ARGS=etcd chooses rows, ARGS=instructions counts instead of timing
+ifneq ($(IS_COUNTING),)
 	@Scripts/setup.sh python3-yaml valgrind
 	@$(PYTHON) -B Scripts/compare/instructions.py .build/release/kubarium-server
 else

@@ -3,6 +3,7 @@
 The commit's hash chooses the share, so a second run of the same commit repeats the first.
 """
 
+import os
 import subprocess
 from dataclasses import dataclass
 from pathlib import Path
@@ -19,10 +20,15 @@ EVERY_COMMIT = "*"
 
 @dataclass(frozen=True)
 class Commit:
-    """The commit's hash as a number, and the paths of the changed files."""
+    """What the choice depends on."""
 
-    number: int
+    hash_number: int
+    # The paths of the changed files.
     changed: list[str]
+
+    def has_in_share(self, place: int) -> bool:
+        """Whether the suite or lab at this place of its list runs for this commit, whatever has changed."""
+        return place % SHARES == self.hash_number % SHARES
 
 
 @dataclass(frozen=True)
@@ -30,7 +36,7 @@ class Choice:
     """What one commit runs of the long tier. Tests are given by the beginning of their names."""
 
     # The tests that play each lab, and the labs that they play for this commit.
-    lab_tests: list[str]
+    each_lab_tests: list[str]
     labs: list[str]
     left_labs: list[str]
     left_tests: list[str]
@@ -39,8 +45,9 @@ class Choice:
 
     def variables(self, group: choose_tests.Group) -> dict[str, str]:
         """The environment variables that limit the tests of `group` to this commit's labs and sample."""
-        plays_each_lab = group.tests[0].startswith(tuple(self.lab_tests))
-        return {"KUBARIUM_SAMPLE": str(self.sample)} | ({"LABS": ",".join(self.labs)} if plays_each_lab else {})
+        plays_each_lab = group.tests[0].startswith(tuple(self.each_lab_tests))
+        labs = {"LABS": ",".join(self.labs)} if plays_each_lab and "LABS" not in os.environ else {}
+        return {"KUBARIUM_SAMPLE": str(self.sample)} | labs
 
     @property
     def what_is_left(self) -> str:
@@ -50,7 +57,7 @@ class Choice:
             "Left to other commits and to `make test-all`:\n"
             f"  {len(self.left_tests)} long suites: {tests}\n"
             f"  the long tests of {len(self.left_labs)} labs: {labs}\n"
-            "  the files of earlier releases that are not in this commit's sample"
+            f"  the files of earlier releases that are not in the sample of KUBARIUM_SAMPLE={self.sample}"
         )
 
 
@@ -64,20 +71,23 @@ def read_commit(root: Path, since: str) -> Commit:
         return result.stdout
 
     name, seconds = git("log", "-1", "--format=%H %ct").split()
-    commits = f"{since}..HEAD" if since else f"--since=@{int(seconds) - RECENT_SECONDS}"
-    changed = git("log", "--format=", "--name-only", "--no-renames", "-z", commits, "--")
-    changed += git("diff", "--name-only", "--no-renames", "-z", "HEAD")
-    changed += git("ls-files", "--others", "--exclude-standard", "-z")
+    base = since or git("rev-list", "-1", "--first-parent", f"--before=@{int(seconds) - RECENT_SECONDS}", name).strip()
+    # If the history has no older commit, every file counts as changed.
+    listing = ["diff", "--name-only", "--no-renames", "-z", "--merge-base", base, "--"] if base else ["ls-files", "-z"]
+    changed = git(*listing) + git("ls-files", "--others", "--exclude-standard", "-z")
     return Commit(int(name[:8], 16), sorted(set(changed.split("\0")) - {""}))
 
 
 def read_concerns() -> dict[str, list[str]]:
     """Tests/concerns.txt: for the beginning of a path, the beginnings of the tests' names."""
-    return {row[0]: row[1:] for row in choose_tests.rows("concerns.txt")}
+    concerns: dict[str, list[str]] = {}
+    for start, *tests in choose_tests.rows("concerns.txt"):
+        concerns.setdefault(start, []).extend(tests)
+    return concerns
 
 
 def long_suites(lines: list[choose_tests.LongLine]) -> list[str]:
-    """What a commit runs or leaves as a whole: a file of Python tests, or a line of Swift tests."""
+    """The units of the choice: each file of Python tests, and each line of Swift tests in Tests/long.txt."""
     files = choose_tests.python_tests()
     return [
         suite
@@ -88,7 +98,7 @@ def long_suites(lines: list[choose_tests.LongLine]) -> list[str]:
 
 
 def is_own_file(path: str, suite: str) -> bool:
-    """Whether `path` holds the tests of `suite`, or code or data that their folder shares."""
+    """Whether `path` holds the tests of `suite`, or is code or data that all suites of a long folder share."""
     folder = choose_tests.top_folder(suite)
     if not path.startswith(f"Tests/{folder[:-1]}/"):
         return False
@@ -108,7 +118,7 @@ def choose(commit: Commit, lines: list[choose_tests.LongLine], concerns: dict[st
     tests = [
         suite
         for place, suite in enumerate(suites)
-        if place % SHARES == commit.number % SHARES
+        if commit.has_in_share(place)
         or suite.startswith(concerned)
         or any(is_own_file(path, suite) for path in commit.changed)
     ]
@@ -116,14 +126,14 @@ def choose(commit: Commit, lines: list[choose_tests.LongLine], concerns: dict[st
     labs = [
         lab
         for place, lab in enumerate(all_labs)
-        if place % SHARES == commit.number % SHARES or any(is_lab_file(path, lab) for path in commit.changed)
+        if commit.has_in_share(place) or any(is_lab_file(path, lab) for path in commit.changed)
     ]
     return Choice(
-        lab_tests=[line.prefix for line in lines if line.plays_each_lab],
+        each_lab_tests=[line.prefix for line in lines if line.plays_each_lab],
         labs=labs,
         left_labs=[lab for lab in all_labs if lab not in labs],
         left_tests=[suite for suite in suites if suite not in tests],
-        sample=commit.number,
+        sample=commit.hash_number,
     )
 
 

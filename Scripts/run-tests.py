@@ -224,7 +224,7 @@ def report(done: list[Run], progress: Progress, times: bool) -> int:
 
 
 def exit_if_a_line_names_no_test(lines: list[choose_tests.LongLine], names: list[str]) -> None:
-    """Passes over the lines of folders that were not built."""
+    """Ignores the lines of folders that were not built."""
     built = set(map(choose_tests.top_folder, names))
     for line in lines:
         if choose_tests.top_folder(line.prefix) in built and not any(name.startswith(line.prefix) for name in names):
@@ -254,6 +254,7 @@ def main() -> int:
         if options.tier == "commit":
             commit = commit_tests.read_commit(ROOT, os.environ.get("SINCE", ""))
             choice = commit_tests.choose(commit, lines, commit_tests.read_concerns())
+            print(f"Choosing the long tests for {len(commit.changed)} changed files.", flush=True)
             prefixes = [prefix for prefix in prefixes if prefix not in choice.left_tests]
     except choose_tests.ChoiceError as error:
         parser.exit(2, f"kubarium: {error}\n")
@@ -273,9 +274,10 @@ def main() -> int:
         sys.exit(f"No test matches '{options.filter.pattern}'. Names look like LabsTests.LintTests/texts().")
     progress = Progress(len(chosen))
     done = run_all(chosen, options.seconds, progress)
+    code = report(done, progress, options.times)
     if choice:
         progress.say(choice.what_is_left)
-    return report(done, progress, options.times)
+    return code
 
 
 if __name__ == "__main__":

@@ -48,6 +48,8 @@ class Counter:
             # An empty file is one that a running process has reserved.
             if text:
                 file.unlink()
+        if total == 0:
+            sys.exit("valgrind has written no count.")
         return total
 
     def of_command(self, *words: str | Path) -> int:

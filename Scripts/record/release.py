@@ -35,7 +35,7 @@ def kubarium(*words: object, typed: str = "") -> str:
 def record_routes(file: Path) -> None:
     """Leaves out the routes that try wrong answers, and those that begin in another lab."""
     routes = [route.splitlines() for route in ("\n" + file.read_text()).split("\n== ")[1:]]
-    honest = [lines for lines in routes if not any(line.startswith(("!! ", "lazy", "lab")) for line in lines[1:])]
+    honest = [lines for lines in routes if not any(line.startswith(("!! ", "lab")) for line in lines[1:])]
     with tempfile.TemporaryDirectory() as folder:
         chosen = Path(folder, file.name)
         chosen.write_text("".join("== " + "\n".join(lines) + "\n" for lines in honest[:ROUTES_PER_LAB]))
@@ -62,7 +62,7 @@ def record_drill(kind: str, seed: int, name: str) -> None:
 
 
 def write_points() -> None:
-    """Writes points.csv and prints the labs' versions. Each recorded proof has earned the total in its seal."""
+    """Writes points.csv and prints the labs' versions. Only proofs with all points were recorded."""
     rows, versions = ["file,lab,points,of"], set()
     for file in sorted(FOLDER.glob("*/*.proof")):
         [(lab, version, total)] = re.findall(r"(?m)^seal lab (\S+) (\S+).*\nseal total (\d+)", file.read_text())

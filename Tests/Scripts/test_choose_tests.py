@@ -44,6 +44,9 @@ class ChoiceTests(unittest.TestCase):
         found = groups(["A.B/c(_:)"], [LongLine("A.B/c(", 3)], "long")
         self.assertEqual(found, [Group("A.B/c", ["A.B/c(_:)"], share) for share in ("1/3", "2/3", "3/3")])
 
+    def test_each_long_line_names_a_folder_of_tests(self):
+        self.assertEqual([line for line in LINES if not (TESTS / re.split(r"[./]", line.prefix)[0]).is_dir()], [])
+
     def test_the_quick_tier_builds_no_module_that_needs_nio_or_grpc(self):
         modules = {folder.name: imports(folder) for folder in [*TESTS.parent.glob("Sources/*/*"), *TESTS.iterdir()]}
         needed = set(built())
