@@ -6,6 +6,8 @@ its README.txt describes them.
 
 import csv
 import io
+import re
+import time
 
 from stored import HERE, StoredWork
 
@@ -52,7 +54,10 @@ class Release6Tests(StoredWork):
         self.assertEqual([(row["learner"], row["points"]) for row in rows], [("ines", "10")])
         self.assertIn("half-way", self.kubarium("exam", 2, typed=["kubectl get configmaps -A"], state="exam-state"))
 
-    def test_an_unfinished_exam_keeps_its_work(self):
+    def test_an_unfinished_exam_goes_on(self):
+        # An exam ends by the wall clock, so the stored one gets more time.
+        practice = self.folder / "open-exam-state/practice.json"
+        practice.write_text(re.sub(r'"end":\d+', f'"end":{int(time.time()) + 3000}', practice.read_text()))
         shown = self.kubarium("exam", 2, typed=["kubectl get configmaps -A"], state="open-exam-state")
         self.assertIn("half-way", shown)
         self.assertIn("will see: 10/10", self.kubarium("submit", "exam", "again", state="open-exam-state"))
