@@ -27,4 +27,16 @@ struct FrameMemoryTests {
             }
         }
     }
+
+    @Test("a second watcher that is a thousand events behind gets the bytes of the first one")
+    func backlog() {
+        var memory = FrameMemory()
+        let events = (1...1000).map {
+            WatchEvent(type: .added, object: ["metadata": ["resourceVersion": .string("\($0)")]])
+        }
+        let first = events.map { memory.frame($0, contentType: nil) }
+        let second = events.map { memory.frame($0, contentType: nil) }
+        func address(_ bytes: [UInt8]) -> UnsafeRawPointer? { bytes.withUnsafeBytes(\.baseAddress) }
+        #expect(first.map(address) == second.map(address))
+    }
 }

@@ -31,9 +31,11 @@ enum Defaults {
     static let pieceBytes = 131_072
     /// Unit: bytes of events that are sent with one flush.
     static let eventBatchBytesMax = 65_536
-    /// Events whose bytes are kept for the next watcher (`FrameMemory`), and how long one may be.
-    static let framesRemembered = 128
-    static let rememberedFrameBytesMax = 65_536
+    /// Events whose bytes are kept for the next watcher (`FrameMemory`): as many as the API server
+    /// lets wait for one watcher.
+    static let framesRemembered = 4096
+    /// Unit: bytes of all those events together.
+    static let rememberedBytesMax = 8 << 20
     /// Unit: bytes read from a stream at a time.
     static let streamReadBytes = 32_768
     /// Unit: bytes of a message over a WebSocket; a longer one ends the connection with 1009.

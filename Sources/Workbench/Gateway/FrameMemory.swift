@@ -2,8 +2,9 @@ import API
 
 /// A cache of recently encoded events, because many watchers receive the same event in turn.
 ///
-/// The object's resource version selects the slot, and a new event evicts the old one. An entry is
-/// reused only for the same value tree in the same format.
+/// A watcher that has paused or fallen behind reads hundreds of events before the next watcher reads
+/// the same ones, so the cache has a slot for each event that may wait. The object's resource version
+/// selects the slot. An entry is reused only for the same value tree in the same format.
 ///
 /// Upstream: kubernetes apiserver/pkg/storage/cacher/caching_object.go.
 struct FrameMemory {
@@ -12,9 +13,15 @@ struct FrameMemory {
         var contentType: String?
         var bytes: [UInt8]
     }
-    private var frames = [Frame?](repeating: nil, count: Defaults.framesRemembered)
+    private var frames: [Frame?] = []
+    /// How many more bytes may be added before all frames are forgotten.
+    private var bytesLeft = 0
 
     mutating func frame(_ event: WatchEvent, contentType: String?) -> [UInt8] {
+        if bytesLeft <= 0 {
+            frames = Array(repeating: nil, count: Defaults.framesRemembered)
+            bytesLeft = Defaults.rememberedBytesMax
+        }
         let version = event.object["metadata"]["resourceVersion"].string.flatMap { Int($0) } ?? 0
         let place = abs(version % frames.count)
         if let frame = frames[place], frame.event.type == event.type,
@@ -23,9 +30,8 @@ struct FrameMemory {
             return frame.bytes
         }
         let bytes = event.frame(contentType: contentType)
-        if bytes.count <= Defaults.rememberedFrameBytesMax {
-            frames[place] = Frame(event: event, contentType: contentType, bytes: bytes)
-        }
+        frames[place] = Frame(event: event, contentType: contentType, bytes: bytes)
+        bytesLeft -= bytes.count
         return bytes
     }
 }
