@@ -117,7 +117,7 @@ def groups(names: list[str], lines: list[LongLine], tier: str) -> list[Group]:
             shares = [f"{number + 1}/{line.shares}" for number in range(line.shares)] if line.shares > 1 else [""]
             long += [Group(name, suite.tests, share) for share in shares]
         names = [name for name in names if not name.startswith(line.prefix)]
-    return ([] if tier == "quick" else long) + ([] if tier == "long" else by_suite(names))
+    return {"quick": by_suite(names), "long": long, "all": long + by_suite(names)}[tier]
 
 
 def by_suite(names: list[str]) -> list[Group]:

@@ -14,6 +14,8 @@ import choose_tests
 SHARES = 10
 # Without a base, the changes are those of the commits that were made within this time before the last one.
 RECENT_SECONDS = 3 * 3600
+# After this time, a run starts no further long suite. So it ends in time on a slow machine, or after a wide change.
+LONG_SECONDS = 15 * 60
 # In Tests/concerns.txt, the path that stands for every commit.
 EVERY_COMMIT = "*"
 
@@ -35,6 +37,8 @@ class Commit:
 class Choice:
     """What one commit runs of the long tier. Tests are given by the beginning of their names."""
 
+    # The suites that every commit runs, and then those that concern its changes.
+    first_tests: list[str]
     # The tests that play each lab, and the labs that they play for this commit.
     each_lab_tests: list[str]
     labs: list[str]
@@ -48,6 +52,11 @@ class Choice:
         plays_each_lab = group.tests[0].startswith(tuple(self.each_lab_tests))
         labs = {"LABS": ",".join(self.labs)} if plays_each_lab and "LABS" not in os.environ else {}
         return {"KUBARIUM_SAMPLE": str(self.sample)} | labs
+
+    def rank(self, group: choose_tests.Group) -> int:
+        """The place of a long suite in the order of starting. The share comes last."""
+        order = self.first_tests + self.each_lab_tests
+        return next((place for place, test in enumerate(order) if group.tests[0].startswith(test)), len(order))
 
     @property
     def what_is_left(self) -> str:
@@ -108,20 +117,19 @@ def is_own_file(path: str, suite: str) -> bool:
 
 
 def choose(commit: Commit, lines: list[choose_tests.LongLine], concerns: dict[str, list[str]]) -> Choice:
+    suites = long_suites(lines)
     concerned = tuple(
         test
         for start, tests in concerns.items()
-        if start == EVERY_COMMIT or any(path.startswith(start) for path in commit.changed)
+        if any(path.startswith(start) for path in commit.changed)
         for test in tests
     )
-    suites = long_suites(lines)
-    tests = [
+    first_tests = [suite for suite in suites if suite.startswith(tuple(concerns[EVERY_COMMIT]))] + [
         suite
-        for place, suite in enumerate(suites)
-        if commit.has_in_share(place)
-        or suite.startswith(concerned)
-        or any(is_own_file(path, suite) for path in commit.changed)
+        for suite in suites
+        if suite.startswith(concerned) or any(is_own_file(path, suite) for path in commit.changed)
     ]
+    share = [suite for place, suite in enumerate(suites) if commit.has_in_share(place)]
     all_labs = sorted(file.stem for file in (choose_tests.TESTS / "LabsTests/routes").glob("*.txt"))
     labs = [
         lab
@@ -129,10 +137,11 @@ def choose(commit: Commit, lines: list[choose_tests.LongLine], concerns: dict[st
         if commit.has_in_share(place) or any(is_lab_file(path, lab) for path in commit.changed)
     ]
     return Choice(
+        first_tests=first_tests,
         each_lab_tests=[line.prefix for line in lines if line.plays_each_lab],
         labs=labs,
         left_labs=[lab for lab in all_labs if lab not in labs],
-        left_tests=[suite for suite in suites if suite not in tests],
+        left_tests=[suite for suite in suites if suite not in first_tests + share],
         sample=commit.hash_number,
     )
 

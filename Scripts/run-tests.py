@@ -10,6 +10,7 @@ last is the one that hangs or has crashed.
 """
 
 import argparse
+import math
 import os
 import re
 import select
@@ -19,7 +20,7 @@ import sys
 import time
 from collections import deque
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 import choose_tests
@@ -45,6 +46,8 @@ class Suite:
     command: list[str]
     environment: dict[str, str] = field(default_factory=dict)
     share: str = ""
+    # If the run has lasted longer than this, in seconds, the suite is not started.
+    latest_start: float = math.inf
 
     @property
     def title(self) -> str:
@@ -151,6 +154,18 @@ def suite(group: choose_tests.Group, build: Path, variables: dict[str, str]) -> 
     return Suite(group.name, command, variables | {"KUBARIUM_SHARE": group.share}, group.share)
 
 
+def suites_of_commit(
+    choice: commit_tests.Choice, names: list[str], lines: list[choose_tests.LongLine], build: Path
+) -> list[Suite]:
+    """The chosen long suites, each with a latest start, and then all quick ones."""
+    names = [name for name in names if not name.startswith(tuple(choice.left_tests))]
+    long = [
+        replace(suite(group, build, choice.variables(group)), latest_start=commit_tests.LONG_SECONDS)
+        for group in sorted(choose_tests.groups(names, lines, "long"), key=choice.rank)
+    ]
+    return long + [suite(group, build, {}) for group in choose_tests.groups(names, lines, "quick")]
+
+
 class Progress:
     """One line that is redrawn on a terminal; elsewhere a new line every minute."""
 
@@ -190,7 +205,9 @@ def run_all(chosen: list[Suite], limit: float, progress: Progress) -> list[Run]:
     try:
         while waiting or running:
             while waiting and len(running) < width:
-                running.append(Run(waiting.popleft()))
+                following = waiting.popleft()
+                if time.monotonic() - progress.began <= following.latest_start:
+                    running.append(Run(following))
             pipes = [run.pipe for run in running if run.is_open]
             select.select(pipes, [], [], 0.5 if len(pipes) == len(running) else 0.01)
             for run in [run for run in running if run.has_ended(limit)]:
@@ -265,11 +282,9 @@ def main() -> int:
     exit_if_a_line_names_no_test(lines, names)
     names = [name for name in names if name.startswith(tuple(prefixes)) and options.filter.search(name)]
     if choice:
-        names = [name for name in names if not name.startswith(tuple(choice.left_tests))]
-    chosen = [
-        suite(group, folder, choice.variables(group) if choice else {})
-        for group in choose_tests.groups(names, lines, options.tier)
-    ]
+        chosen = suites_of_commit(choice, names, lines, folder)
+    else:
+        chosen = [suite(group, folder, {}) for group in choose_tests.groups(names, lines, options.tier)]
     if not chosen:
         sys.exit(f"No test matches '{options.filter.pattern}'. Names look like LabsTests.LintTests/texts().")
     progress = Progress(len(chosen))
@@ -277,6 +292,9 @@ def main() -> int:
     code = report(done, progress, options.times)
     if choice:
         progress.say(choice.what_is_left)
+        started = [run.suite for run in done]
+        if late := [one.title for one in chosen if one not in started]:
+            progress.say(f"  {len(late)} chosen suites for which no time was left: {', '.join(late)}")
     return code
 
 

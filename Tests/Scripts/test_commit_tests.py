@@ -59,6 +59,11 @@ class ChoiceTests(unittest.TestCase):
         self.assertEqual(choice.variables(Group("", [lint]))["LABS"].split(","), choice.labs)
         self.assertNotIn("LABS", choice.variables(Group("", [route])))
 
+    def test_stored_work_and_concerned_suites_start_before_the_share(self):
+        choice = choices("page/a.js")[0]
+        names = ["Releases/test_release_6.py", "Browser/test_map.py", "LabsTests.LintTests/realLabs()", "Terminal/a.py"]
+        self.assertEqual(sorted(reversed(names), key=lambda name: choice.rank(Group("", [name]))), names)
+
     def test_the_output_names_what_is_left(self):
         choice = choose(Commit(0, ["page/a.js"]), LINES, CONCERNS)
         self.assertRegex(choice.what_is_left, r"(?s)long suites: .*Terminal/test_\w+\.py.* labs: 01 02 ")

@@ -63,6 +63,13 @@ class RunnerTests(unittest.TestCase):
             time.sleep(0.05)
         self.assertFalse(is_running(pid))
 
+    def test_a_suite_is_not_started_after_its_latest_start(self):
+        suites = [runner.Suite(name, ["true"], latest_start=latest) for name, latest in [("late", 5), ("due", 600)]]
+        progress = runner.Progress(len(suites))
+        progress.began -= 10
+        with contextlib.redirect_stdout(io.StringIO()):
+            self.assertEqual([run.suite.name for run in runner.run_all(suites, 600, progress)], ["due"])
+
     def test_a_skipped_test_is_named(self):
         code, shown = run("""echo '➜ Test "with etcd" skipped: "etcd is missing"'""")
         self.assertEqual(code, 0)
