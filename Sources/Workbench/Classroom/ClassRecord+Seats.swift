@@ -1,4 +1,4 @@
-import Grading
+import SavedWork
 
 /// Who gets which seat, and which lab it opens.
 ///

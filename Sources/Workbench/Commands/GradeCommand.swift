@@ -7,6 +7,7 @@ import Foundation
 import Grading
 import Labs
 import Migration
+import SavedWork
 import Session
 import Tutor
 import UserFiles

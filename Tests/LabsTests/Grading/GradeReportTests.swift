@@ -3,6 +3,7 @@ import Encoding
 import Evidence
 import LabTestSupport
 import Phrases
+import SavedWork
 import TestSupport
 import Testing
 import Transcript

@@ -1,5 +1,6 @@
 import Encoding
 package import Labs
+import SavedWork
 
 /// Finds the learner of each hand-in.
 extension HandInCollection {

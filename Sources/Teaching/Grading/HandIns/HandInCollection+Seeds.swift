@@ -1,5 +1,6 @@
 import Drills
 package import Labs
+package import SavedWork
 
 /// Checks that each hand-in was made with its learner's seed.
 extension HandInCollection {

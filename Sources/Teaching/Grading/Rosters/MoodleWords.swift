@@ -1,4 +1,5 @@
 import Encoding
+import SavedWork
 
 /// The headings of Moodle's grading worksheet in one language, in lower case.
 ///

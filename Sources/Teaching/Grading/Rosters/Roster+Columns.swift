@@ -1,4 +1,5 @@
 import Encoding
+import SavedWork
 
 extension Roster {
     /// The columns of a class list that identify a learner.

@@ -1,4 +1,5 @@
 import Encoding
+import SavedWork
 
 /// Describes the learners on a class list, and finds the learner to whom a file belongs.
 extension Roster {

@@ -20,7 +20,7 @@ package enum LearnerName {
     /// homework 3              (empty)
     /// student-2               student-2
     /// ```
-    static func inFile(called name: String, ofLab lab: String?) -> String {
+    package static func inFile(called name: String, ofLab lab: String?) -> String {
         let whole = name
         let count = words(of: name).count
         var name = name
@@ -55,7 +55,7 @@ package enum LearnerName {
 
     /// Removes a number of one or two digits from the end of `name`, so `ann-1` becomes `ann`. The
     /// caller must allow for names such as `student-1`, where the number is part of the name.
-    static func withoutCounter(_ name: String) -> String {
+    package static func withoutCounter(_ name: String) -> String {
         let words = words(of: name)
         guard words.count > 1, isCounter(words[words.count - 1]) else { return name }
         return String(name[..<words[words.count - 2].endIndex])
@@ -63,7 +63,7 @@ package enum LearnerName {
 
     /// Whether two names are equal apart from case, accents, punctuation, and the order of first
     /// and last name. For example, `Lee, José` equals `jose lee`.
-    static func isSame(_ one: String, _ other: String) -> Bool {
+    package static func isSame(_ one: String, _ other: String) -> Bool {
         !Set(orders(of: one).flatMap(keys)).isDisjoint(with: orders(of: other).flatMap(keys))
     }
 
@@ -74,14 +74,14 @@ package enum LearnerName {
     }
 
     /// Whether every word of `part` is also a word of `name`. False if `part` has no words.
-    static func isPart(_ part: String, of name: String) -> Bool {
+    package static func isPart(_ part: String, of name: String) -> Bool {
         let known = Set(words(of: name).flatMap { keys(of: String($0)) })
         let wanted = words(of: part).map { keys(of: String($0)) }
         return !wanted.isEmpty && wanted.allSatisfy { !known.isDisjoint(with: $0) }
     }
 
     /// Returns the orders in which `name` may be written, such as `Ann Lee` and `Lee Ann`.
-    static func orders(of name: String) -> [String] {
+    package static func orders(of name: String) -> [String] {
         let words =
             name.splitOnce(",").map { [$0.0, $0.1.trimmed] }
             ?? name.parts(between: " ", omittingEmpty: true)
@@ -91,12 +91,12 @@ package enum LearnerName {
     }
 
     /// Returns `name` without case, accents, spaces and punctuation, as Canvas writes it into a file's name.
-    static func key(_ name: String) -> String {
+    package static func key(_ name: String) -> String {
         withoutAccents(name.lowercased()).filter { $0.isLetter || $0.isNumber }
     }
 
     /// Returns the keys by which names are compared: `muller` and `mueller` for `Müller`.
-    static func keys(of name: String) -> [String] {
+    package static func keys(of name: String) -> [String] {
         [key(name), key(withoutUmlauts(name))].filter { !$0.isEmpty }
     }
 
@@ -107,12 +107,13 @@ package enum LearnerName {
 
     /// Returns `name` in lower case, with `ä`, `ö`, `ü` and `ß` spelled as `ae`, `oe`, `ue` and
     /// `ss`.
-    static func withoutUmlauts(_ name: String) -> String {
+    package static func withoutUmlauts(_ name: String) -> String {
         let spellings: [Character: String] = ["ä": "ae", "ö": "oe", "ü": "ue", "ß": "ss"]
         return name.lowercased().map { spellings[$0] ?? String($0) }.joined()
     }
 
-    static func words(of name: String) -> [Substring] {
+    /// Splits `name` at each character that is neither a letter nor a digit.
+    package static func words(of name: String) -> [Substring] {
         name.split { !$0.isLetter && !$0.isNumber }
     }
 
