@@ -403,8 +403,8 @@ let teaching: [Target] = [
     module(
         "Teaching/LabPrompt",
         imports: [
-            "API", "Cluster", "Diagnosis", "Drills", "Encoding", "Evidence", "Forking", "Labs",
-            "Machine", "Phrases", "Practice", "Races", "SavedWork", "Scenes", "Session",
+            "API", "Cluster", "Diagnosis", "Digests", "Drills", "Encoding", "Evidence", "Forking",
+            "Labs", "Machine", "Phrases", "Practice", "Races", "SavedWork", "Scenes", "Session",
             "Simulation",
             "Transcript", "Tutor", "UserFiles", "Userland",
         ]),

@@ -476,8 +476,8 @@ export type Incoming = {
   offers: Offer[];
   /** A proof, for the browser to save. */
   download: File;
-  /** The download that needs the learner's name first. */
-  "ask-name": "lab" | "exam";
+  /** The download that needs the learner's name first, and the name that was given last. */
+  "ask-name": { of: "lab" | "exam"; learner: string };
   scene: Scene;
   printed: Printed;
   forget: undefined;

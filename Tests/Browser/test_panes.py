@@ -22,7 +22,7 @@ class PaneTests(PageCase):
         page.sees("#heading", r"step 1 of \d+ ✓")
         page.execute_cdp_cmd("Browser.setDownloadBehavior", {"behavior": "allow", "downloadPath": self.state})
         page.use_menu("#download", "Download the proof of lab 0")
-        page.sees("#notice", '00-first-steps-Ann-Lee.proof is what you hand in.*"frost".*will see: [1-9]')
+        page.sees("#notice", '00-first-steps-Ann-Lee.proof is what you hand in.*will see: [1-9].*"frost"')
 
     def columns(self, page: Browser) -> int:
         page.type("clear; printf 'x%.0s' $(seq 200); echo; echo measured$?")
@@ -98,6 +98,9 @@ class PaneTests(PageCase):
         page.click("#question button", "Yes")
         page.sees("#task", "The lab is done")
         page.use_menu("#download", "Download the proof of lab 7")
+        page.sees("#proof-name", "Your teacher needs your name")
+        self.assertEqual(page.find_element("id", "proof-learner").get_attribute("value"), "Ann Lee")
+        page.click("#proof-name button", "Cancel")
         page.type("rev note")
         page.sees(".xterm-rows", "enim")
         page.click("#add")

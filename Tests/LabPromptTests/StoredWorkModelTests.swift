@@ -42,6 +42,14 @@ struct StoredWorkModelTests {
         for _ in 0..<10 { try game.move() }
         try game.end()
     }
+
+    @Test(
+        "random hand-ins of two learners never lower a file's points, drop added words, or mix up the names",
+        arguments: seeds(usually: 3))
+    func handIns(seed: UInt64) throws {
+        let game = try HandInGame(seed: seed)
+        for _ in 0..<12 { try game.move() }
+    }
 }
 
 /// Two windows on one workspace and one state folder, and what the folder should hold.
@@ -128,11 +136,7 @@ private final class Game {
         case 19, 20: try reopen(at: index)
         case 21 where windows.count == 1: windows.append(try self.window())
         case 22: try submit(pick(labs))
-        case 23:
-            _ = type(pick(["submit", "submit 1", "submit 2"]), in: window)
-            for name in learner.files.keys where name.hasSuffix(".proof") {
-                try learner.put(nil, name)
-            }
+        case 23: try handIn(pick(["submit", "submit 1", "submit 2"]), in: window)
         case 24, 25: try edit(pick(["a", "b"]), in: window)
         case 26, 27: log[log.count - 1] += try course.change(pick(ShelvedCourse.Move.allCases))
         case 30, 31:
@@ -254,6 +258,16 @@ private final class Game {
         let present = files["task.yaml"]
         if present == nil ? isNew : labs.map(TestLearner.task).contains(present) {
             files["task.yaml"] = TestLearner.task(of: lab)
+        }
+    }
+
+    /// `submit` at the prompt changes only the files of hand-ins, and names each one that it replaces.
+    private func handIn(_ line: String, in window: TestLearner.Window) throws {
+        let shown = type(line, in: window)
+        for (name, text) in learner.files where name.hasSuffix(".proof") {
+            if let old = files.updateValue(text, forKey: name), old != text {
+                #expect(try learner.restoredText(namedIn: shown) == old, story)
+            }
         }
     }
 

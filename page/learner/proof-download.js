@@ -9,12 +9,14 @@ export function offerDownloads(link) {
     download({ name, text }) {
       el("a", { href: URL.createObjectURL(new Blob([text])), download: name }).click();
     },
-    "ask-name"(of) {
+    "ask-name"({ of, learner }) {
+      $("#proof-learner").value = learner;
       dialog.returnValue = "";
       dialog.onclose = () => {
         if (dialog.returnValue) link.send("download", { of, learner: $("#proof-learner").value });
       };
       dialog.showModal();
+      $("#proof-learner").select();
     },
   });
 }

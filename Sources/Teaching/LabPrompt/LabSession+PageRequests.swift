@@ -84,24 +84,19 @@ extension LabSession {
         package let notes: [String]
     }
 
-    /// Whether the learner must still give the name that goes into a proof.
-    package var needsLearnersName: Bool { store != nil && store?.learner == nil }
-
-    /// Saves `name` as the learner's name for all later proofs. A name without any visible
-    /// character is ignored.
-    ///
-    /// - Throws: If the name cannot be saved.
-    package func remember(learner name: String) throws(LabError) {
-        let name = String(name.withoutControlCharacters.trimmed.prefix(HandIn.maxNameLength))
-        guard !name.isEmpty else { return }
-        do { try store?.remember(learner: name) } catch { throw LabError(error.description) }
-    }
+    /// Whether the page must ask for the name that goes into a proof. It asks each time, because
+    /// several learners may use one browser, unless `--learner` has given the name.
+    package var needsLearnersName: Bool { store != nil && environment.learner == nil }
 
     /// Returns the proof of the best attempt at the open lab. If `ofExam` is true, returns a proof
     /// for each task of the last exam that has earned points.
     ///
+    /// - Parameter learner: The name that the learner has entered; nil if the page has not asked.
     /// - Throws: If there is no such proof.
-    package func proofs(ofExam: Bool) throws(LabError) -> [Download] {
+    package func proofs(ofExam: Bool, learner: String?) throws(LabError) -> [Download] {
+        var request = Submission.Request()
+        request.name = learner?.withoutControlCharacters.trimmed
+        if let problem = request.problem(texts) { throw LabError(problem) }
         if ofExam { try saveUnsavedTask() }
         let exam = ofExam ? try examRunner?.provedTasks(of: nil) : nil
         let labs = ofExam ? exam?.tasks : progress.lab.map { [$0] }
@@ -110,11 +105,9 @@ extension LabSession {
             throw LabError(unjudged.first ?? (ofExam ? texts.noTaskSolved : texts.noLab))
         }
         return try labs.map { lab throws(LabError) in
-            let name = HandIn.fileName(lab: lab.name, learner: store?.learner)
-            let contents = try bestHandIn(of: lab, forFile: name)
-            return Download(
-                name: name, text: contents.text,
-                notes: [texts.handIn(name)] + contents.notes + unjudged)
+            let (outcome, lines) = try handIn(
+                lab, request, command: "kubarium submit " + argument(for: lab), to: .downloads)
+            return Download(name: outcome.path, text: outcome.text, notes: lines + unjudged)
         }
     }
 

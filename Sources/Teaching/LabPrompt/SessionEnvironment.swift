@@ -35,6 +35,8 @@ package struct SessionEnvironment {
     /// Returns the real time in seconds since 1970, which decides when an exam ends. Nil if exams
     /// are not available.
     package var wallClock: (() -> Int)?
+    /// The name from `--learner`, which goes into the session's proofs.
+    package var learner: String?
     /// A sentence that tells the learner which name and which class word produced the seed. Nil on
     /// a class's server, which keeps the class word secret.
     package var seedNote: String?

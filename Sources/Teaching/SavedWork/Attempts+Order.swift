@@ -90,7 +90,7 @@ extension Attempts {
     /// Returns the attempt's recorded entries, for comparison with another attempt. Entries for
     /// workspace files are omitted, because a recording gains such an entry only once a command
     /// reads the file.
-    private func input(of number: Int) -> [InputLogEntry]? {
+    func input(of number: Int) -> [InputLogEntry]? {
         (try? session(number))?.recording.entries.filter { $0.input.outsidePath == nil }
     }
 }

@@ -11,7 +11,7 @@ import UserFiles
 /// 1.session                       attempt 1, after its last command
 /// 1.files                         the files that it has written in the home
 /// 1.judgement                     in an exam, what the attempt earns if it stays as it is
-/// 1.learner                       the name under which it was first handed in
+/// 1.learner, 1.assumed            the name under which it was handed in
 /// 1-1-steps-1-points-3.proof      its proof at the moment when step 1 was done
 /// 1-2-steps-2-points-6.proof
 /// 2.session                       `--continue`, `reset` or another window: a new attempt
@@ -99,7 +99,7 @@ package struct Attempts: Sendable {
     /// as if they were in `folder`.
     private let migrated: [String: WorkMigrator.Reader]
     /// The numbers of the attempts to ignore, because they belong to other learners. See
-    /// `leavingOut(learners:)`.
+    /// `leavingOut(_:)`.
     private var hidden: Set<Int> = []
     private var spare: PrivateFolder? { store.spare?.folder(name) }
 
@@ -234,28 +234,11 @@ package struct Attempts: Sendable {
         }
     }
 
-    // MARK: - Several learners at one computer
-
-    /// Records `learner` as the owner of `attempt` and of the earlier attempts that `attempt`
-    /// continues. An attempt that already has an owner keeps that owner.
-    package func claim(_ attempt: Int, for learner: String) {
-        for number in lineage(of: attempt) where self.learner(of: number) == nil {
-            // If the write fails, the attempt merely remains available to every learner.
-            try? folder.write(Array(learner.utf8), to: "\(number).learner")
-        }
-    }
-
-    /// Returns a read-only view without the attempts of other learners, and the names of those learners.
-    package func leavingOut(learners isOther: (String) -> Bool) -> (own: Attempts, others: [String])
-    {
+    /// Returns a read-only view without the attempts that have these `numbers`.
+    package func leavingOut(_ numbers: Set<Int>) -> Attempts {
         var own = self
-        own.hidden = Set(numbers.filter { learner(of: $0).map(isOther) == true })
-        return (own, Set(own.hidden.compactMap(learner)).sorted())
-    }
-
-    /// The name under which the attempt was first handed in.
-    package func learner(of number: Int) -> String? {
-        (try? folder.read("\(number).learner")).map { String(decoding: $0, as: UTF8.self) }
+        own.hidden = numbers
+        return own
     }
 
     // MARK: - Proofs

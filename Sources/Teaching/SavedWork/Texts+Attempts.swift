@@ -23,9 +23,9 @@ extension Texts {
             "上次你使用的名字是“\(earlier.learner)”，班级口令是“\(earlier.word)”。如果这次是输错了，请退出后重新开始，否则这次的作业不得分"
         )[language].withoutControlCharacters
     }
-    package func takenForOther(_ other: String, _ enrolment: Enrolment, lab: String) -> String {
+    package func takenForOther(_ other: String, _ enrolment: Enrolment, command: String) -> String {
         let name = enrolment.learner
-        let command = "kubarium submit \(lab) --name \(LabLibrary.quoted(enrolment.learner))"
+        let command = "\(command) --name \(LabLibrary.quoted(name))"
         return Phrase(
             "warning: by the name in it, this file is the work of \"\(other)\", and then earns nothing, because you did the lab as \"\(name)\". To write a file that fits, type: \(command)",
             "注意：按文件中的名字，这份作业属于“\(other)”，那样将不得分，因为你是以“\(name)”的名字完成实验的。如需生成相符的文件，请输入：\(command)"
@@ -70,13 +70,13 @@ extension Texts {
             "已排除 \(others.joined(separator: "、")) 提交过的尝试；请用 --name 说明你是谁，或用 --attempt 选择任意一次尝试"
         )[language].withoutControlCharacters
     }
-    package func handedInBefore(by others: [String], lab: String) -> String {
+    package func handedInBefore(by other: String, lab: String) -> String {
         Phrase(
-            "this work was handed in before under the name \(others.joined(separator: ", ")). If it is not yours, do the lab yourself, or choose your attempt with --attempt; to list them: kubarium attempts \(lab)",
-            "这份作业曾以 \(others.joined(separator: "、")) 的名字提交。如果它不是你的，请自己完成实验，或用 --attempt 选择你的尝试；列出所有尝试：kubarium attempts \(lab)"
+            "this work was handed in before under the name \(other). If it is not yours, do the lab yourself, or choose your attempt with --attempt; to list them: kubarium attempts \(lab)",
+            "这份作业曾以 \(other) 的名字提交。如果它不是你的，请自己完成实验，或用 --attempt 选择你的尝试；列出所有尝试：kubarium attempts \(lab)"
         )[language].withoutControlCharacters
     }
-    /// Tells the learner that `kubarium submit` has chosen attempt `taken`, and not attempt
+    /// Tells the learner that `submit` has chosen attempt `taken`, and not attempt
     /// `latest`. The message shows how to repeat `command` for the latest attempt.
     package func tookEarlierAttempt(_ taken: Int, not latest: Int, command: String) -> String {
         Phrase(
@@ -89,15 +89,17 @@ extension Texts {
             "lab \(lab) has no attempt \(number) with work to hand in; see: kubarium attempts \(lab)",
             "实验 \(lab) 的第 \(number) 次尝试不存在，或没有可提交的内容；请查看：kubarium attempts \(lab)")[language]
     }
-    package func replacedOtherProof(_ path: String, of lab: String, seed: UInt64, mayHaveWord: Bool)
+    package func replacedOtherProof(
+        _ path: String, of lab: String, seed: UInt64, entry: String, mayHaveWord: Bool
+    )
         -> String
     {
         let advice = Phrase(
             ". If you made that one with a class word, bring it back: your teacher may take no other",
             "。如果那份是使用班级口令完成的，请恢复它：老师可能只接受那一份")[language]
         return Phrase(
-            "\(path) held a proof of lab \(lab) with seed \(seed), which is now in the trash (kubarium restore)",
-            "\(path) 中原有实验 \(lab)（种子 \(seed)）的证明，现已放入回收站（kubarium restore）"
+            "\(path) held a proof of lab \(lab) with seed \(seed), which is now in the trash (kubarium restore \(entry))",
+            "\(path) 中原有实验 \(lab)（种子 \(seed)）的证明，现已放入回收站（kubarium restore \(entry)）"
         )[language] + (mayHaveWord ? advice : "")
     }
     /// The answer to `--continue` if no attempt at `lab` is unfinished.
@@ -115,16 +117,16 @@ extension Texts {
 
     /// Asks the learner to add a name, because `kubarium grade` cannot identify the learner from a
     /// proof's default file name.
-    package func nameTheProof(_ lab: String) -> String {
+    package func nameTheProof(_ command: String) -> String {
         Phrase(
-            "the proof does not say whose it is; add your name: kubarium submit \(lab) --name \"Ann Lee\"",
-            "证明里没有你的名字；请加上：kubarium submit \(lab) --name 张三")[language]
+            "the proof does not say whose it is; add your name: \(command) --name \"Ann Lee\"",
+            "证明里没有你的名字；请加上：\(command) --name 张三")[language]
     }
 
     package func proofIsOf(_ name: String) -> String {
         Phrase(
             "the proof has your name, \(name); --name changes it", "证明里写有你的名字：\(name)；可用 --name 修改"
-        )[language]
+        )[language].withoutControlCharacters
     }
 
     /// Reminds the learner that `step` is unfinished. `command` is what the learner can type to

@@ -166,6 +166,7 @@ struct SessionRunner {
             store: kept.state.store, workspace: try options.openWorkspace(),
             judge: Judge.ofProofs(library, language.texts, keepsScreen: true),
             wallClock: StateOptions.now)
+        environment.learner = options.learner
         environment.trash = isInClass ? nil : .standard
         if isTerminal, !picture.seat { environment.startFolder = try? Workspace(path: ".") }
         if !picture.seat {

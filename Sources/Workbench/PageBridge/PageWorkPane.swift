@@ -5,6 +5,7 @@ package import LabPrompt
 import Labs
 import PageData
 import Phrases
+import SavedWork
 import Scenes
 package import Session
 import Simulation
@@ -80,12 +81,14 @@ package struct PageWorkPane {
 
     /// Sends the browser the proofs to save, or tells the learner why there is none.
     ///
-    /// A proof has the learner's name. If none is known and `learner` is nil, the page is told to ask for it.
+    /// A proof has the learner's name. If that is needed and `learner` has none, the page is told to ask for it.
     package func download(ofExam: Bool, learner: String?) {
+        if labSession.needsLearnersName, learner?.trimmed.isEmpty != false {
+            let last = labSession.store?.learner ?? ""
+            return page.reply(.askName, ["of": ofExam ? "exam" : "lab", "learner": .string(last)])
+        }
         do {
-            if let learner { try labSession.remember(learner: learner) }
-            if labSession.needsLearnersName { return page.reply(.askName, ofExam ? "exam" : "lab") }
-            let proofs = try labSession.proofs(ofExam: ofExam)
+            let proofs = try labSession.proofs(ofExam: ofExam, learner: learner)
             for proof in proofs {
                 page.reply(.download, ["name": .string(proof.name), "text": .string(proof.text)])
             }

@@ -4,7 +4,8 @@ import Encoding
 ///
 /// A proof may end with a line `learner NAME`. It is a label: no digest covers it, and no replay reads it.
 extension RecordingText {
-    private static let learnerMark = "learner "
+    /// How the line with the name begins.
+    package static let learnerMark = "learner "
 
     /// The name in the proof `text`; nil if it has none, or is no proof.
     package static func learner(of text: String) -> String? {

@@ -223,9 +223,9 @@ struct WorkspaceTests {
             try put("mine", folder + "/notes")
             let workspace = try open(folder)
             let proof = Array((RecordingText.magic + "\nend\n").utf8)
-            #expect(workspace.save(proof, as: "notes")?.contains("use another name") == true)
-            #expect(workspace.save(proof, as: "my.proof") == nil)
-            #expect(workspace.save(proof + [10], as: "my.proof") == nil)
+            #expect(throws: Workspace.Failure.self) { try workspace.save(proof, as: "notes") }
+            let entries = try [proof, proof + [10]].map { try workspace.save($0, as: "my.proof") }
+            #expect(entries == [nil, "1"])
             #expect(text(folder + "/notes") == "mine")
         }
     }

@@ -1,4 +1,5 @@
 package import Cluster
+import Digests
 import Encoding
 package import Evidence
 package import Labs
@@ -15,8 +16,10 @@ package import Tutor
 /// [root@server4-master ~]$ kubectl create configmap tea
 /// configmap/tea created
 /// ## step tea done (1 of 1)
-/// ## The proof of this work:
+/// ## The proof of this work: 5f70bf18
 /// ```
+/// The last line ends with a checksum of the lines above it, so that `submit` replaces no text that the learner has edited.
+///
 /// The text is for a human reader. The points come from the proof, and `verify` only reports a line that was changed.
 package enum ConsoleTextFile {
     /// The file's first line, which is the same in every language.
@@ -43,6 +46,19 @@ package enum ConsoleTextFile {
         guard let place = lines.lastIndex(where: { $0.hasPrefix(proofHead) }) else { return nil }
         let proof = lines[(place + 1)...].map { $0 + "\n" }.joined()
         return RecordingText.isRecording(proof) ? proof : nil
+    }
+
+    /// Whether the lines above the proof in `text` differ from those that `submit` wrote. False if
+    /// `text` has no checksum.
+    package static func isEdited(_ text: String) -> Bool {
+        let line = TextFile.lines(text).last { $0.hasPrefix(proofHead) }
+        let stored = line.map { String($0.dropFirst(proofHead.count)).trimmed } ?? ""
+        return !stored.isEmpty && stored != checksum(of: screen(in: text))
+    }
+
+    /// Ignores blanks and line ends, which an editor may change by itself.
+    fileprivate static func checksum(of screen: String) -> String {
+        String(Digest.sha256.hex(screen.utf8.filter { $0 > 32 }).prefix(8))
     }
 
     /// Replays `proof`, and captures the terminal output. Returns nil if the proof cannot be replayed.
@@ -108,8 +124,9 @@ extension HandIn {
             let shown = screen
                 ?? SimulationScope.run({ ConsoleTextFile.screen(of: text, in: lab, workbench) })
         else { return proof }
-        let whole =
-            ConsoleTextFile.head + "\n" + shown.text + ConsoleTextFile.proofHead + "\n" + proof
+        let above = ConsoleTextFile.head + "\n" + shown.text
+        let mark = ConsoleTextFile.proofHead + " " + ConsoleTextFile.checksum(of: above)
+        let whole = above + mark + "\n" + proof
         return whole.utf8.count <= Session.Defaults.proofBytes ? whole : proof
     }
 }

@@ -155,7 +155,7 @@ final class HandInAdviser {
 
     /// Returns a note if work with `seed` earns points only when the teacher grades with a
     /// particular class word or seed.
-    func condition(of lab: Lab, seed: UInt64) -> String? {
+    private func condition(of lab: Lab, seed: UInt64) -> String? {
         let ofWord = (lab.hasFixedSeed ? nil : store?.enrolment(with: seed)).map {
             texts.gradedWithWord($0.word, learner: $0.learner)
         }

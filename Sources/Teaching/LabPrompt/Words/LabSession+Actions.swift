@@ -22,7 +22,7 @@ extension LabSession {
         case .resetLab: reset(to: planner.labStart)
         case .resetCluster: reset(to: planner.clusterStart)
         case .saveProof(let file): save(file)
-        case .submit(let lab, let file): submit(lab, to: file)
+        case .submit(let arguments): submit(arguments)
         case .typeSolution: skip()
         case .noteSolution(let step): noteSolution(of: step)
         case .endLab: sayEndOfLab()
@@ -60,6 +60,10 @@ extension LabSession {
     private func save(_ file: String) {
         if file == "-" { return output.showAsItIs(proof.rendered) }
         guard let workspace else { return say(texts.noWorkspace) }
-        say(workspace.save(Array(proof.rendered.utf8), as: file) ?? texts.saved(file))
+        do {
+            let entry = try workspace.save(Array(proof.rendered.utf8), as: file)
+            say(texts.saved(file))
+            if let entry { say(texts.replacedHandIn(file, entry: entry)) }
+        } catch { say(error.description) }
     }
 }

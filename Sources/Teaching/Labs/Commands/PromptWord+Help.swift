@@ -269,8 +269,8 @@ struct HelpEntry: Sendable {
         HelpEntry(
             "submit [N] [FILE]", .work, in: [.lab], Phrase("hand in your work", "提交作业"),
             Phrase(
-                "Writes the proof of your best attempt into the workspace or the current folder, or hands it in to your class. `submit FILE.txt` writes the console text, with the proof at its end. Outside a workspace, Kubarium chooses the name.",
-                "把你最好一次尝试的证明写入工作目录或当前目录；在课堂中则直接提交。`submit 文件.txt` 写入控制台文本，证明附在末尾。没有工作目录时，文件名由 Kubarium 决定。"
+                "Writes the proof of your best attempt into the workspace or the current folder, or hands it in to your class. `submit FILE.txt` writes the console text, with the proof at its end. Outside a workspace, Kubarium chooses the file's name. `--name`, `--attempt` and `--seed` work as with `kubarium submit`.",
+                "把你最好一次尝试的证明写入工作目录或当前目录；在课堂中则直接提交。`submit 文件.txt` 写入控制台文本，证明附在末尾。没有工作目录时，文件名由 Kubarium 决定。`--name`、`--attempt` 和 `--seed` 的用法与 `kubarium submit` 相同。"
             ), example: "submit"),
         HelpEntry(
             "save FILE", .work, in: [], Phrase("write a proof", "保存证明"),

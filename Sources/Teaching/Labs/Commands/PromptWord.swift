@@ -73,6 +73,10 @@ package struct PromptRequest: Sendable, Hashable {
         case .answer:
             self.init(
                 word, arguments: [String(line.trimmed.dropFirst(word.rawValue.count)).trimmed])
+        // Remove the quotes of a name such as 'Ann Lee'.
+        case .submit where line.contains(where: { "'\"".contains($0) }):
+            let words = CommandWords(line).commands.joined().joined()
+            self.init(word, arguments: Array(words.dropFirst()))
         case .drill, .exam, .progress, .submit: self.init(word, arguments: arguments)
         case _ where arguments.count > 1: return nil
         default: self.init(word, arguments: arguments)

@@ -23,7 +23,7 @@ package enum PromptAction: Equatable {
     case showProgress([String])
     case undo, resetStep, resetLab, resetCluster
     case saveProof(file: String)
-    case submit(lab: String?, file: String?)
+    case submit([String])
     /// Types the open step's solution.
     case typeSolution
     /// Remembers for later attempts that the solution of the named step was shown.

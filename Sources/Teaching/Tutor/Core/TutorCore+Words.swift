@@ -61,8 +61,7 @@ extension TutorCore {
         case (.reset, "cluster"): return .action(.resetCluster)
         case (.progress, _): return .action(.showProgress(arguments))
         case (.save, let file?): return .action(.saveProof(file: file))
-        case (.submit, let lab) where arguments.count <= 2:
-            return .action(.submit(lab: lab, file: arguments.dropFirst().first))
+        case (.submit, _): return .action(.submit(arguments))
         case (.help, let word): return .action(.showHelp(word))
         default: return .action(.showUsage(request.word))
         }

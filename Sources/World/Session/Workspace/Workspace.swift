@@ -9,9 +9,10 @@ package struct Workspace: Sendable {
     package static let home = "/root"
 
     let folder: SafeFolder
-    let trash: Trash
+    /// Takes the files that commands remove or replace.
+    package let trash: Trash
 
-    /// Why a folder cannot be a workspace, with a message for the user.
+    /// Why a folder cannot be a workspace or cannot take a file, with a message for the user.
     package struct Failure: Error, CustomStringConvertible {
         package var description: String
     }
@@ -83,26 +84,40 @@ package struct Workspace: Sendable {
     /// The path of the file `name` on the learner's computer.
     package func realPath(of name: String) -> String { folder.path + "/" + name }
 
+    /// The place for a proof that the learner has called `name`. Missing folders are created.
+    ///
+    /// - Throws: If `name` is a dot file, or leads out of the folder.
+    package func placeForProof(_ name: String) throws(Failure) -> FilePlace {
+        guard Direction(ofFile: name) == .both, SafeFolder.isInside(name) else {
+            throw Failure(description: "\(name) is not a file below the workspace folder")
+        }
+        do { return try folder.place(name, creating: true) } catch { throw notWritten(name, error) }
+    }
+
     /// Writes a proof into the folder. It replaces only an earlier proof, which goes to the trash.
     ///
     /// - Parameter word: The word that the learner has typed, for the trash's list.
-    /// - Returns: A sentence if the file cannot be written.
-    package func save(_ contents: [UInt8], as name: String, by word: String = "save") -> String? {
-        guard Direction(ofFile: name) == .both, SafeFolder.isInside(name) else {
-            return "\(name) is not a file below the workspace folder"
+    /// - Returns: The number of the earlier proof in the trash, if there was one.
+    package func save(_ contents: [UInt8], as name: String, by word: String = "save")
+        throws(Failure) -> String?
+    {
+        let place = try placeForProof(name)
+        if let head = try? place.head(RecordingText.consoleTextHead.utf8.count),
+            !RecordingText.begins(head)
+        {
+            throw Failure(
+                description: "\(name) already exists and is not a saved session; use another name")
         }
         do throws(FileProblem) {
-            let place = try folder.place(name, creating: true)
-            if let head = try place.head(RecordingText.consoleTextHead.utf8.count),
-                !RecordingText.begins(head)
-            {
-                return "\(name) already exists and is not a saved session; use another name"
-            }
             var keeper = FileKeeper(cause: "\(word) \(name)", trash: trash)
             // A proof has every typed line, passwords included.
             try keeper.write(contents, to: place, mode: 0o600)
-        } catch { return "\(name) is not written to the workspace \(folder.path): \(error)" }
-        return nil
+            return keeper.keptEntries
+        } catch { throw notWritten(name, error) }
+    }
+
+    private func notWritten(_ name: String, _ problem: FileProblem) -> Failure {
+        Failure(description: "\(name) is not written to the workspace \(folder.path): \(problem)")
     }
 
     /// The name here of a file of the master; nil unless it is mirrored both ways.

@@ -1,0 +1,88 @@
+import Encoding
+import Labs
+package import Session
+import UserFiles
+
+/// Where a `Submission` puts its file. What it replaces or removes there goes to the trash.
+package enum HandInFolder {
+    /// The current folder of the learner's own shell. A name may be any path, also that of a device.
+    case current
+    /// A folder that a name typed at the prompt cannot leave.
+    case workspace(Workspace)
+    /// The browser's downloads. The page saves the file, and the browser replaces none.
+    case downloads
+
+    /// The size above which a file is no hand-in with a learner's additions. Unit: bytes.
+    private static let mostBytes = 2 * Session.Defaults.proofBytes
+
+    /// The path that messages show for the file `name`.
+    func path(of name: String) -> String {
+        guard case .workspace(let workspace) = self else { return name }
+        return workspace.realPath(of: name).withoutControlCharacters
+    }
+
+    /// Returns the hand-in in the file `name`; nil if the file is missing or empty, or is a device.
+    ///
+    /// - Throws: If the file holds something else, or cannot be read.
+    func handIn(at name: String, _ texts: Texts) throws(LabError) -> EarlierHandIn? {
+        guard let place = try place(of: name, texts) else { return nil }
+        let bytes: [UInt8]
+        do { bytes = try place.read(limit: Self.mostBytes)?.contents ?? [] } catch {
+            throw LabError(
+                error == .tooBig
+                    ? texts.holdsNoHandIn(path(of: name))
+                    : texts.cannotWrite(path(of: name), error))
+        }
+        if bytes.isEmpty { return nil }
+        guard let earlier = EarlierHandIn(TextFile.lossyText(bytes)) else {
+            throw LabError(texts.holdsNoHandIn(path(of: name)))
+        }
+        return earlier
+    }
+
+    /// Writes the file `name`. Returns the number of its earlier content in the trash, if it had any.
+    ///
+    /// - Parameter cause: The command, for the trash's list.
+    func write(_ text: String, to name: String, cause: String, _ texts: Texts) throws(LabError)
+        -> String?
+    {
+        let place = try place(of: name, texts)
+        var keeper = FileKeeper(cause: cause, trash: trash)
+        do throws(FileProblem) {
+            if let place {
+                // Only the learner may read the file, because it has every typed line.
+                try keeper.write(Array(text.utf8), to: place, mode: 0o600)
+            } else if case .current = self {
+                try FileKeeper.write(Array(text.utf8), toPath: name, cause: cause)
+            }
+        } catch { throw LabError(texts.cannotWrite(path(of: name), error)) }
+        return keeper.keptEntries
+    }
+
+    /// Removes the file `name`. Returns its number in the trash, or nil if it stays.
+    func remove(_ name: String, cause: String, _ texts: Texts) -> String? {
+        guard let place = try? place(of: name, texts) else { return nil }
+        var keeper = FileKeeper(cause: cause, trash: trash)
+        return (try? keeper.remove(place)).flatMap { keeper.keptEntries }
+    }
+
+    private var trash: Trash {
+        if case .workspace(let workspace) = self { workspace.trash } else { .standard }
+    }
+
+    /// Nil for a device, a pipe or a download.
+    private func place(of name: String, _ texts: Texts) throws(LabError) -> FilePlace? {
+        switch self {
+        case .downloads: return nil
+        case .workspace(let workspace):
+            do { return try workspace.placeForProof(name) } catch {
+                throw LabError(error.description)
+            }
+        case .current:
+            if FilePlace.isStream(name) { return nil }
+            do { return try FilePlace(path: name) } catch {
+                throw LabError(texts.cannotWrite(name, error))
+            }
+        }
+    }
+}

@@ -1,0 +1,42 @@
+import Labs
+import SavedWork
+
+/// The attempts at a lab among which `submit` chooses for one learner.
+///
+/// It leaves out the attempts of other learners. If several learners use the computer, it also leaves
+/// out each attempt without an owner or a class word, except the latest.
+struct OwnAttempts {
+    let attempts: Attempts
+    /// The owner of each attempt at the lab that has one, also of those that are left out.
+    let owners: [Int: String]
+    /// The learners whose attempts are left out, sorted.
+    private(set) var others: [String] = []
+    /// The best proof among the attempts that are left out because they have no owner.
+    private(set) var bestUnowned: Attempts.Proof?
+
+    /// - Parameter isChosen: Whether the learner has chosen an attempt, so that none is left out.
+    init(at lab: Lab, of submitter: Submitter, in store: ProgressStore, isChosen: Bool) {
+        let all = store.attempts(at: lab)
+        let owners = all.owners
+        self.owners = owners
+        let ofOthers = owners.filter { submitter.differs(from: $0.value) }
+        let rest = all.leavingOut(Set(ofOthers.keys))
+        // A learner who has no other work may only have corrected the name, and chooses among all.
+        guard !isChosen, !rest.proofs.isEmpty || !rest.openSessions.isEmpty else {
+            attempts = all
+            return
+        }
+        var unowned: Set<Int> = []
+        if let name = submitter.name, !lab.isExam, store.isShared(by: name),
+            let latest = rest.latestFirst.first(where: { rest.summary(of: $0)?.isLook == false })
+        {
+            unowned = Set(rest.numbers).subtracting(rest.lineage(of: latest)).filter {
+                owners[$0] == nil && rest.summary(of: $0)?.hasLearnersSeed != true
+            }
+        }
+        attempts = all.leavingOut(unowned.union(ofOthers.keys))
+        others = Set(ofOthers.values).sorted()
+        bestUnowned = rest.proofs.filter { unowned.contains($0.attempt) }
+            .max { $0.points ?? 0 < $1.points ?? 0 }
+    }
+}

@@ -1,0 +1,49 @@
+package import SavedWork
+
+/// The learner who hands in, as far as Kubarium knows who that is.
+package struct Submitter {
+    /// The name that goes into the proof; nil if no learner has given one on this computer.
+    package let name: String?
+    /// Whether the learner has given `name` now. Otherwise it is remembered from earlier work, which
+    /// may be another learner's.
+    let isNameGiven: Bool
+    /// The other learners who have used a class word here; none if this learner never has.
+    package let classmates: [Enrolment]
+    private let store: ProgressStore
+
+    /// Without a `name`, the learner is the one whom `store` remembers.
+    package init(name: String?, in store: ProgressStore) {
+        let known = name ?? store.learner
+        let all = store.enrolments
+        let others = all.filter { !LearnerName.mayBeSame($0.learner, known ?? $0.learner) }
+        self.name = known
+        self.store = store
+        isNameGiven = name != nil
+        classmates = others.count < all.count ? others : []
+    }
+
+    /// Whether work with `seed` may be this learner's, because no classmate has that seed.
+    package func mayOwn(seed: UInt64?) -> Bool { !classmates.contains { $0.seed == seed } }
+
+    /// Whether this learner has a name, and it is no spelling of `other`.
+    func differs(from other: String) -> Bool {
+        name.map { !LearnerName.mayBeSame($0, other) } ?? false
+    }
+
+    /// Whether only the remembered name says that `handIn` is this learner's work.
+    func isAssumed(for handIn: HandIn) -> Bool {
+        name != nil && !isNameGiven && store.enrolment(with: handIn.seed) == nil
+    }
+
+    /// Whether the learner must give a name, because the remembered one may be wrong for `handIn`.
+    ///
+    /// That is so for another learner's attempt. It is also so for a new start of a lab that was
+    /// handed in before, and for any new start on a computer that several learners use.
+    ///
+    /// - Parameter owners: The owners of the attempts at the lab.
+    func mustGiveName(for handIn: HandIn, owners: [Int: String]) -> Bool {
+        guard let name, isAssumed(for: handIn), let attempt = handIn.attempt else { return false }
+        if let owner = owners[attempt] { return differs(from: owner) }
+        return !owners.isEmpty || store.isShared(by: name)
+    }
+}

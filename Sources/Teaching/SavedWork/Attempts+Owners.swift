@@ -1,0 +1,63 @@
+import Labs
+import Session
+import UserFiles
+
+/// The methods that tell apart the attempts of several learners at one computer.
+///
+/// An attempt gets its owner when it is handed in. `N.learner` holds a name that the learner gave
+/// with that hand-in. `N.assumed` holds a name that Kubarium only remembered from earlier work.
+extension Attempts {
+    /// The owner of each attempt that has one. An attempt that was not handed in belongs to the
+    /// owner of the attempt that it continues.
+    package var owners: [Int: String] {
+        var owners: [Int: String] = [:]
+        var handedIn: [(owner: String, input: [InputLogEntry])] = []
+        for number in numbers {
+            if let owner = recordedOwner(of: number) {
+                owners[number] = owner
+                if let input = input(of: number) { handedIn.append((owner, input)) }
+            } else if !handedIn.isEmpty, summary(of: number)?.isContinuation != false,
+                let whole = input(of: number)
+            {
+                owners[number] = handedIn.last { whole.starts(with: $0.input) }?.owner
+            }
+        }
+        return owners
+    }
+
+    /// Records `learner` as the owner of `attempt` and of the earlier attempts that `attempt`
+    /// continues. An attempt keeps its recorded owner, unless `attempt` has only an assumed one.
+    package func claim(_ attempt: Int, for learner: String, isAssumed: Bool) {
+        let corrects = !isAssumed && assumedOwner(of: attempt) != nil
+        for number in lineage(of: attempt)
+        where recordedOwner(of: number) == nil || corrects && number == attempt {
+            // If the write fails, the attempt merely remains available to every learner.
+            try? folder.write(
+                Array(learner.utf8), to: "\(number).\(isAssumed ? "assumed" : "learner")")
+        }
+    }
+
+    /// The remembered name under which the attempt was handed in; nil if a learner has given a name.
+    package func assumedOwner(of number: Int) -> String? {
+        name(in: "\(number).learner") == nil ? name(in: "\(number).assumed") : nil
+    }
+
+    fileprivate func recordedOwner(of number: Int) -> String? {
+        name(in: "\(number).learner") ?? name(in: "\(number).assumed")
+    }
+
+    private func name(in file: String) -> String? {
+        (try? folder.read(file)).map { String(decoding: $0, as: UTF8.self) }
+    }
+}
+
+extension ProgressStore {
+    /// Whether a learner other than `learner` has handed in work here, or has used a class word.
+    package func isShared(by learner: String) -> Bool {
+        let owners = attemptedLabs.flatMap { lab in
+            let attempts = Attempts(name: lab, in: self)
+            return attempts.numbers.compactMap(attempts.recordedOwner)
+        }
+        return (owners + enrolments.map(\.learner)).contains { !LearnerName.mayBeSame($0, learner) }
+    }
+}

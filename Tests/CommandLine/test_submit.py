@@ -1,0 +1,119 @@
+"""`submit` at the prompt and `kubarium submit` follow the same rules."""
+
+import re
+import shlex
+
+from teacher import FIRST, SECOND, InFolder
+
+LAB = "spring/1"
+ANNS = "spring.01-prices-Ann-Lee.proof"
+BOBS = "spring.01-prices-Bob.proof"
+UNNAMED = "spring.01-prices.proof"
+
+
+class CommandTests(InFolder):
+    def setUp(self):
+        super().setUp()
+        self.example_course("spring")
+        self.work = self.folder / "spring/work"
+        self.work.mkdir()
+
+    def do(self, *typed, options=(), who="pc"):
+        return self.kubarium("run", LAB, "--workspace", ".", *options, typed=typed, who=who, cwd=self.work, code=None)
+
+    def submit(self, *words, who="pc"):
+        return self.kubarium("submit", LAB, *words, who=who, cwd=self.work, code=None)
+
+    def text(self, name):
+        return (self.work / name).read_text()
+
+    def restored(self, shown):
+        number = re.search(r"kubarium restore (\d+)", shown)
+        self.assertIsNotNone(number, shown)
+        return self.kubarium("restore", number[1], "--to", "-", who="pc")
+
+    def test_a_better_file_from_another_computer_stays_and_can_get_a_name(self):
+        self.do(FIRST, SECOND, who="laptop")
+        self.submit(who="laptop")
+        better = self.text(UNNAMED)
+        self.do(FIRST)
+        self.assertRegex(self.submit(), rf"(?s)so it stays.*10/10.*submit {LAB} {UNNAMED} --name")
+        self.assertEqual(self.text(UNNAMED), better)
+        self.assertIn("10/10", self.submit(UNNAMED, "--name", "Bob"))
+        self.assertEqual(self.text(UNNAMED), better + "learner Bob\n")
+
+    def test_a_new_start_after_a_hand_in_needs_a_name(self):
+        self.do(FIRST)
+        self.submit("--name", "Ann Lee")
+        anns = self.text(ANNS)
+        self.do("ls", FIRST, SECOND)
+        self.assertRegex(self.submit(), f"no file was written.*submit {LAB} --name 'Ann Lee'")
+        self.assertIn("10/10", self.submit("--name", "Bob"))
+        self.assertEqual(self.text(ANNS), anns)
+
+    def test_continued_work_keeps_its_owner_and_the_replaced_file_is_named(self):
+        self.do(FIRST)
+        self.submit("--name", "Ann Lee")
+        earlier = self.text(ANNS)
+        self.do(SECOND, options=["--continue"])
+        shown = self.submit()
+        self.assertRegex(shown, rf"(?s)10/10.*has the name Ann Lee.*submit {LAB} --name")
+        self.assertEqual(self.restored(shown), earlier)
+
+    def test_a_corrected_name_leaves_no_file_under_the_remembered_one(self):
+        self.kubarium("submit", 0, "--name", "Ann Lee", who="pc", code=1)
+        self.do(FIRST, SECOND)
+        self.submit()
+        misnamed = self.text(ANNS)
+        self.assertEqual(self.restored(self.submit("--name", "Bob")), misnamed)
+        self.assertEqual([path.name for path in self.work.glob("*.proof")], [BOBS])
+        self.do("ls", FIRST)
+        self.assertIn("4/10", self.submit("--name", "Ann Lee"))
+
+    def test_another_learners_file_stays(self):
+        self.do(FIRST)
+        self.submit("homework.txt", "--name", "Ann Lee")
+        anns = self.text("homework.txt")
+        self.do("ls", FIRST, SECOND)
+        self.assertIn("holds the work of Ann Lee", self.submit("homework.txt", "--name", "Bob"))
+        self.assertEqual(self.text("homework.txt"), anns)
+
+    def test_on_a_shared_computer_an_earlier_attempt_without_an_owner_is_only_offered(self):
+        self.do(FIRST, SECOND)
+        self.submit("--name", "Ann Lee")
+        self.do("ls", FIRST, SECOND)
+        self.do("pwd", FIRST)
+        self.assertRegex(self.submit("--name", "Bob"), r"(?s)4/10.*may be another learner's.*--name Bob --attempt 2")
+        self.assertIn("10/10", self.submit("--name", "Bob", "--attempt", "2"))
+
+    def test_lines_at_the_end_move_into_the_new_file_and_an_edited_screen_stays(self):
+        self.do(FIRST)
+        self.submit("homework.txt", "--name", "Bob")
+        words = "\nMy explanation:\nend of story\n"
+        (self.work / "homework.txt").write_bytes((self.text("homework.txt") + words).replace("\n", "\r\n").encode())
+        self.do(SECOND, options=["--continue"])
+        self.submit("homework.txt")
+        self.assertTrue(self.text("homework.txt").endswith("\nlearner Bob\n" + words))
+        self.assertIn("passed (10 points)", self.kubarium("verify", LAB, "homework.txt", cwd=self.work))
+
+        edited = self.text("homework.txt").replace("coffee created\n", "coffee created\nThis is my ConfigMap.\n")
+        (self.work / "homework.txt").write_text(edited)
+        self.assertIn("above its proof, so it stays", self.submit("homework.txt"))
+        self.assertEqual(self.text("homework.txt"), edited)
+
+
+class PromptTests(CommandTests):
+    def submit(self, *words, who="pc"):
+        typed = [shlex.join(["submit", LAB, *words])]
+        shown = self.kubarium("--workspace", ".", typed=typed, who=who, cwd=self.work)
+        return shown.split("\n", 1)[1].replace("\n## ", " ")
+
+    def test_save_names_the_proof_that_it_replaces(self):
+        self.do(FIRST, "save my.proof")
+        earlier = self.text("my.proof")
+        self.assertEqual(self.restored(self.do("save my.proof")), earlier)
+
+    def test_an_unknown_option_writes_no_file(self):
+        self.do(FIRST)
+        self.assertIn("submit [N] [FILE]", self.submit("--nmae", "Bob"))
+        self.assertEqual(list(self.work.glob("*.proof")), [])
