@@ -38,6 +38,13 @@ try_labs() {
     "$@" verify 3
 }
 
+# lab_contents LAB COMMAND...: prints the lines of a proof that have the lab's files and version.
+lab_contents() {
+    local lab=$1
+    shift
+    echo 'save -' | "$@" run "$lab" --no-state | grep -E '^seal lab |^@[0-9]+ \. labfile '
+}
+
 # try_serve KUBECONFIG COMMAND...: a stock kubectl runs a pod. COMMAND writes KUBECONFIG as ./config.
 try_serve() {
     local config=$1
@@ -132,7 +139,7 @@ test_labs() {
 
 test_wheel() {
     compgen -G 'dist/*.whl' >/dev/null || fail "run make package first"
-    local home=$work/home wheel user=()
+    local home=$work/home wheel installed lab user=()
     mkdir "$home" "$work/archive"
     cp dist/*.whl "$home"
     wheel=$(echo "$home"/*.whl)
@@ -149,8 +156,16 @@ test_wheel() {
     "${user[@]}" pipx install "$wheel" >"$work/log" 2>&1 || fail "pipx: $(tail "$work/log")"
     # This machine has Debian's JavaScript libraries, so the page would also work if the wheel lacked them.
     tar -C "$work/archive" --strip-components=1 -xf dist/*.tar.xz
-    diff -r --exclude __pycache__ "$work/archive/share/kubarium" \
-        "$(dirname "$(realpath "$home/.local/bin/kubarium")")/../share/kubarium"
+    installed=$(realpath "$(dirname "$(realpath "$home/.local/bin/kubarium")")/../share/kubarium")
+    diff -rq "$work/archive/share/kubarium" "$installed" >"$work/differences" || [ $? -eq 1 ]
+    if grep -v "^Only in $installed/labs/[0-9]" "$work/differences"; then
+        fail "pipx has installed other files than the archive has"
+    fi
+    # An installer may add files to a lab's folder, as pipx adds compiled Python. They must not change the lab.
+    sed "s|^Only in $installed/labs/\([0-9]*\).*|\1|" "$work/differences" | sort -u | while read -r lab; do
+        lab_contents "$lab" "${user[@]}" "$work/archive/bin/kubarium" >"$work/expected"
+        lab_contents "$lab" "${user[@]}" kubarium | diff "$work/expected" - || fail "pipx has changed lab $lab"
+    done
     try_labs "${user[@]}" kubarium
     try_class "${user[@]}" kubarium
     "${user[@]}" pipx uninstall kubarium

@@ -92,11 +92,7 @@ package struct CourseSource {
 
     private mutating func add(_ name: String, _ bytes: [UInt8]) throws(LabError) {
         let parts = name.split(separator: "/").filter { $0 != "." }
-        if parts.contains(where: {
-            $0 == ".git" || $0 == "__MACOSX" || $0.hasPrefix("._") || $0 == ".DS_Store"
-        }) {
-            return
-        }
+        if parts.contains(".git") || StrayFiles.includes(name) { return }
         let path = parts.joined(separator: "/")
         guard SafeFolder.isInside(path), !name.hasPrefix("/") else {
             return omissions.append("\(name) lies outside the course")

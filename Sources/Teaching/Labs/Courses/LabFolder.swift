@@ -116,9 +116,12 @@ package struct LabFolder: Sendable {
         entries(below: name) { !("/" + $0).hasSuffix("/.git") }.filter { !$0.isFolder }.map(\.name)
     }
 
+    /// Lists the folder `name` without its `StrayFiles`.
     private func entries(below name: String, enters: (String) -> Bool) -> [SafeFolder.Entry] {
         guard let inner = isConfined ? try? resolve(name) : name else { return [] }
-        return SafeFolder(path: path(of: inner))?.entries(limit: Self.mostFiles, enters: enters)
-            ?? []
+        let all = SafeFolder(path: path(of: inner))?.entries(limit: Self.mostFiles) {
+            enters($0) && !StrayFiles.includes($0)
+        }
+        return (all ?? []).filter { !StrayFiles.includes($0.name) }
     }
 }

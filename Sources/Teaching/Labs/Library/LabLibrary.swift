@@ -118,7 +118,7 @@ package struct LabLibrary: Sendable {
     /// The folders of all labs, in the order of their numbers.
     package var names: [String] {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: root + "/labs")) ?? []
-        return names.filter { $0.first?.isNumber == true }.sorted()
+        return names.filter { $0.first?.isNumber == true && !StrayFiles.includes($0) }.sorted()
     }
 
     /// Returns the command-line argument that selects `lab`.
@@ -290,7 +290,7 @@ package struct LabLibrary: Sendable {
         all.read(
             namedIn: shown == nil ? translation?.text ?? "" : source.text, beside: head, in: folder)
         var files: [String: [UInt8]] = [:]
-        for name in folder.files(below: head)
+        for name in StrayFiles.withoutCopies(folder.files(below: head))
         where Self.isForLearner(name) && !all.files.contains(head + name)
             && (name != "goals.md" || source.goals == nil)
         {
@@ -316,10 +316,9 @@ package struct LabLibrary: Sendable {
 
     /// Whether a file of a lab's folder is copied to the learner's home.
     ///
-    /// The lesson's text, hidden files and editor backups such as `lab.md~` are not copied.
+    /// The lesson's text and hidden files are not copied.
     private static func isForLearner(_ name: String) -> Bool {
-        !name.hasPrefix("lab.md") && !name.hasPrefix("lab.zh.md") && !name.hasSuffix("~")
-            && !("/" + name).hasPart("/.")
+        !name.hasPrefix("lab.md") && !name.hasPrefix("lab.zh.md") && !("/" + name).hasPart("/.")
     }
 
     /// Returns the content of the cluster profile `name`. The profile comes from the lab's folder

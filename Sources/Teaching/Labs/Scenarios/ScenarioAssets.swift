@@ -30,9 +30,8 @@ struct ScenarioAssets {
             }
             for entry in entries.array ?? [] {
                 let pattern = entry.text("file").split(separator: "/").filter { $0 != "." }
-                let matching = names.filter {
-                    Self.matches(pattern[...], $0.split(separator: "/")[...])
-                }
+                let matching = StrayFiles.withoutCopies(
+                    names.filter { Self.matches(pattern[...], $0.split(separator: "/")[...]) })
                 var found = matching.map { (name: $0, path: head + "assets/" + $0) }
                 if found.isEmpty, case let name = pattern.joined(separator: "/"),
                     !name.contains("*")
@@ -40,7 +39,7 @@ struct ScenarioAssets {
                     // Also look next to `index.json`, because some authors give a path relative to
                     // that file instead of `assets/`.
                     if !pattern.contains(".."), folder.has(head + name) {
-                        let inside = folder.files(below: head + name)
+                        let inside = StrayFiles.withoutCopies(folder.files(below: head + name))
                         found =
                             inside.isEmpty
                             ? [(name, head + name)] : inside.map { ($0, head + name + "/" + $0) }
