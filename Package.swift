@@ -440,7 +440,7 @@ let teaching: [Target] = [
         "Teaching/WhatIf",
         imports: [
             "API", "Cluster", "ContainerRuntime", "Diagnosis", "Encoding", "Forking", "Machine",
-            "Phrases", "PodNetwork", "Scenes", "Session", "Simulation", "Userland",
+            "Phrases", "PodNetwork", "Scenes", "Session", "Simulation", "UserFiles", "Userland",
         ]),
 ]
 
@@ -454,12 +454,12 @@ let workbench: [Target] = [
     module(
         "Workbench/RealKubernetes",
         imports: [
-            "API", "APIServer", "Client", "Cluster", "Encoding", "Kubectl", "Simulation", webSocket,
-            x509, asn1,
+            "API", "APIServer", "Client", "Cluster", "Encoding", "Kubectl", "Simulation",
+            "UserFiles", webSocket, x509, asn1,
         ] + nio),
     module(
         "Workbench/EtcdGRPC",
-        imports: ["Encoding", "Etcd", "PKI", "Simulation", nioTLS] + grpc + nio),
+        imports: ["Encoding", "Etcd", "PKI", "Simulation", "UserFiles", nioTLS] + grpc + nio),
     systemLibrary("Workbench/CReadline", debianPackages: "libreadline-dev"),
     module(
         "Workbench/HostTerminal",

@@ -79,7 +79,7 @@ struct PipedSessionTests {
         var chunks: [[UInt8]] = [Array("ls\necho ".utf8) + [0xD6, 0xD0] + Array("\npwd\n".utf8)]
         let lines = StandardInputLines { chunks.popLast() ?? [] }
         #expect(Array(lines) == ["ls"])
-        #expect(lines.error?.description.hasPrefix("standard input: line 2 is not UTF-8") == true)
+        #expect(lines.error?.hasPrefix("standard input: line 2 is not UTF-8") == true)
     }
 
     @Test("a second terminal has a shell of its own")

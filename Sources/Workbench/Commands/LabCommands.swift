@@ -124,7 +124,7 @@ struct VerifyCommand: ParsableCommand {
     }
 
     private func judge(_ file: String, in named: Lab, _ workbench: LabWorkbench) throws {
-        let whole = try UserFile.text(file)
+        let whole = try UserFile.text(file, limit: HandInText.mostBytes, in: language.language)
         let handIn = HandInText.extract(from: whole)
         let text = ConsoleTextFile.proof(in: whole) == handIn ? whole : handIn
         let proofSeed = named.hasFixedSeed ? nil : RecordingText.seed(of: handIn)

@@ -64,9 +64,7 @@ struct LintCommand: ParsableCommand {
     private func searchPuzzles() throws {
         var count = 0
         for file in labs {
-            guard let source = try? String(contentsOfFile: file, encoding: .utf8) else {
-                throw Failure("cannot read the puzzle \(file)", code: 1)
-            }
+            let source = try UserFile.text(file, in: language.language)
             let findings = PuzzleLint(file: file, source: source, language.texts).findings()
             for finding in findings { print(finding) }
             fflush(nil)

@@ -82,7 +82,7 @@ struct ProgressCommand: ParsableCommand {
     }
 
     private func take(_ path: String, into store: ProgressStore) throws(Failure) {
-        let text = try UserFile.text(path)
+        let text = try UserFile.text(path, limit: UserFile.mostStoredBytes, in: language.language)
         let export: ProgressExport
         do { export = try ProgressExport(parsing: text, Migrator()) } catch {
             throw Failure("\(path): \(error.description)")

@@ -56,7 +56,7 @@ struct RecordCommand: ParsableCommand {
             throw Failure(
                 "--continue takes seed, nodes and etcd members from the unfinished session")
         }
-        let text = try UserFile.text(paths.draft)
+        let text = try UserFile.text(paths.draft, limit: UserFile.mostStoredBytes)
         do { return try Migrator().session(text).recording } catch {
             throw Failure("\(paths.draft): \(error)", code: 1)
         }

@@ -66,7 +66,7 @@ struct RestoreCommand: ParsableCommand {
             at: URL(fileURLWithPath: path).deletingLastPathComponent(),
             withIntermediateDirectories: true)
         let place = try FilePlace(path: path)
-        let replaces = try place.read().map { $0.contents != bytes } ?? false
+        let replaces = try place.head(bytes.count + 1).map { $0 != bytes } ?? false
         try keeper.write(bytes, to: place, mode: mode)
         print(language.texts.restored(path.withoutControlCharacters, replacing: replaces))
     }

@@ -17,9 +17,11 @@ package struct LanguageOptions: ParsableArguments {
 
     package init() {}
 
-    /// As given, else as the environment's locale says; an empty variable counts as unset.
-    package var language: Language {
-        if let lang { return lang }
+    /// As given, else as the environment's locale says.
+    package var language: Language { lang ?? Self.ofLocale }
+
+    /// The language of the environment's locale; an empty variable counts as unset.
+    static var ofLocale: Language {
         let variables = ProcessInfo.processInfo.environment
         let values = ["LC_ALL", "LC_MESSAGES", "LANG"].compactMap { variables[$0] }
         let locale = values.first { !$0.isEmpty } ?? ""

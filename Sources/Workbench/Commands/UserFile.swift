@@ -1,25 +1,44 @@
 import Encoding
 import Foundation
-import Labs
+import Phrases
+import UserFiles
 
 /// Files that are named on the command line; `-` is standard input.
 enum UserFile {
+    /// The limit for a file that can hold more than one proof, or a longer session. Unit: bytes.
+    static let mostStoredBytes = 128 << 20
+
     /// The text of a file, or of a pipe such as `<(...)`.
     ///
-    /// - Throws: If the file cannot be read or is not UTF-8.
-    static func text(_ path: String) throws(Failure) -> String {
-        let bytes = try bytes(path)
-        do { return try TextFile.text(bytes, named: path == "-" ? "standard input" : path) } catch {
+    /// - Throws: If the file cannot be read, has more than `limit` bytes, or is not UTF-8.
+    static func text(
+        _ path: String, limit: Int = InputFile.mostBytes,
+        in language: Language = LanguageOptions.ofLocale
+    ) throws(Failure) -> String {
+        let bytes = try bytes(path, limit: limit, in: language)
+        do { return try TextFile.text(bytes, named: name(of: path)) } catch {
             throw Failure(error.description)
         }
     }
 
-    /// The content of a file or a pipe. The path `-` is standard input.
-    static func bytes(_ path: String) throws(Failure) -> [UInt8] {
-        let handle = path == "-" ? FileHandle.standardInput : FileHandle(forReadingAtPath: path)
-        guard let handle, let data = try? handle.readToEnd() ?? Data() else {
-            throw Failure("\(path) cannot be read")
+    /// The content of a file or a pipe.
+    ///
+    /// - Throws: If the file cannot be read, or has more than `limit` bytes.
+    static func bytes(
+        _ path: String, limit: Int = InputFile.mostBytes,
+        in language: Language = LanguageOptions.ofLocale
+    ) throws(Failure) -> [UInt8] {
+        do throws(FileProblem) {
+            if path == "-" { return try InputFile.read(descriptor: STDIN_FILENO, limit: limit) }
+            return try InputFile.read(path, limit: limit)
+        } catch {
+            guard error == .tooBig else { throw Failure("\(path) cannot be read") }
+            throw Failure(
+                Phrase(
+                    "\(name(of: path)) is larger than \(limit >> 20) MiB, the most that this command reads; check that it is the right file",
+                    "\(name(of: path)) 超过了此命令可读取的上限 \(limit >> 20) MiB；请检查是否选对了文件")[language])
         }
-        return Array(data)
     }
+
+    private static func name(of path: String) -> String { path == "-" ? "standard input" : path }
 }

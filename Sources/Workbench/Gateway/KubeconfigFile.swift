@@ -5,6 +5,7 @@ import Foundation
 import Kubeadm
 import Kubectl
 import PKI
+import UserFiles
 
 /// The kubeconfig to which `serve` or a session adds its cluster; everything else in the file stays.
 ///
@@ -108,12 +109,12 @@ struct KubeconfigFile {
     private func read() throws(GatewayError) -> Value? {
         // A special file, such as /dev/stdout, is only written, never read.
         guard PrivateFile.isRegular(path) else { return nil }
-        let bytes: Data
-        do { bytes = try Data(contentsOf: URL(fileURLWithPath: path)) } catch {
-            throw GatewayError("cannot read the kubeconfig \(path): \(error.localizedDescription)")
+        let bytes: [UInt8]
+        do { bytes = try InputFile.read(path) } catch {
+            throw GatewayError("cannot read the kubeconfig \(path): \(error)")
         }
-        guard let text = TextFile.decode(Array(bytes)) else {
-            throw GatewayError(UnreadableText(Array(bytes), named: path).description)
+        guard let text = TextFile.decode(bytes) else {
+            throw GatewayError(UnreadableText(bytes, named: path).description)
         }
         let document: KubeconfigDocument
         do { document = try KubeconfigDocument(parsing: text) } catch {

@@ -3,6 +3,7 @@ package import Cluster
 import Encoding
 import Foundation
 import Kubectl
+import UserFiles
 
 /// One context of a kubeconfig on the learner's machine.
 package struct RealKubeconfig: Sendable {
@@ -24,8 +25,6 @@ package struct RealKubeconfig: Sendable {
         "proxy-url", "auth-provider", "username", "password", "as", "as-uid", "as-groups",
         "as-user-extra",
     ]
-    /// Unit: bytes of the kubeconfig, and of each file that it names.
-    private static let largestFile = 16 << 20
 
     /// Reads the context called `context`, or else the file's current one. The environment has no say.
     ///
@@ -156,17 +155,8 @@ package struct RealKubeconfig: Sendable {
     }
 
     static func read(_ path: String) throws(ClusterError) -> [UInt8] {
-        guard let file = FileHandle(forReadingAtPath: path) else {
-            throw ClusterError(
-                "cannot read \(path): \(String(cString: strerror(errno)).lowercased())")
+        do { return try InputFile.read(path) } catch {
+            throw ClusterError("cannot read \(path): \(error)")
         }
-        let data: Data
-        do { data = try file.read(upToCount: largestFile + 1) ?? Data() } catch {
-            throw ClusterError("cannot read \(path): it is no file")
-        }
-        guard data.count <= largestFile else {
-            throw ClusterError("\(path) is larger than \(largestFile >> 20) MB")
-        }
-        return Array(data)
     }
 }

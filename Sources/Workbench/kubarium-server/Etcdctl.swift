@@ -163,9 +163,15 @@ private struct RealMachine: EtcdctlMachine {
 
 /// The files of the machine that runs Kubarium.
 struct RealFiles: EtcdctlFiles {
+    /// The largest snapshot that is read. Unit: bytes. Source: etcd's default `--quota-backend-bytes`.
+    private static let mostSnapshotBytes = 2 << 30
+
     func read(_ path: String) throws(EtcdctlFileError) -> [UInt8] {
-        guard let bytes = FileManager.default.contents(atPath: path) else { throw reason() }
-        return Array(bytes)
+        // A device has no size to check, so it gets the usual limit.
+        let limit = FilePlace.isStream(path) ? InputFile.mostBytes : Self.mostSnapshotBytes
+        do { return try InputFile.read(path, limit: limit) } catch {
+            throw EtcdctlFileError(reason: error.description)
+        }
     }
 
     func write(_ bytes: [UInt8], to path: String) throws(EtcdctlFileError) {
@@ -181,9 +187,5 @@ struct RealFiles: EtcdctlFiles {
         do { try keeper.remove(FilePlace(path: path), superseding: []) } catch {
             throw EtcdctlFileError(reason: error.description)
         }
-    }
-
-    private func reason() -> EtcdctlFileError {
-        EtcdctlFileError(reason: String(cString: strerror(errno)).lowercased())
     }
 }

@@ -9,6 +9,7 @@ import PKI
 import Platform
 import Session
 import Simulation
+import UserFiles
 
 extension ServeCommand {
     func perform() throws {
@@ -78,10 +79,11 @@ extension ServeCommand {
 
     private func tokens() throws(Failure) -> String? {
         guard let tokenAuthFile else { return nil }
-        guard let data = try? Data(contentsOf: URL(fileURLWithPath: tokenAuthFile)) else {
-            throw Failure("cannot read \(tokenAuthFile)", code: 1)
+        let bytes: [UInt8]
+        do { bytes = try InputFile.read(tokenAuthFile) } catch {
+            throw Failure("cannot read \(tokenAuthFile): \(error)", code: 1)
         }
-        do { return try TextFile.text(Array(data), named: tokenAuthFile) } catch {
+        do { return try TextFile.text(bytes, named: tokenAuthFile) } catch {
             throw Failure(error.description, code: 1)
         }
     }

@@ -83,17 +83,15 @@ package final class FilePlace: Sendable {
     /// - Throws: `.tooBig` if it has more than `limit` bytes.
     package func read(limit: Int = .max) throws(FileProblem) -> File? {
         try withFile { handle, status throws(FileProblem) in
-            guard status.st_size <= limit else { throw .tooBig }
-            let contents = try Self.bytes(
-                of: handle, atMost: limit == .max ? limit : limit + 1, expecting: status.st_size)
-            guard contents.count <= limit else { throw .tooBig }
-            return File(contents: contents, mode: status.st_mode & 0o777)
+            File(
+                contents: try InputFile.read(descriptor: handle, limit: limit),
+                mode: status.st_mode & 0o777)
         }
     }
 
     /// The first `count` bytes of the file; nil if there is none.
     package func head(_ count: Int) throws(FileProblem) -> [UInt8]? {
-        try withFile { handle, _ throws(FileProblem) in try Self.bytes(of: handle, atMost: count) }
+        try withFile { handle, _ throws(FileProblem) in try InputFile.head(count, of: handle) }
     }
 
     private func withFile<Result>(
@@ -107,21 +105,5 @@ package final class FilePlace: Sendable {
         guard fstat(handle, &status) == 0 else { throw .last }
         guard status.st_mode & S_IFMT == S_IFREG else { throw .notAFile }
         return try body(handle, status)
-    }
-
-    private static func bytes(of handle: Int32, atMost limit: Int, expecting size: Int = 0)
-        throws(FileProblem) -> [UInt8]
-    {
-        var bytes: [UInt8] = []
-        bytes.reserveCapacity(size)
-        var buffer = [UInt8](repeating: 0, count: min(limit, 1 << 16))
-        while bytes.count < limit {
-            let count = Foundation.read(handle, &buffer, min(buffer.count, limit - bytes.count))
-            if count < 0, errno == EINTR { continue }
-            if count < 0 { throw .last }
-            if count == 0 { break }
-            bytes += buffer.prefix(count)
-        }
-        return bytes
     }
 }

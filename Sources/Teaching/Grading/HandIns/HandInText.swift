@@ -32,11 +32,9 @@ package enum HandInText {
         var status = stat()
         guard fstat(descriptor, &status) == 0 else { throw .unreadable }
         guard status.st_mode & S_IFMT == S_IFREG else { throw .notRegular }
-        guard status.st_size <= limit else { throw .large(bytes: Int(status.st_size)) }
-        do {
-            return Array(
-                try FileHandle(fileDescriptor: descriptor).read(upToCount: limit) ?? Data())
-        } catch { throw .unreadable }
+        do { return try InputFile.read(descriptor: descriptor, limit: limit) } catch {
+            throw error == .tooBig ? .large(bytes: Int(status.st_size)) : .unreadable
+        }
     }
 
     /// Returns the hand-ins in a file: each of its proofs, or else its whole text.

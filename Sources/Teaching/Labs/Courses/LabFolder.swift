@@ -64,14 +64,17 @@ package struct LabFolder: Sendable {
     package func bytes(_ name: String) throws(LabError) -> [UInt8] {
         let file = path(of: isConfined ? try resolve(name) : name)
         var status = stat()
-        let isPlain = stat(file, &status) == 0 && status.st_mode & S_IFMT == S_IFREG
-        guard !isConfined || status.st_size <= Self.mostBytes else {
-            throw LabError("\(path(of: name)) is larger than \(Self.mostBytes >> 20) MiB")
+        do throws(FileProblem) {
+            // Opening a pipe would wait for its writer.
+            guard stat(file, &status) == 0, status.st_mode & S_IFMT == S_IFREG else {
+                throw .notAFile
+            }
+            return try InputFile.read(file, limit: Self.mostBytes)
+        } catch {
+            let reason =
+                error == .tooBig ? "is larger than \(Self.mostBytes >> 20) MiB" : "cannot be read"
+            throw LabError("\(path(of: name)) \(reason)")
         }
-        guard isPlain, let data = FileManager.default.contents(atPath: file) else {
-            throw LabError("\(path(of: name)) cannot be read")
-        }
-        return Array(data)
     }
 
     /// Returns the bytes of a text file. If the folder has a `migrator`, the bytes are converted to

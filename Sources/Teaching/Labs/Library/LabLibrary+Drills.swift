@@ -2,6 +2,7 @@ import Encoding
 package import Drills
 import Foundation
 import Phrases
+import UserFiles
 
 /// Reads the files from which drills are made: `labs/drills`, and a teacher's folder `ownFaults`.
 ///
@@ -67,11 +68,12 @@ extension LabLibrary {
     }
 
     private func drillFile(_ path: String) throws(DrillError) -> DrillFile {
-        guard let data = FileManager.default.contents(atPath: path) else {
-            throw DrillError("\(path) cannot be read")
+        let bytes: [UInt8]
+        do { bytes = try InputFile.read(path) } catch {
+            throw DrillError("\(path) cannot be read: \(error)")
         }
         let text: String
-        do { text = try TextFile.text(Array(data), named: path) } catch {
+        do { text = try TextFile.text(bytes, named: path) } catch {
             throw DrillError("\(error)")
         }
         let lines = TextFile.lines(text).map(String.init)

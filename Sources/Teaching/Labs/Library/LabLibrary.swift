@@ -199,6 +199,8 @@ package struct LabLibrary: Sendable {
             lab = try self.lab(recordedAs: name, transcript: file, in: folder)
             lab.transcriptFile = path
         } else {
+            // A file that is too large or unreadable is no lesson either, so name that cause first.
+            _ = try folder.bytes(file)
             throw LabError(Texts(language).notRecorded(path, text: name + Self.recordedEnding))
         }
         lab.loosePath = path

@@ -4,6 +4,7 @@ import Foundation
 import Machine
 import Scenes
 import Session
+import UserFiles
 
 /// Reads the objects of manifests, kustomizations and charts. It never writes to the user's files.
 ///
@@ -188,21 +189,23 @@ struct InputReader {
     // MARK: - The user's files
 
     private mutating func contents(of path: String) throws(InputError) -> [UInt8] {
-        let handle = path == "-" ? FileHandle.standardInput : FileHandle(forReadingAtPath: path)
-        guard let handle else { throw InputError("\(path) does not exist, or cannot be read") }
-        var contents: [UInt8] = []
-        while bytes <= Defaults.bytes, let part = try? handle.read(upToCount: 1 << 16),
-            !part.isEmpty
-        {
-            contents += part
-            bytes += part.count
+        var contents: [UInt8]?
+        do throws(FileProblem) {
+            let limit = Defaults.bytes - bytes
+            contents =
+                path == "-"
+                ? try InputFile.read(descriptor: STDIN_FILENO, limit: limit)
+                : try InputFile.read(path, limit: limit)
+        } catch {
+            if error != .tooBig { throw InputError("\(path) does not exist, or cannot be read") }
         }
         read.insert(Self.copied(path))
-        guard read.count <= Defaults.files, bytes <= Defaults.bytes else {
+        guard let contents, read.count <= Defaults.files else {
             throw InputError(
                 "what-if reads up to \(Defaults.files) files and \(Defaults.bytes >> 20) MiB; name only the folder with the manifests"
             )
         }
+        bytes += contents.count
         return contents
     }
 

@@ -1,5 +1,6 @@
 import Foundation
 import NIOSSL
+import UserFiles
 
 /// An etcd client's certificate and key, and the CAs that it trusts.
 package struct EtcdCredentials: Sendable {
@@ -34,12 +35,10 @@ package struct EtcdCredentials: Sendable {
 
     private static func read(_ path: String) throws(EtcdGRPCError) -> [UInt8]? {
         if path.isEmpty { return nil }
-        guard let bytes = FileManager.default.contents(atPath: path) else {
+        do { return try InputFile.read(path) } catch {
             // As Go prints it.
-            let why = access(path, R_OK) == 0 ? "is a directory" : String(cString: strerror(errno))
-            throw EtcdGRPCError("open \(path): \(why.lowercased())")
+            throw EtcdGRPCError("open \(path): \(error)")
         }
-        return Array(bytes)
     }
 
     private func check(

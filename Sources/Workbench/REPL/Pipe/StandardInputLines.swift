@@ -1,11 +1,12 @@
 import Encoding
 import Foundation
+import UserFiles
 
 /// The lines of standard input. Each is returned as soon as it has arrived, because the program
 /// that writes them may wait for the output of the line before.
 final class StandardInputLines: Sequence, IteratorProtocol {
-    /// Set if the sequence has ended at a line that is not UTF-8.
-    private(set) var error: UnreadableText?
+    /// Set if the sequence has ended at a line that is too long or not UTF-8.
+    private(set) var error: String?
     private let read: () -> [UInt8]
     private var unread: ArraySlice<UInt8> = []
     private var isAtEnd = false
@@ -21,7 +22,8 @@ final class StandardInputLines: Sequence, IteratorProtocol {
         lineNumber += 1
         if bytes.last == UInt8(ascii: "\r") { bytes.removeLast() }
         guard let line = TextFile.decode(bytes) else {
-            error = UnreadableText(bytes, named: "standard input", firstLine: lineNumber)
+            error =
+                UnreadableText(bytes, named: "standard input", firstLine: lineNumber).description
             return nil
         }
         return line
@@ -36,6 +38,11 @@ final class StandardInputLines: Sequence, IteratorProtocol {
                 return line
             }
             line += unread
+            guard line.count <= InputFile.mostBytes else {
+                error =
+                    "standard input: line \(lineNumber + 1) is longer than \(InputFile.mostBytes >> 20) MiB; give one command on each line"
+                return nil
+            }
             unread = read()[...]
             isAtEnd = unread.isEmpty
         }
