@@ -17,6 +17,12 @@ extension Texts {
                 Phrase(
                     "the text is not UTF-8; open it in an editor, and save it as UTF-8",
                     "文本不是 UTF-8 编码；请用编辑器打开，并另存为 UTF-8")
+            case .nameNotUTF8:
+                Phrase(
+                    "the file's name is not UTF-8, so the learner's name cannot be read. A zip archive from Windows may have names in GBK; "
+                        + "unpack it on the computer that made it, and grade the folder",
+                    "文件名不是 UTF-8 编码，因此无法读出学员的名字。Windows 生成的 zip 压缩包可能使用 GBK 文件名；"
+                        + "请在生成它的电脑上解压，然后对该文件夹评分")
             case .tooDeep:
                 Phrase("this folder lies too deep; move its files up", "该文件夹层级太深；请把其中的文件移到上层")
             case .pageOrMail:

@@ -57,6 +57,10 @@ package struct HandInCollection {
                     handIn.label = HandInLabel(text, among: labs, migrator)
                     handIn.isAccepted = accepted.contains(text, at: file.path)
                 }
+                // Such names differ only in the bytes that are lost, so they would mix up learners.
+                if path.learner.hasLostBytes, handIn.label.learner == nil || path.upload != nil {
+                    handIn.text = .failure(.nameNotUTF8)
+                }
                 byText.append(finder.withLabs(handIn, at: path))
             }
         }

@@ -14,6 +14,8 @@ package enum HandInText {
     /// Why a file cannot be judged.
     package enum Refusal: Error, Hashable, Sendable {
         case unreadable, notRegular, empty, binary, notUTF8, tooDeep
+        /// Only the file's name says whose it is, and that name is not UTF-8.
+        case nameNotUTF8
         /// The file is a web page or an email, and contains no complete proof.
         case pageOrMail
         /// The text contains a proof's first line with other text before it, as in a quoted email.

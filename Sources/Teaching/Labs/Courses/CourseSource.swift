@@ -1,5 +1,6 @@
 import Encoding
 import Foundation
+import Session
 import UserFiles
 
 /// The files that `course add` reads from a folder or an archive.
@@ -31,6 +32,10 @@ package struct CourseSource {
         let names = folder.files(below: "")
         guard names.count < LabFolder.mostFiles / 2 else { throw Self.tooLarge }
         for name in names {
+            guard !name.hasLostBytes else {
+                omissions.append("the name of \(name) is not UTF-8; rename the file")
+                continue
+            }
             let bytes: [UInt8]
             do { bytes = try folder.bytes(name) } catch {
                 omissions.append(error.description)
@@ -93,6 +98,11 @@ package struct CourseSource {
     private mutating func add(_ name: String, _ bytes: [UInt8]) throws(LabError) {
         let parts = name.split(separator: "/").filter { $0 != "." }
         if parts.contains(".git") || StrayFiles.includes(name) { return }
+        guard !name.hasLostBytes else {
+            throw LabError(
+                "the archive has a name that is not UTF-8: \(name.withoutControlCharacters). "
+                    + "Unpack it on the computer that made it, and add the folder")
+        }
         let path = parts.joined(separator: "/")
         guard SafeFolder.isInside(path), !name.hasPrefix("/") else {
             return omissions.append("\(name) lies outside the course")

@@ -128,3 +128,8 @@ package struct LabFolder: Sendable {
         return (all ?? []).filter { !StrayFiles.includes($0.name) }
     }
 }
+
+extension String {
+    /// Whether this name of a file was not UTF-8, so that decoding has replaced some of its bytes.
+    package var hasLostBytes: Bool { unicodeScalars.contains("\u{FFFD}") }
+}
