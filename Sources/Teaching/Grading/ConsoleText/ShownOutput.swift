@@ -62,8 +62,9 @@ struct ShownOutput {
     }
 
     /// Expands the tabs in `line`, and removes trailing spaces. Terminals do both when text is
-    /// copied.
+    /// copied. No-break spaces count as spaces.
     private static func normalized(_ line: String) -> String {
+        let line = line.withPlainSpaces
         guard line.utf8.contains(9) else { return line.withoutBlankEnd }
         var expanded = ""
         var column = 0

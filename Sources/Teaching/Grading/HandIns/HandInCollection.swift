@@ -77,7 +77,8 @@ package struct HandInCollection {
         for index in all.indices where all[index].lab == nil && all[index].doubts.isEmpty {
             guard !faulty.contains(HandInPath(all[index].path).labNumber ?? -1) else { continue }
             let lab =
-                due.count == 1 ? due.first : (try? all[index].text.get()).flatMap(guess.lab(of:))
+                due.count == 1
+                ? due.first : (try? all[index].text.get().withPlainSpaces).flatMap(guess.lab(of:))
             all[index].lab = lab.flatMap { choice.isEmpty || choice.includes($0) ? $0 : nil }
         }
     }

@@ -25,7 +25,7 @@ struct HandInLabel: Sendable {
 
     init(_ text: String, among known: [Lab], _ migrator: any WorkMigrator) {
         guard RecordingText.isRecording(text) else {
-            screenWork = migrator.work(onScreen: text, among: known.map(\.name))
+            screenWork = migrator.work(onScreen: text.withPlainSpaces, among: known.map(\.name))
             openedLabs = Set(screenWork.map(\.lab))
             labs = openedLabs.sorted()
             return

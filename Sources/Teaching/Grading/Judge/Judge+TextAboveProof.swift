@@ -9,7 +9,8 @@ extension Judge {
     /// Returns the lines of the readable part of `file` that differ from the `replay` of its proof.
     func differences(in file: String, from replay: ReplayedScreen) -> [OutputDifference] {
         func commands(_ screen: String) -> [Transcript.Command]? {
-            try? Transcript(parsing: CopiedText.lines(of: screen).joined(separator: "\n")).commands
+            let lines = CopiedText.lines(of: screen.withPlainSpaces)
+            return try? Transcript(parsing: lines.joined(separator: "\n")).commands
         }
         guard let expected = commands(replay.text) else { return [] }
         let screen = ConsoleTextFile.screen(in: file)

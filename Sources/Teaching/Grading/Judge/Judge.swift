@@ -113,7 +113,21 @@ package struct Judge {
         }
     }
 
+    /// Judges a console text, in which no-break spaces count as spaces.
+    ///
+    /// A learner may also have pasted such a space into a command, which then failed. So unless the
+    /// text passes, it is judged as it is, too, and the better verdict counts.
     private func retypeAndJudge(_ text: String, in fresh: LabWorkbench.FreshSession?)
+        throws(ClusterError) -> Verdict
+    {
+        let plain = text.withPlainSpaces
+        let verdict = try retypeAndJudge(exactly: plain, in: fresh)
+        if verdict.outcome == .passed || plain == text { return verdict }
+        let literal = try retypeAndJudge(exactly: text, in: nil)
+        return literal.points > verdict.points ? literal : verdict
+    }
+
+    private func retypeAndJudge(exactly text: String, in fresh: LabWorkbench.FreshSession?)
         throws(ClusterError) -> Verdict
     {
         guard lab.prelude == nil, lab.drill == nil, lab.course?.kind != .scenario else {

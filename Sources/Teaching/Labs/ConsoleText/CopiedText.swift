@@ -76,6 +76,15 @@ package enum CopiedText {
 }
 
 extension String {
+    /// The text with a space for each no-break space. Mail programs, word processors and web pages
+    /// put those in place of spaces.
+    package var withPlainSpaces: String {
+        // The encodings of the three characters begin with these bytes.
+        guard utf8.contains(where: { $0 == 0xC2 || $0 == 0xE2 }) else { return self }
+        let noBreak: [Unicode.Scalar] = ["\u{A0}", "\u{2007}", "\u{202F}"]
+        return String(UnicodeScalarView(unicodeScalars.map { noBreak.contains($0) ? " " : $0 }))
+    }
+
     package var withoutBlankEnd: String {
         var text = self[...]
         while text.last == " " { text = text.dropLast() }
