@@ -118,7 +118,10 @@ package struct Submission {
             let isOthers = submitter.name == nil ? better == nil : submitter.differs(from: owner)
             if isOthers, !isRenamed { throw LabError(texts.holdsWork(of: owner, path)) }
         }
-        if let better { choice = Choice(handIn: better) }
+        if let better {
+            claimUnused(choice.handIn)
+            choice = Choice(handIn: better)
+        }
 
         let learner: String?
         let text: String
@@ -233,6 +236,15 @@ package struct Submission {
         }
         attempts.claim(taken, for: name, isAssumed: !submitter.isNameGiven)
         return notes
+    }
+
+    /// Records the owner of `best` although a better file stays, so that no other learner gets that attempt.
+    private func claimUnused(_ best: HandIn) {
+        guard let taken = best.attempt, let name = submitter.name, !isInClass,
+            store.enrolment(with: best.seed) == nil, attempts.laterAttempt(than: best) == nil,
+            !submitter.mustGiveName(for: best, owners: candidates.owners)
+        else { return }
+        attempts.claim(taken, for: name, isAssumed: !submitter.isNameGiven)
     }
 
     /// Removes the files in which `best` has got the remembered name of `other` by mistake. Otherwise
