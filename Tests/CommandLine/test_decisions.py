@@ -56,7 +56,7 @@ class DecisionTests(InFolder):
         self.assertIn("Jürgen Müller.proof: it belongs to lab 0,", decisions)
         self.assertEqual(
             self.column("Feedback comments")[2],
-            "Not marked yet: your file is of lab 0, but this assignment is for another lab",
+            "[Kubarium: Not marked yet: your file is of lab 0, but this assignment is for another lab]",
         )
         self.assertNotIn("Wong", decisions)
         self.assertEqual(self.fill("--lab", "spring/1", "--lab", "0")[0], ["40", "20", "4"])
@@ -97,7 +97,7 @@ class DecisionTests(InFolder):
         self.assertIn("Not marked yet", self.column("Feedback comments")[0])
         (self.folder / "sheet-graded.csv").rename(self.folder / "sheet.csv")
         self.assertEqual(self.fill("--accept", "Ann Lee.txt")[0], ["0", "", ""])
-        self.assertRegex(self.column("Feedback comments")[0], "^step 1")
+        self.assertRegex(self.column("Feedback comments")[0], r"^\[Kubarium: step 1")
 
     def test_a_class_word_works_together_with_a_roster(self) -> None:
         self.write({"in/a.proof": self.proof("Ann Lee"), "list.csv": "Ann Lee\nAnn Wong\n"})
@@ -178,5 +178,5 @@ class DecisionTests(InFolder):
         self.assertEqual(self.fill()[0], ["100", "40", "60"])
         whole, unfinished, skipped = self.column("Feedback comments")
         self.assertEqual(whole, "")
-        self.assertRegex(unfinished, r"^Late\.; step 2.* \(-6\): .*coffee")
-        self.assertRegex(skipped, r"^step 1.* \(-4\): .*solution")
+        self.assertRegex(unfinished, r"^Late\. \[Kubarium: step 2.* \(-6\): .*coffee")
+        self.assertRegex(skipped, r"^\[Kubarium: step 1.* \(-4\): .*solution")

@@ -86,13 +86,6 @@ extension Texts {
             "the class word fits no proof. Check its spelling and case, and that the files or the roster have the names that the learners gave to --learner",
             "班级口令与所有证明都不符。请检查口令的拼写和大小写，并确认文件名或名单中的名字与学员在 --learner 后输入的一致")[language]
     }
-    /// Says that `--fill` has replaced its earlier copy at `path`, which is now `entry` in the trash.
-    package func replacedMarks(_ path: String, _ entry: String) -> String {
-        Phrase(
-            "\(path) had the marks of an earlier run; `kubarium restore \(entry)` brings them back. To add late hand-ins to those marks, give that file to --fill",
-            "\(path) 中原有上一次评分的结果；可用 `kubarium restore \(entry)` 恢复。如需在那些成绩上补录迟交的作业，请把该文件交给 --fill"
-        )[language]
-    }
     func noFileToAccept(_ path: String) -> String {
         Phrase(
             "--accept: there is no hand-in \(path); write its path as grade lists it",
@@ -290,40 +283,5 @@ extension Texts {
     func proofHasName(_ name: String) -> String { doubt(.otherName(name)) }
     func fileHasName(_ name: String) -> String {
         Phrase("the file's name says \(name)", "文件名写的是 \(name)")[language]
-    }
-
-    // MARK: - The teacher's table
-
-    func went(_ file: String, toLine line: Int, of learner: String, _ result: String) -> String {
-        Phrase(
-            "\(file) -> line \(line), \(learner): \(result)",
-            "\(file) -> 第 \(line) 行，\(learner)：\(result)")[language]
-    }
-    func replacedCell(of learner: String, _ column: String, _ old: String, with points: String)
-        -> String
-    {
-        Phrase(
-            "\(learner): \(column) was \(old), and is \(points) in the copy",
-            "\(learner)：\(column) 原为 \(old)，副本中为 \(points)")[language]
-    }
-    func scaled(_ most: Int, of labs: [String], to maximum: String) -> String {
-        Phrase(
-            "the \(most) points of \(labs.joined(separator: ", ")) are scaled to \(maximum)",
-            "\(labs.joined(separator: "、")) 的 \(most) 分已换算为 \(maximum) 分")[language]
-    }
-    var moodleSkipsHighGrades: String {
-        Phrase(
-            "Moodle skips each row whose grade is above the maximum, without a message",
-            "得分超过满分的行会被 Moodle 跳过，而且没有任何提示")[language]
-    }
-    var noFeedbackColumn: String {
-        Phrase(
-            "the worksheet has no column for feedback; turn on \"Feedback comments\" in Moodle to tell learners why they lost points",
-            "评分表中没有反馈列；在 Moodle 中启用反馈评语后，学员即可看到失分原因")[language]
-    }
-    func filled(_ count: Int, of all: Int, most: String) -> String {
-        Phrase(
-            "\(count) of \(all) learners have points in the copy, out of \(most)",
-            "副本中 \(all) 名学员里有 \(count) 名填入了得分，满分 \(most)")[language]
     }
 }

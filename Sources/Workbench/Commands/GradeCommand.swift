@@ -267,7 +267,7 @@ struct GradeCommand: ParsableCommand {
         let ending = URL(fileURLWithPath: path).pathExtension
         do {
             return Worksheet(
-                table: try TeachersTable(text, column: column, scales: scale),
+                table: try TeachersTable(text, column: column, scales: scale, language.texts),
                 copyPath: ending.isEmpty
                     ? path + "-graded.csv" : path.dropLast(ending.count + 1) + "-graded." + ending,
                 needsMark: Array(text.utf8) != bytes)
@@ -312,7 +312,7 @@ struct GradeCommand: ParsableCommand {
     }
 
     private func write(_ book: Gradebook, into worksheet: Worksheet) throws(Failure) {
-        let (text, notes) = worksheet.table.filled(from: book, language.texts)
+        let (text, notes) = worksheet.table.filled(from: book, Migrator())
         let bytes = Array(((worksheet.needsMark ? "\u{FEFF}" : "") + text).utf8)
         let path = worksheet.copyPath
         var keeper = FileKeeper(cause: "kubarium grade --fill")
@@ -320,7 +320,9 @@ struct GradeCommand: ParsableCommand {
             throw Failure("\(path) cannot be written: \(error)")
         }
         let replaced = keeper.keptEntries.map { [language.texts.replacedMarks(path, $0)] } ?? []
-        for note in notes + replaced + [language.texts.saved(path)] {
+        let isCopyOfCopy = worksheet.table.isFromPlatform && path.hasPart("-graded-graded.")
+        let stale = isCopyOfCopy ? [language.texts.downloadTableAgain] : []
+        for note in notes + replaced + stale + [language.texts.saved(path)] {
             StandardError.write(note + "\n")
         }
     }

@@ -229,18 +229,20 @@ struct GradeFormatTests {
                 Verdict(.failed, steps: steps)),
             GradeReport.Row(
                 ReceivedHandIn(learner: "Bob", path: "b", lab: lab.name),
-                Verdict(.failed, reason: "=1+1")),
+                Verdict(.failed, reason: "=1+1]")),
         ]
         let heading = "Identifier\tFull name\tGrade\tMaximum grade\tFeedback comments\r\n"
         let table = try TeachersTable(
-            heading + "1\tAnn\t\t6,25\t\r\n2\tBob\t\t6,25\t\r\n3\tCy\t=A1\t6,25\t\r\n")
+            heading + "1\tAnn\t\t6,25\t\r\n2\tBob\t\t6,25\t\r\n3\tCy\t=A1\t6,25\t\r\n",
+            Texts(.english))
         let book = Gradebook(GradeReport(rows: rows), labs: [lab], Texts(.english))
         let filled = [
-            "1\tAnn\t2,50\t6,25\tstep 2 (-3): &lt;pod&gt;", "2\tBob\t0\t6,25\t'=1+1",
+            "1\tAnn\t2,50\t6,25\t[Kubarium: step 2 (-3): &lt;pod&gt;]",
+            "2\tBob\t0\t6,25\t[Kubarium: =1+1)]",
             "3\tCy\t=A1\t6,25\t",
         ]
         #expect(
-            table.filled(from: book, Texts(.english)).text == heading
+            table.filled(from: book, CurrentFormats()).text == heading
                 + filled.map { $0 + "\r\n" }.joined())
     }
 

@@ -42,6 +42,12 @@ package struct Gradebook {
         @Nullable var date: String?
         var notes: [String] = []
         var feedback: [String] = []
+        /// The reasons for the lost points, by lab name.
+        var reasons: [String: [String]] = [:]
+
+        private enum CodingKeys: CodingKey {
+            case learner, points, total, understood, questions, hints, date, notes, feedback
+        }
 
         func points(in column: Column) -> Int? { points[column.lab] ?? nil }
     }
@@ -101,8 +107,10 @@ package struct Gradebook {
             row.questions += best.verdict.understanding?.questions ?? 0
             row.hints += best.verdict.understanding?.hints ?? 0
             row.date = max(row.date ?? "", best.handIn.day)
-            let lab = columnsByLab.count > 1 ? "\(best.handIn.lab ?? ""): " : ""
-            row.feedback += best.feedback(texts).map { lab + $0 }
+            row.reasons[column.lab, default: []] += best.feedback(texts)
+        }
+        row.feedback = row.reasons.sorted { $0.key < $1.key }.flatMap { lab, reasons in
+            reasons.map { row.points.count > 1 ? "\(lab): \($0)" : $0 }
         }
         for column in waiting.filter(\.hasWork).compactMap(column(of:)) {
             row.points.updateValue(nil, forKey: column.lab)

@@ -10,7 +10,7 @@ struct MoodleWords {
     let participant: String
     let fullName: String
     let grade: String
-    /// The heading of the column after `grade`.
+    /// The heading of the column with the highest possible grade.
     let maximum: String
 
     private init(_ row: String) {
@@ -41,6 +41,9 @@ struct MoodleWords {
     static func language(of heading: [String]) -> MoodleWords? {
         all.first { heading.contains($0.identifier) && heading.contains($0.grade) }
     }
+
+    /// Whether the lower-case `heading` is Moodle's "Maximum grade" in any language.
+    static func isMaximum(_ heading: String) -> Bool { all.contains { $0.maximum == heading } }
 
     /// Whether `name` is Moodle's word "Participant" in any language. Moodle uses that word instead
     /// of the learner's name in anonymous marking.

@@ -37,6 +37,10 @@ package protocol WorkMigrator: Sendable {
     /// in today's wording.
     func reworded(_ text: String) -> String
 
+    /// Divides `text`, which is feedback in a teacher's table, into the teacher's words and the
+    /// reasons that Kubarium has written there without brackets.
+    func parts(ofFeedback text: String) -> [FeedbackPart]
+
     /// Returns the files of attempts that are stored in `state` but outside its folder `attempts`.
     /// The keys are the lab's name, and then the name that the file would have in `attempts`.
     func attemptFiles(in state: PrivateFolder) -> [String: [String: Reader]]
@@ -69,6 +73,10 @@ package struct CurrentFormats: WorkMigrator {
     package func screen(_ text: String) -> (text: String, origin: WorkOrigin)? { nil }
 
     package func reworded(_ text: String) -> String { text }
+
+    package func parts(ofFeedback text: String) -> [FeedbackPart] {
+        [FeedbackPart(text, isReason: false)]
+    }
 
     package func attemptFiles(in state: PrivateFolder) -> [String: [String: Reader]] { [:] }
 

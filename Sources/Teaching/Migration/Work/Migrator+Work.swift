@@ -31,6 +31,10 @@ extension Migrator: WorkMigrator {
         text.replacing("the network is parted: ", with: "the network is partitioned: ")
     }
 
+    package func parts(ofFeedback text: String) -> [FeedbackPart] {
+        EarlierFeedback.parts(of: text)
+    }
+
     package func attemptFiles(in state: PrivateFolder) -> [String: [String: Reader]] {
         SessionsFolder(in: state).attemptFiles
     }

@@ -1,0 +1,117 @@
+import Encoding
+import Labs
+import Phrases
+
+/// A cell for feedback in the teacher's table. Kubarium's reasons stand in brackets, so that a
+/// later run can replace them and keep the teacher's words.
+///
+/// ```
+/// Two days late. [Kubarium: step 2 (-6): not done] Come and see me.
+/// [Kubarium, Lab 1: step 2 (-6): not done] [Kubarium, Lab 2: step 1 (-3): used the solution]
+/// ```
+/// The second cell is shared by several assignments, so each bracket names its *subject*.
+///
+/// - Invariant: The brackets within reasons are balanced, so a learner's text cannot end them.
+struct FeedbackCell {
+    private struct Part: Equatable {
+        let text: String
+        let isReasons: Bool
+    }
+
+    private let original: String
+    private let originalParts: [Part]
+    private var parts: [Part]
+    private let isHTML: Bool
+
+    /// - Parameter isHTML: Whether learners see the cell as HTML, as they do in Moodle.
+    init(_ text: String, isHTML: Bool, _ migrator: any WorkMigrator) {
+        original = text
+        originalParts = Self.parts(of: text).flatMap { part -> [Part] in
+            if part.isReasons { return [part] }
+            return migrator.parts(ofFeedback: part.text).map {
+                Part(
+                    text: $0.isReason ? Self.bracketed($0.text, about: nil) : $0.text.trimmed,
+                    isReasons: $0.isReason)
+            }
+        }.filter { !$0.text.isEmpty }
+        parts = originalParts
+        self.isHTML = isHTML
+    }
+
+    /// The cell's new content.
+    var text: String {
+        // Escape all reasons, not only new ones, because Moodle's download has decoded the others.
+        let escaped = parts.map { part -> Part in
+            guard isHTML, part.isReasons else { return part }
+            let text = part.text.replacing("<", with: "&lt;").replacing(">", with: "&gt;")
+            return Part(text: text, isReasons: true)
+        }
+        return escaped == originalParts ? original : escaped.map(\.text).joined(separator: " ")
+    }
+
+    /// Puts `reasons` in the place of the earlier reasons about `subject`.
+    ///
+    /// - Parameter hadMark: Whether `subject` had a mark before. If so, reasons that name no subject
+    ///   are replaced too.
+    mutating func replace(with reasons: [String], about subject: String?, hadMark: Bool) {
+        let openings = [subject, hadMark ? nil : subject].map(Self.opening)
+        func isOutdated(_ part: Part) -> Bool {
+            part.isReasons && openings.contains(where: part.text.hasPrefix)
+        }
+        let place = parts.firstIndex(where: isOutdated) ?? parts.count
+        parts.removeAll(where: isOutdated)
+        if reasons.isEmpty { return }
+        let joined = reasons.joined(separator: "; ")
+        let text = isHTML ? joined.replacing("&", with: "&amp;") : joined
+        parts.insert(Part(text: Self.bracketed(text, about: subject), isReasons: true), at: place)
+    }
+
+    /// Removes "Not marked yet" with its reason, if it names `subject` or no subject.
+    mutating func removeNotMarkedYet(about subject: String?) {
+        let openings = [subject, nil].flatMap { subject in
+            Language.allCases.map { Self.opening(subject) + Texts($0).notMarkedYet }
+        }
+        parts.removeAll { $0.isReasons && openings.contains(where: $0.text.hasPrefix) }
+    }
+
+    // MARK: - Brackets
+
+    private static func opening(_ subject: String?) -> String {
+        subject.map { "[Kubarium, \(balanced($0)): " } ?? "[Kubarium: "
+    }
+
+    private static func bracketed(_ reasons: String, about subject: String?) -> String {
+        opening(subject) + balanced(reasons) + "]"
+    }
+
+    /// Returns `text`, with parentheses in place of its brackets if those are not balanced.
+    private static func balanced(_ text: String) -> String {
+        let whole = "[" + text + "]"
+        return end(ofBracket: whole[...]) == whole.endIndex
+            ? text : text.replacing("[", with: "(").replacing("]", with: ")")
+    }
+
+    /// Returns the index after the bracket that closes the one at the start of `text`.
+    private static func end(ofBracket text: Substring) -> String.Index? {
+        var depth = 0
+        for index in text.indices {
+            if text[index] == "[" { depth += 1 }
+            if text[index] == "]" { depth -= 1 }
+            if depth == 0 { return text.index(after: index) }
+        }
+        return nil
+    }
+
+    private static func parts(of text: String) -> [Part] {
+        var parts: [Part] = []
+        var rest = text[...]
+        while let start = rest.firstRange(of: #/\[Kubarium[:,] /#)?.lowerBound,
+            let end = end(ofBracket: rest[start...])
+        {
+            parts.append(Part(text: String(rest[..<start]), isReasons: false))
+            parts.append(Part(text: String(rest[start..<end]), isReasons: true))
+            rest = rest[end...]
+        }
+        return parts + [Part(text: String(rest), isReasons: false)]
+    }
+}
