@@ -118,8 +118,7 @@ struct GradeCommand: ParsableCommand {
         }
 
         var (labs, faulty) = knownLabs(in: library, choice)
-        let isOfClass =
-            storedWord != nil || FileManager.default.fileExists(atPath: folder + "/../class.json")
+        let isOfClass = storedWord != nil || ClassFiles.areHandIns(folder)
         var handIns = HandInCollection(
             files, labs: labs, choice: choice, faulty: faulty, isOfClass: isOfClass,
             migrator: library.migrator)

@@ -22,6 +22,18 @@ package enum ClassFiles {
         }
     }
 
+    /// Whether `folder` holds the hand-ins that a class has collected. A class's folder may lack
+    /// `class.json` until the class is started again, so the learners' seats are a sign too.
+    package static func areHandIns(_ folder: String) -> Bool {
+        let manager = FileManager.default
+        if manager.fileExists(atPath: folder + "/../class.json") { return true }
+        let seats = folder + "/../learners"
+        return URL(fileURLWithPath: folder).standardizedFileURL.lastPathComponent == "hand-ins"
+            && ((try? manager.contentsOfDirectory(atPath: seats)) ?? []).contains {
+                manager.fileExists(atPath: "\(seats)/\($0)/progress.json")
+            }
+    }
+
     /// Whether `bytes` are the content of a class's `class.json`. This also detects a renamed copy.
     static func isRecord(_ bytes: [UInt8]) -> Bool {
         bytes.first == UInt8(ascii: "{")
