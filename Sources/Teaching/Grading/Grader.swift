@@ -66,7 +66,7 @@ package struct Grader {
         report.findCopies(seedsDiffer: options.hasClassWord || options.hasDistinctSeeds)
         report.rows = report.rows.flatMap(rowsOfMembers)
         report.sort()
-        report.findDecisions()
+        report.findDecisions(isOfClass: collection.isOfClass)
         return report
     }
 

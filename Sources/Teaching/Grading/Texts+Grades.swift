@@ -254,6 +254,7 @@ extension Texts {
     func stepRange(_ first: Int, _ last: Int) -> String {
         Phrase("steps \(first) to \(last)", "第 \(first) 至 \(last) 步")[language]
     }
+    func examTask(_ number: Int) -> String { Phrase("task \(number)", "第 \(number) 题")[language] }
     func lost(_ steps: String, points: Int, _ reason: String) -> String {
         Phrase("\(steps) (-\(points)): \(reason)", "\(steps)（-\(points) 分）：\(reason)")[language]
     }

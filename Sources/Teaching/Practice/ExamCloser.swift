@@ -10,7 +10,7 @@ import UserFiles
 /// Grades the tasks of an exam. Each task is graded in the state in which the learner left it.
 ///
 /// ```
-/// each attempt that no other continues ──▶ replay ──▶ `check` ──▶ one more proof, if it has more points
+/// each attempt that no other continues ──▶ replay ──▶ `check` ──▶ one more proof, unless one is better
 ///                                                                 the best proof's points ──▶ the progress
 /// ```
 /// A task has several attempts to judge if the learner opened it in several terminals.
@@ -102,10 +102,17 @@ package struct ExamCloser {
         }
     }
 
-    /// Returns no attempts if a proof has all points.
+    /// Returns no attempts if a proof has all points. An attempt in which the learner has only
+    /// looked around is judged only if the task would otherwise get no proof.
     private static func attemptsToJudge(among attempts: Attempts) -> [Int] {
         if points(of: attempts) == Drill.points { return [] }
-        return attempts.uncontinued.filter { attempts.summary(of: $0)?.isLook != true }
+        let worked = attempts.uncontinued.filter { attempts.summary(of: $0)?.isLook != true }
+        guard worked.isEmpty, attempts.proofs.isEmpty else { return worked }
+        let looked = attempts.numbers.last { number in
+            let entries = (try? attempts.session(number))?.recording.entries ?? []
+            return entries.contains { if case .line = $0.input { true } else { false } }
+        }
+        return looked.map { [$0] } ?? []
     }
 
     /// - Parameter catalog: The library's catalog, which takes long to read. Nil if it cannot be read.
@@ -137,7 +144,7 @@ package struct ExamCloser {
     }
 
     /// Judges one attempt, unless `judgeAhead(_:)` has done so. Saves a new proof if the result beats all saved
-    /// proofs of the task. Returns the progress that the attempt has made.
+    /// proofs of the task, or if none of them has points. Returns the progress that the attempt has made.
     private func check(attempt number: Int, among attempts: Attempts, at lab: Lab) throws
         -> ProgressBook
     {
@@ -146,8 +153,13 @@ package struct ExamCloser {
             try attempts.judgement(of: attempt, at: lab) ?? replayAndCheck(attempt, at: lab)
         let points = judgement.points
         let book = judgement.book
-        guard points > Self.points(of: attempts) else { return book }
         let proof = judgement.proof
+        // A proof without points shows the teacher that the learner has tried the task, and why the
+        // learner has failed.
+        let best = Self.points(of: attempts)
+        guard points > best || best == 0,
+            !attempts.proofs.contains(where: { attempts.text(of: $0) == proof })
+        else { return book }
         let steps = book.doneSteps(of: lab)
         do { try attempts.add(proof, steps: steps, points: points, to: number) } catch {
             if attempts.addSpare(proof, steps: steps, points: points, to: number) == nil {

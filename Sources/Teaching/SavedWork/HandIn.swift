@@ -159,7 +159,8 @@ extension Attempts {
         /// The most points that a judge can give the text.
         let mostPoints: Int
         /// The sort key. Candidates with more points are graded first. Ties go to more steps, then
-        /// to a session over a proof, and then to the newer candidate.
+        /// to a session over a proof, and then to the newer candidate. In an exam the proof wins,
+        /// because it ends with the `check` that gives the reasons.
         let rank: (Int, Int, Int, Int)
         let text: () -> String?
     }
@@ -182,7 +183,8 @@ extension Attempts {
             return Candidate(
                 attempt: session.attempt, claimed: claimed, steps: seal.receipts.count,
                 mostPoints: lab.points,
-                rank: (claimed, seal.receipts.count, 1, session.attempt), text: { session.text })
+                rank: (claimed, seal.receipts.count, lab.isExam ? -1 : 1, session.attempt),
+                text: { session.text })
         }
     }
 

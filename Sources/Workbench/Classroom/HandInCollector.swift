@@ -144,7 +144,10 @@ struct HandInCollector {
                 saveOrRetry(Delivery(proof, score: score, to: handIns))
             }
             let count = closed[lab: key].map { $0.proofCounts[learner] ?? 0 }
-            take(seat.bestWork(of: name, amongFirst: count ?? .max), if: >)
+            // After more time in an exam, a later proof with the same points has the final reasons.
+            take(seat.bestWork(of: name, amongFirst: count ?? .max)) {
+                task == nil ? $0 > $1 : $0 >= $1
+            }
             if count == nil, task == nil { take(seat.openWork(of: name), if: >=) }
         }
     }

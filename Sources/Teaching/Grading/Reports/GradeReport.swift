@@ -103,7 +103,10 @@ package struct GradeReport: Sendable {
     ///
     /// For example, a doubtful file worth 9 points needs no decision if the same learner has a
     /// proof worth 15. A screenshot needs no decision if the learner has points in every lab.
-    mutating func findDecisions() {
+    ///
+    /// - Parameter isOfClass: Whether a class has collected the files. It collects every lab, so a
+    ///   file of another lab is not a learner's mistake.
+    mutating func findDecisions(isOfClass: Bool) {
         var best: [String: [String: Int]] = [:]
         var due: Set<String> = []
         for row in rows where row.hasWork && row.handIn.isAssigned {
@@ -116,6 +119,7 @@ package struct GradeReport: Sendable {
         }
         for (index, row) in rows.enumerated()
         where row.points == nil && row.verdict.outcome != .missing {
+            if isOfClass, row.handIn.isOfOtherLab { continue }
             rows[index].waitingLearners = (row.handIn.candidates ?? [row.handIn.learner]).filter {
                 learner in
                 let known = best[learner] ?? [:]

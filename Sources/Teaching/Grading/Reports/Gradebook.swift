@@ -99,6 +99,7 @@ package struct Gradebook {
         let byAssignment = Dictionary(grouping: files.filter { $0.points != nil }) {
             $0.handIn.assignment ?? ""
         }
+        var counted: [Column: [GradeReport.Row]] = [:]
         for (_, files) in byAssignment.sorted(by: { $0.key < $1.key }) {
             guard let best = files.max(by: { rank($0) < rank($1) }), let column = column(of: best)
             else { continue }
@@ -107,8 +108,9 @@ package struct Gradebook {
             row.questions += best.verdict.understanding?.questions ?? 0
             row.hints += best.verdict.understanding?.hints ?? 0
             row.date = max(row.date ?? "", best.handIn.day)
-            row.reasons[column.lab, default: []] += best.feedback(texts)
+            counted[column, default: []].append(best)
         }
+        for (column, files) in counted { row.reasons[column.lab] = reasons(for: files, texts) }
         row.feedback = row.reasons.sorted { $0.key < $1.key }.flatMap { lab, reasons in
             reasons.map { row.points.count > 1 ? "\(lab): \($0)" : $0 }
         }
@@ -134,6 +136,23 @@ package struct Gradebook {
         }
         row.notes += waiting.map { "\($0.handIn.path): \(texts.seeDecisions)" }
         return row
+    }
+
+    /// Returns the reasons for the lost points in one column, given the `files` that count there:
+    /// one for a lab, or one for each task of an exam that the learner has worked on.
+    private static func reasons(for files: [GradeReport.Row], _ texts: Texts) -> [String] {
+        guard let count = files.first?.handIn.examTask?.count else {
+            return files.flatMap { $0.feedback(texts) }
+        }
+        return stride(from: 1, through: count, by: 1).flatMap { number -> [String] in
+            let task = texts.examTask(number)
+            guard let file = files.first(where: { $0.handIn.examTask?.number == number }) else {
+                return [texts.lost(task, points: Drill.points, texts.nothingHandedIn)]
+            }
+            let missing = file.verdict.mostPoints - file.verdict.points
+            let reason = file.lostSteps.first?.reason ?? file.verdict.reason ?? texts.notDone
+            return missing > 0 ? [texts.lost(task, points: missing, reason)] : []
+        }
     }
 
     // MARK: - As text
