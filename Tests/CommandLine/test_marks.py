@@ -140,7 +140,8 @@ class MarkTests(InFolder):
         sheet = "Identifier,Full name,Grade,My notes,Maximum Grade\nParticipant 1,Ann,,,100.00\n"
         self.assertEqual(self.fill({"Ann": self.whole}, sheet)[0][2], "100")
         self.assertEqual(self.fill({"Ann": self.whole}, "name,Maximum grade,Grade\nAnn,50,\n")[0][2], "50")
-        self.assertEqual(self.fill({"Ann": self.whole}, sheet, "--column", "My notes")[0][3], "10")
+        sheet = "name,Lab 1,Lab 2,Maximum Grade\nAnn,,,100\n"
+        self.assertEqual(self.fill({"Ann": self.whole}, sheet, "--column", "Lab 1")[0][1], "10")
         self.assertIn('not scaled to "Maximum Grade"', self.shown)
 
     def test_a_scale_is_refused_if_moodle_has_put_its_words_on_one_line(self) -> None:
