@@ -61,3 +61,22 @@ class ProgramTests(InFolder):
         self.assertIn("own.py has failed with the exit code 1.", in_one_line(shown))
         self.assertIn("KeyError: 'objekt'", shown)
         self.assertIn("Running", shown)
+
+    def test_check_runs_an_edited_module_of_a_subfolder_and_records_only_changed_answers(self) -> None:
+        self.write({"work/own.py": "#!/usr/bin/env python3\nimport lib.logic\n", "work/lib/logic.py": "print('{}')\n"})
+        self.write({"work/right.txt": SOLUTION})
+        self.kubarium("run", 50, *ALLOWED, typed=[*START, "check"])
+        answers = self.recorded_answers("first.proof")
+        self.assertIn("✗ Each pod has a node", self.kubarium("run", 50, "--continue", *ALLOWED, typed=["check"]))
+        self.assertEqual(self.recorded_answers("second.proof"), answers)
+        shown = self.kubarium("run", 50, "--continue", *ALLOWED, typed=["check", "cp right.txt lib/logic.py", "check"])
+        self.assertRegex(shown, r"(?s)✗ Each pod has a node.*done \(2 of")
+        (self.folder / "in").mkdir()
+        self.kubarium("submit", 50, "in/a.proof", code=None)
+        self.assertRegex(self.kubarium("grade", "in", who="other", code=None), r"\b5/20")
+
+    def recorded_answers(self, file: str) -> list[str]:
+        self.kubarium("submit", 50, file, code=None)
+        answers = re.findall(r" answer \w{32} \S+", (self.folder / file).read_text())
+        self.assertTrue(answers)
+        return answers

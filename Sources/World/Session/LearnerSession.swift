@@ -244,6 +244,7 @@ package final class LearnerSession {
         simulation.settle()
         home.willTakeEntry(log.entries.count)
         log.append(input, terminal: name)
+        if programs.mayAnswerDifferently { hunts.resultsOfRealPrograms = [:] }
         // A proof leaves out the workspace's unread files, so their entries must cause nothing.
         if case .outside = input { return }
         simulation.noteInput()

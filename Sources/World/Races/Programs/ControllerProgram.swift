@@ -5,9 +5,9 @@ package struct ControllerProgram: Sendable {
     package var role: ProgramRole
     /// The name of the program's file, such as `replicaset.py`.
     package var name: String
-    /// Changes whenever the program may have changed. A replay has the same versions.
+    /// Changes when the program's file is edited. A replay has the same versions.
     package var version: String
-    /// Returns the answer to an input. The program runs once for each input and version.
+    /// Returns the answer to an input. During one search, equal inputs get equal answers.
     package var ask: @Sendable ([UInt8]) -> ProgramAnswer
 
     package init(

@@ -28,6 +28,9 @@ package protocol ProgramSource {
 /// | any other | on the learner's computer, through a ``ProgramSource`` | are entries of the session |
 ///
 /// Only a live session with `--allow-program` has a source, so a replay runs no real program.
+///
+/// A real program may depend on any file or package of the computer. So its answer is reused only
+/// until the session's next input, such as a typed command.
 package final class LearnerPrograms: Sendable {
     private struct Installation {
         var path: String
@@ -52,7 +55,7 @@ package final class LearnerPrograms: Sendable {
         /// By the digest of the script and the input.
         var scriptAnswers: [String: ProgramAnswer] = [:]
         /// The answer of each version that has exceeded the time limit. Such a version is not run again
-        /// before the next installation.
+        /// before the next installation or hunt.
         var hangs: [String: ProgramAnswer] = [:]
         var isCourseTyping = false
     }
@@ -80,6 +83,21 @@ package final class LearnerPrograms: Sendable {
     package func useRecording() {
         state.value.source = nil
         state.value.isLive = false
+    }
+
+    /// Whether a real program may answer otherwise after the next input of the session.
+    var mayAnswerDifferently: Bool {
+        state.value.isLive || answers.expectsAnswers || answers.isFull
+    }
+
+    /// Lets the real program `program` run again, even if it has hung before.
+    ///
+    /// - Throws: If the session cannot record what the program answers now.
+    func prepareHunt(against program: ControllerProgram) throws(PuzzleError) {
+        if answers.isFull, let problem = ProgramProblem(refusal, of: program.name) {
+            throw PuzzleError(problem.text)
+        }
+        state.value.hangs[program.version] = nil
     }
 
     func noteLab(_ name: String) { state.value.lab = name }
@@ -220,7 +238,7 @@ package final class LearnerPrograms: Sendable {
         return ControllerProgram(
             role: role, name: name, version: version,
             ask: { [self] input in
-                let bytes = answers.answer(to: prefix + input) {
+                let bytes = answers.answer(to: prefix + input, mayChange: true) {
                     guard let source = state.value.source else { return nil }
                     return unlessHanging(version) { source.run(name, input: input) }
                         .flatMap(Self.bytes)

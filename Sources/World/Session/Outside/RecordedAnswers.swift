@@ -40,21 +40,25 @@ package final class RecordedAnswers: Sendable {
             || state.value.recordedCount >= Defaults.answerCount
     }
 
+    /// Whether a replay reaches a new answer before its next input.
+    var expectsAnswers: Bool { !state.value.expected.isEmpty }
+
     /// Returns the answer to `question`; nil if nothing answers, or the recording is full.
     ///
     /// - Parameters:
     ///   - mayChange: Whether to ask again after each input of the session. Otherwise the first answer stays.
+    ///     An answer that is the same as before takes no room in the log.
     ///   - ask: Gets the answer from the learner's computer. In a replay, `ask` must return nil.
     package func answer(to question: [UInt8], mayChange: Bool = false, ask: () -> [UInt8]?)
         -> [UInt8]?
     {
         let key = Self.key(of: question)
         let held = state.value.held[key]
+        let isDue = mayChange ? state.value.askedSinceInput.insert(key).inserted : held == nil
         if let expected = state.value.expected[key], expected.instant <= simulation.now {
             state.value.expected[key] = nil
             return record(expected.bytes, for: key)
         }
-        let isDue = mayChange ? state.value.askedSinceInput.insert(key).inserted : held == nil
         guard isDue, !isFull, let bytes = ask(), bytes != held else { return held }
         return record(bytes, for: key)
     }

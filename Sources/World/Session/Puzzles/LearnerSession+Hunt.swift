@@ -6,8 +6,10 @@ import Simulation
 extension LearnerSession {
     /// What one session remembers of its hunts.
     struct Hunts {
-        /// By the puzzle's text and the program's version.
-        var results: [[String]: SearchResult] = [:]
+        /// By the puzzle's text and the script's version.
+        var resultsOfScripts: [[String]: SearchResult] = [:]
+        /// The same for real programs. An input of the session drops them if the answers may change.
+        var resultsOfRealPrograms: [[String]: SearchResult] = [:]
         /// How many hunts Ctrl-C has ended.
         var interruptions = 0
         /// Whether a hunt has run since the last call of `takeHasHunted()`.
@@ -70,20 +72,28 @@ extension LearnerSession {
         -> SearchResult
     {
         let key = [puzzle.source, program.version]
-        if let known = hunts.results[key] { return known }
-        let isScript = LearnerPrograms.isScript(program.name)
+        let search = Search(puzzle, program: program, boot: Self.freshStage)
+        if LearnerPrograms.isScript(program.name) { return try resultOfScript(search, key: key) }
+        if let known = hunts.resultsOfRealPrograms[key] { return known }
+        try programs.prepareHunt(against: program)
+        let result = try search.run { orders in isHuntInterrupted(key + [String(orders)]) }
+        hunts.resultsOfRealPrograms[key] = result
+        return result
+    }
+
+    private func resultOfScript(_ search: Search, key: [String]) throws(PuzzleError) -> SearchResult
+    {
+        if let known = hunts.resultsOfScripts[key] { return known }
         // A replay may know a script's result without a search, so it must learn of Ctrl-C before that.
-        if isScript, isHuntInterrupted(key) { throw Search.interruption }
+        if isHuntInterrupted(key) { throw Search.interruption }
         let result: SearchResult
-        if isScript, let known = Self.huntsOfScripts.withLock({ $0[key] }) {
+        if let known = Self.huntsOfScripts.withLock({ $0[key] }) {
             result = known
         } else {
-            result = try Search(puzzle, program: program, boot: Self.freshStage).run { orders in
-                isHuntInterrupted(isScript ? key : key + [String(orders)])
-            }
+            result = try search.run { _ in isHuntInterrupted(key) }
         }
-        if isScript { Self.huntsOfScripts.withLock { $0[key] = result } }
-        hunts.results[key] = result
+        Self.huntsOfScripts.withLock { $0[key] = result }
+        hunts.resultsOfScripts[key] = result
         return result
     }
 
