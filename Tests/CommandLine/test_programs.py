@@ -1,8 +1,12 @@
 """A learner's controller in Python: `--allow-program`, the hunt, and replays without the program."""
 
+import os
 import re
+import select
+import signal
+import subprocess
 
-from teacher import ROOT, InFolder
+from teacher import KUBARIUM, ROOT, InFolder
 
 ALLOWED = ["--workspace", "work", "--allow-program", "own.py"]
 SOLUTION = (ROOT / "Tests/CommandLine/testdata/controllers/scheduler-oldest-first.py").read_text()
@@ -80,3 +84,39 @@ class ProgramTests(InFolder):
         answers = re.findall(r" answer \w{32} \S+", (self.folder / file).read_text())
         self.assertTrue(answers)
         return answers
+
+
+class ProcessTests(InFolder):
+    """The program and its child hold a named pipe open, so the pipe ends when both have ended."""
+
+    def install(self, last_line: str) -> None:
+        self.write({"work/own.py": f"#!/bin/sh\nexec 3>../alive\nsleep 30 &\nprintf . >&3\n{last_line}\n"})
+        os.mkfifo(self.folder / "alive")
+        self.alive = os.open(self.folder / "alive", os.O_RDONLY | os.O_NONBLOCK)
+        self.addCleanup(os.close, self.alive)
+
+    def read(self, seconds: int) -> bytes:
+        self.assertTrue(select.select([self.alive], [], [], seconds)[0], "the pipe is silent")
+        return os.read(self.alive, 1000)
+
+    def test_a_child_that_keeps_the_output_open_ends_with_the_run_and_the_answer_counts(self) -> None:
+        self.install("""echo '{"note": "tea"}'""")
+        shown = self.kubarium(*ALLOWED, typed=[*START[:2], "controller"])
+        self.assertIn('answer   {"note":"tea"}', shown)
+        self.assertTrue(self.read(1))
+        self.assertEqual(self.read(10), b"")
+
+    def test_the_program_and_its_child_end_when_kubarium_is_killed(self) -> None:
+        self.install("sleep 30")
+        self.write({"typed": "\n".join(START) + "\n"})
+        variables = {"KUBARIUM_STATE": str(self.folder / "state"), "PATH": os.environ["PATH"]}
+        for number in [signal.SIGHUP, signal.SIGKILL]:
+            with (self.folder / "typed").open() as typed:
+                words = [KUBARIUM, *ALLOWED]
+                process = subprocess.Popen(words, cwd=self.folder, env=variables, stdin=typed, stdout=subprocess.DEVNULL)
+            with self.subTest(signal=number), process:
+                # Until the program opens the pipe, a second writer keeps it from ending.
+                with (self.folder / "alive").open("w"):
+                    self.assertEqual(self.read(120), b".")
+                process.send_signal(number)
+                self.assertEqual(self.read(10), b"")

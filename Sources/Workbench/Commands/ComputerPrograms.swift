@@ -1,5 +1,6 @@
 import Digests
 import Foundation
+import HostTerminal
 import Platform
 import Races
 import Session
@@ -66,11 +67,13 @@ struct ComputerPrograms: ProgramSource {
         }
         let run = PipedRun(
             interpreter + [path], in: workspace.realPath(of: ""), input: input,
-            seconds: ProgramAnswer.timeLimit, outputLimit: ProgramAnswer.outputLimit)
+            seconds: ProgramAnswer.timeLimit, outputLimit: ProgramAnswer.outputLimit,
+            isInterrupted: { KeyboardSignals.hasInterrupt })
         return switch run.ending {
         case .exited(let code):
             ProgramAnswer(output: run.output, errors: run.errors, exitCode: code)
         case .timedOut: ProgramAnswer(.tookTooLong, errors: run.errors)
+        case .interrupted: ProgramAnswer(.interrupted, errors: run.errors)
         case .printedTooMuch: ProgramAnswer(.printedTooMuch, errors: run.errors)
         }
     }

@@ -2,7 +2,7 @@ import Foundation
 
 /// One run of a real program that reads a given input and prints an answer, within limits.
 ///
-/// The caller's thread waits meanwhile. A program that exceeds a limit is killed, together with its children.
+/// The caller's thread waits meanwhile. However the run ends, the processes that the program has started are killed.
 package struct PipedRun {
     /// How the run has ended.
     package enum Ending: Equatable {
@@ -10,7 +10,13 @@ package struct PipedRun {
         case exited(Int32)
         case timedOut
         case printedTooMuch
+        case interrupted
     }
+
+    /// How long the children of a program that has ended may go on printing, as `tee` does for a script.
+    private static let childrenGrace = DispatchTimeInterval.milliseconds(100)
+    /// How long a run is safe from an interrupt. Ctrl-C for another command thus spares a program that works.
+    private static let interruptGrace = DispatchTimeInterval.seconds(1)
 
     package private(set) var output: [UInt8] = []
     package private(set) var errors: [UInt8] = []
@@ -18,82 +24,117 @@ package struct PipedRun {
 
     /// Runs `words` in `folder`, with the environment of this process.
     ///
-    /// - Parameter outputLimit: How many bytes the program may print to each of its two streams.
+    /// - Parameters:
+    ///   - outputLimit: How many bytes the program may print to each of its two streams.
+    ///   - isInterrupted: Returns whether Ctrl-C has been pressed.
     package init(
-        _ words: [String], in folder: String, input: [UInt8], seconds: Int, outputLimit: Int
+        _ words: [String], in folder: String, input: [UInt8], seconds: Int, outputLimit: Int,
+        isInterrupted: () -> Bool = { false }
     ) {
-        let deadline = DispatchTime.now() + .seconds(seconds)
-        let pipes = [Pipe(), Pipe(), Pipe()]
-        let reading = pipes.map(\.fileHandleForReading)
-        let writing = pipes.map(\.fileHandleForWriting)
-        // Only the three streams reach the program.
-        for end in reading + writing { _ = fcntl(end.fileDescriptor, F_SETFD, FD_CLOEXEC) }
+        let start = DispatchTime.now()
+        var streams = Streams(input: input)
+        guard let group = ProcessGroup() else { return }
+        defer { group.end() }
         // posix_spawn cannot change the folder. The shell also prints the error if the program cannot start.
         let command = ["/bin/sh", "-c", #"cd "$1" && shift && exec "$@""#, "sh", folder] + words
-        let streams = [reading[0], writing[1], writing[2]].map(\.fileDescriptor)
-        guard let id = Spawn.inNewGroup(command, streams: streams) else { return }
-        try? writing[1].close()
-        try? writing[2].close()
-        // This process keeps the input's other end open, so a program that does not read causes no SIGPIPE.
-        let stop = withExtendedLifetime(pipes) {
-            exchange(
-                input, through: writing[0], output: reading[1].fileDescriptor,
-                errors: reading[2].fileDescriptor, until: deadline, limit: outputLimit)
+        guard let id = group.start(command, streams: streams.endsOfProgram) else { return }
+        streams.closeOutputOfProgram()
+
+        func reasonToStop() -> Ending? {
+            if max(streams.output.count, streams.errors.count) > outputLimit {
+                return .printedTooMuch
+            }
+            if DispatchTime.now() > start + .seconds(seconds) { return .timedOut }
+            return DispatchTime.now() > start + Self.interruptGrace && isInterrupted()
+                ? .interrupted : nil
         }
-        if let stop {
-            ending = stop
+        var exitCode: Int32?
+        while exitCode == nil, reasonToStop() == nil {
+            streams.exchange()
+            exitCode = Self.exitCode(of: id)
+        }
+        if let exitCode {
+            let end = DispatchTime.now() + Self.childrenGrace
+            while streams.isOpen, streams.exchange() || DispatchTime.now() < end,
+                reasonToStop() == nil
+            {}
+            ending = reasonToStop() == .printedTooMuch ? .printedTooMuch : .exited(exitCode)
         } else {
-            ending = Self.exitCode(of: id, until: deadline).map { .exited($0) } ?? .timedOut
+            ending = reasonToStop() ?? .interrupted
+            // The program may have left its group.
+            kill(id, SIGKILL)
+            while waitpid(id, nil, 0) < 0, errno == EINTR {}
         }
-        if case .exited = ending { return }
-        kill(-id, SIGKILL)
-        _ = Self.exitCode(of: id, until: .distantFuture)
+        output = streams.output
+        errors = streams.errors
     }
 
-    /// Writes the input and reads both streams until they end. Returns early, with the reason, if a limit is exceeded.
-    private mutating func exchange(
-        _ input: [UInt8], through inputEnd: FileHandle, output outputEnd: Int32,
-        errors errorsEnd: Int32, until deadline: DispatchTime, limit: Int
-    ) -> Ending? {
-        var rest = input[...]
-        var buffer = [UInt8](repeating: 0, count: 1 << 16)
-        _ = fcntl(inputEnd.fileDescriptor, F_SETFL, O_NONBLOCK)
-        // poll ignores an entry whose descriptor is negative.
-        var open = [
-            pollfd(fd: inputEnd.fileDescriptor, events: Int16(POLLOUT), revents: 0),
-            pollfd(fd: outputEnd, events: Int16(POLLIN), revents: 0),
-            pollfd(fd: errorsEnd, events: Int16(POLLIN), revents: 0),
-        ]
-        while open[1].fd >= 0 || open[2].fd >= 0 {
-            if DispatchTime.now() > deadline { return .timedOut }
-            guard poll(&open, 3, 100) > 0 else { continue }
-            if open[0].revents != 0 {
-                let count = rest.withUnsafeBytes { write(open[0].fd, $0.baseAddress, $0.count) }
-                rest = rest.dropFirst(max(0, count))
-                if rest.isEmpty {
-                    try? inputEnd.close()
-                    open[0].fd = -1
-                }
-            }
-            for stream in 1...2 where open[stream].revents != 0 {
-                let count = read(open[stream].fd, &buffer, buffer.count)
-                if count == 0 { open[stream].fd = -1 }
-                let bytes = buffer.prefix(max(0, count))
-                if stream == 1 { output += bytes } else { errors += bytes }
-            }
-            if max(output.count, errors.count) > limit { return .printedTooMuch }
-        }
-        return nil
-    }
-
-    /// Waits for the process `id` to end. Returns nil if it still runs at `deadline`.
-    private static func exitCode(of id: Int32, until deadline: DispatchTime) -> Int32? {
+    /// The exit code of the process `id`; nil if it still runs.
+    private static func exitCode(of id: Int32) -> Int32? {
         var status: Int32 = 0
-        while waitpid(id, &status, WNOHANG) == 0 {
-            if DispatchTime.now() > deadline { return nil }
-            usleep(200)
-        }
+        if waitpid(id, &status, WNOHANG) == 0 { return nil }
         let signal = status & 0x7f
         return signal == 0 ? (status >> 8) & 0xff : 128 + signal
+    }
+}
+
+/// The pipes to a program's input, and from its output and error stream.
+///
+/// This process keeps both ends of the input open, so a program that does not read causes no SIGPIPE.
+private struct Streams {
+    private(set) var output: [UInt8] = []
+    private(set) var errors: [UInt8] = []
+    private let pipes = [Pipe(), Pipe(), Pipe()]
+    private var unwritten: ArraySlice<UInt8>
+    private var buffer = [UInt8](repeating: 0, count: 1 << 16)
+    /// This process's end of each pipe. A closed one has a negative descriptor, which poll ignores.
+    private var ends: [pollfd]
+
+    init(input: [UInt8]) {
+        unwritten = input[...]
+        for pipe in pipes { pipe.closeOnExec() }
+        let inputEnd = pipes[0].fileHandleForWriting.fileDescriptor
+        _ = fcntl(inputEnd, F_SETFL, O_NONBLOCK)
+        let outputEnds = pipes.dropFirst().map {
+            pollfd(fd: $0.fileHandleForReading.fileDescriptor, events: Int16(POLLIN), revents: 0)
+        }
+        ends = [pollfd(fd: inputEnd, events: Int16(POLLOUT), revents: 0)] + outputEnds
+    }
+
+    var endsOfProgram: [Int32] {
+        [
+            pipes[0].fileHandleForReading, pipes[1].fileHandleForWriting,
+            pipes[2].fileHandleForWriting,
+        ]
+        .map(\.fileDescriptor)
+    }
+
+    /// Call this when the program has started, or else its output never ends.
+    func closeOutputOfProgram() {
+        for pipe in pipes.dropFirst() { try? pipe.fileHandleForWriting.close() }
+    }
+
+    /// Whether a process can still print to the output or the error stream.
+    var isOpen: Bool { ends[1].fd >= 0 || ends[2].fd >= 0 }
+
+    /// Waits a moment for the pipes, and then writes and reads what they allow. Returns false if none was ready.
+    @discardableResult
+    mutating func exchange() -> Bool {
+        guard poll(&ends, 3, isOpen ? 20 : 1) > 0 else { return false }
+        if ends[0].revents != 0 {
+            let count = unwritten.withUnsafeBytes { write(ends[0].fd, $0.baseAddress, $0.count) }
+            unwritten = unwritten.dropFirst(max(0, count))
+            if unwritten.isEmpty {
+                try? pipes[0].fileHandleForWriting.close()
+                ends[0].fd = -1
+            }
+        }
+        for stream in 1...2 where ends[stream].revents != 0 {
+            let count = read(ends[stream].fd, &buffer, buffer.count)
+            if count == 0 { ends[stream].fd = -1 }
+            let bytes = buffer.prefix(max(0, count))
+            if stream == 1 { output += bytes } else { errors += bytes }
+        }
+        return true
     }
 }

@@ -42,10 +42,11 @@ package enum Spawn {
         }
     }
 
-    /// Starts a program in a new process group, with this process's environment and no signal blocked or ignored.
-    /// The three descriptors of `streams` become its input, output and error stream.
-    static func inNewGroup(_ words: [String], streams: [Int32]) -> Int32? {
+    /// Starts a program in the process group `group`, or in a new one, with this process's environment and no signal blocked or ignored.
+    /// The descriptors of `streams` become its input, output and error stream.
+    static func inGroup(_ group: Int32?, _ words: [String], streams: [Int32]) -> Int32? {
         start(words, ProcessInfo.processInfo.environment) { actions, attributes in
+            posix_spawnattr_setpgroup(&attributes, group ?? 0)
             for (number, descriptor) in streams.enumerated() {
                 posix_spawn_file_actions_adddup2(&actions, descriptor, Int32(number))
             }

@@ -5,6 +5,8 @@ package struct ProgramAnswer: Hashable, Sendable, Codable {
     /// Why a run was stopped, or could not start. Recorded sessions contain the raw values.
     package enum Failure: String, Sendable, Codable {
         case tookTooLong, printedTooMuch
+        /// The learner has pressed Ctrl-C during a long run.
+        case interrupted
         /// The program's file does not exist.
         case missing
         /// The file is neither executable nor a script that names its interpreter.

@@ -54,7 +54,7 @@ package final class LearnerPrograms: Sendable {
         var installationCount = 0
         /// By the digest of the script and the input.
         var scriptAnswers: [String: ProgramAnswer] = [:]
-        /// The answer of each version that has exceeded the time limit. Such a version is not run again
+        /// The answer of each version that the time limit or Ctrl-C has ended. Such a version is not run again
         /// before the next installation or hunt.
         var hangs: [String: ProgramAnswer] = [:]
         var isCourseTyping = false
@@ -270,7 +270,9 @@ package final class LearnerPrograms: Sendable {
     private func unlessHanging(_ version: String, _ run: () -> ProgramAnswer?) -> ProgramAnswer? {
         if let hang = state.value.hangs[version] { return hang }
         let answer = run()
-        if answer?.failure == .tookTooLong { state.value.hangs[version] = answer }
+        if answer?.failure == .tookTooLong || answer?.failure == .interrupted {
+            state.value.hangs[version] = answer
+        }
         return answer
     }
 
