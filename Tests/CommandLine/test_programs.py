@@ -85,6 +85,15 @@ class ProgramTests(InFolder):
         self.assertTrue(answers)
         return answers
 
+    def test_controller_and_why_show_the_error_of_a_write_while_other_syncs_succeed(self) -> None:
+        binding = '{create: {kind: "Binding", metadata: {name: "web"}, target: {nodeName: "server5-node1"}}}'
+        self.write({"work/own.sh": f"""jq '{{writes: [select(.object.metadata.name == "web") | {binding}]}}'"""})
+        typed = ["controller scheduler own.sh", "kubectl run web --image=nginx; sleep 30"]
+        typed += ["kubectl run zoo --image=nginx; controller", "why pod/web"]
+        shown = self.kubarium("--workspace", "work", typed=typed)
+        self.assertRegex(shown, "  failed   .*target.name: Required value")
+        self.assertIn("A write of your program own.sh has failed", shown)
+
 
 class ProcessTests(InFolder):
     """The program and its child hold a named pipe open, so the pipe ends when both have ended."""

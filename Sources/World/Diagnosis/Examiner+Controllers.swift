@@ -9,12 +9,12 @@ import Simulation
 /// How a sync by a learner's program has ended. The program's controller attaches it to the history.
 package struct ProgramReport: History.Report {
     let problem: Phrase?
-    let refusal: String?
+    let writeError: String?
 
-    /// `problem` says why the program's answer was not used, and `refusal` why one of its writes failed.
-    package init(problem: Phrase?, refusal: String? = nil) {
+    /// `problem` says why the program's answer was not used, and `writeError` why one of its writes failed.
+    package init(problem: Phrase?, writeError: String? = nil) {
         self.problem = problem
-        self.refusal = refusal
+        self.writeError = writeError
     }
 
     /// None: the history has the program's error output and its failure as findings.
@@ -82,12 +82,12 @@ extension Examiner {
         let syncs = CausalChain(reader.history).life(of: item.subject).compactMap(\.reconcile)
         guard let report = syncs.last(where: { $0.component == name })?.report as? ProgramReport
         else { return nil }
-        let refused = report.refusal.map {
+        let failed = report.writeError.map {
             Phrase("A write of your program \(name) has failed: \($0)", "你的程序 \(name) 的写入失败了：\($0)")
         }
         let idle = Phrase(
             "Your program \(name) is in charge of \(item.title), and has no further write for it.",
             "\(item.title) 由你的程序 \(name) 负责，而它没有再为其写入任何内容。")
-        return Conclusion(report.problem ?? refused ?? idle, see: "controller \(component)")
+        return Conclusion(report.problem ?? failed ?? idle, see: "controller \(component)")
     }
 }

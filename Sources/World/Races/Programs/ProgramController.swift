@@ -25,8 +25,8 @@ package final class ProgramController: Reconciler {
         package var input: [UInt8]
         package var answer: ProgramAnswer
         package var problem: ProgramProblem?
-        /// Why the API server has refused one of the run's writes.
-        package var refusal: String?
+        /// The API server's error for one of the run's writes.
+        package var failedWrite: Status?
     }
 
     /// The `note` and `results` of the program's next input.
@@ -109,9 +109,13 @@ package final class ProgramController: Reconciler {
     // MARK: - The program's state
 
     /// The run to show: a failed run whose object has had no successful run since, or else the latest run.
+    ///
+    /// A failure of the program itself comes before a failed write.
     package var notableRun: Run? {
-        let failed = state.value.failedRuns.min { $0.key.description < $1.key.description }
-        return state.value.endlessRun ?? failed?.value ?? state.value.lastRun
+        let failed = state.value.failedRuns.sorted { $0.key.description < $1.key.description }.map(
+            \.value)
+        return state.value.endlessRun ?? failed.first { $0.problem != nil } ?? failed.first
+            ?? state.value.lastRun
     }
 
     /// The program's current failure, with its error output; nil if the program works.
@@ -204,7 +208,7 @@ package final class ProgramController: Reconciler {
         state.value.memories[memoryKey(of: name)] = Memory(note: plan.note)
         report(run, note: plan.note, about: name)
         guard let failure = await send(plan.writes, for: name) else { return .done }
-        if Self.isRefusal(failure) { run.refusal = failure.message }
+        run.failedWrite = failure
         throw failure
     }
 
@@ -246,7 +250,7 @@ package final class ProgramController: Reconciler {
     }
 
     /// Whether the write was certainly not stored. After a timeout or a server error, that is unknown.
-    private static func isRefusal(_ failure: Status) -> Bool { failure.code < 499 }
+    package static func isRefusal(_ failure: Status) -> Bool { failure.code < 499 }
 
     /// In a race, adds the size of the cache, the last error line and the note to the move's sentence.
     private func report(_ run: Run, note: Value, about name: NamespacedName) {
@@ -259,9 +263,9 @@ package final class ProgramController: Reconciler {
 
     private func keep(_ run: Run, for name: NamespacedName) {
         state.value.lastRun = run
-        state.value.failedRuns[name] = run.problem == nil ? nil : run
+        state.value.failedRuns[name] = run.problem == nil && run.failedWrite == nil ? nil : run
         client.simulation.history.attach(
-            ProgramReport(problem: run.problem?.sentence, refusal: run.refusal))
+            ProgramReport(problem: run.problem?.sentence, writeError: run.failedWrite?.message))
     }
 
     /// How many writes other than deletions a program may send for `subject` within a minute.

@@ -89,11 +89,14 @@ struct ControllerWord: Applet {
         let errorLabel =
             run.answer.failure == .notAllowed
             ? Phrase("         ", "      ") : Phrase("stderr   ", "报错  ")
+        let writeLabel =
+            run.failedWrite.map(ProgramController.isRefusal) == true
+            ? Phrase("refused  ", "被拒  ") : Phrase("failed   ", "失败  ")
         let rows: [(label: Phrase, text: Phrase?)] =
             [
                 (Phrase("about    ", "对象  "), Phrase(run.subject)),
                 (Phrase("answer   ", "回答  "), Phrase(TextWidth.shortened(printed, to: 400))),
-                (Phrase("refused  ", "被拒  "), run.refusal.map { Phrase($0) }),
+                (writeLabel, run.failedWrite.map { Phrase($0.message) }),
                 (Phrase("problem  ", "问题  "), run.problem?.sentence),
             ] + run.answer.errorLines.map { (errorLabel, Phrase($0)) }
         return [heading]
