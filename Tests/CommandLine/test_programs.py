@@ -94,6 +94,29 @@ class ProgramTests(InFolder):
         self.assertRegex(shown, "  failed   .*target.name: Required value")
         self.assertIn("A write of your program own.sh has failed", shown)
 
+    def test_programs_run_as_editors_and_languages_write_them(self) -> None:
+        python = """python3\r\nprint('{"note": "tea"}')\r\n"""
+        files = {
+            "mark.py": "\ufeff#!/usr/bin/env " + python,
+            "executable.py": "\ufeff#!/usr/bin/env " + python,
+            "tab.py": "#!/usr/bin/env\t" + python,
+            "mark.sh": """\ufeffjq '{note: "tea"}'\n""",
+            "null.sh": """jq '{note: "tea", writes: null}'\n""",
+        }
+        self.write({f"work/{name}": text for name, text in files.items()})
+        (self.folder / "work/executable.py").chmod(0o755)
+        typed = [START[1], *(f"controller scheduler {name} && controller" for name in files)]
+        shown = self.kubarium(
+            "--workspace", "work", "--allow-program", "work", typed=["controller scheduler null.sh", *typed]
+        )
+        self.assertEqual(shown.count('answer   {"note":"tea"'), len(files), shown)
+
+    def test_an_executable_script_without_its_first_line_is_not_given_to_the_shell(self) -> None:
+        self.write({"work/own.py": "print('{}')\n"})
+        (self.folder / "work/own.py").chmod(0o755)
+        shown = self.kubarium(*ALLOWED, typed=[*START[:2], "sleep 1"])
+        self.assertIn("#!/usr/bin/env python3", in_one_line(shown))
+
 
 class ProcessTests(InFolder):
     """The program and its child hold a named pipe open, so the pipe ends when both have ended."""
@@ -122,7 +145,9 @@ class ProcessTests(InFolder):
         for number in [signal.SIGHUP, signal.SIGKILL]:
             with (self.folder / "typed").open() as typed:
                 words = [KUBARIUM, *ALLOWED]
-                process = subprocess.Popen(words, cwd=self.folder, env=variables, stdin=typed, stdout=subprocess.DEVNULL)
+                process = subprocess.Popen(
+                    words, cwd=self.folder, env=variables, stdin=typed, stdout=subprocess.DEVNULL
+                )
             with self.subTest(signal=number), process:
                 # Until the program opens the pipe, a second writer keeps it from ending.
                 with (self.folder / "alive").open("w"):

@@ -1,4 +1,5 @@
 import Digests
+import Encoding
 import Foundation
 import HostTerminal
 import Platform
@@ -61,8 +62,7 @@ struct ComputerPrograms: ProgramSource {
         guard isAllowed(name) else { return nil }
         let path = workspace.realPath(of: name)
         guard FileManager.default.fileExists(atPath: path) else { return ProgramAnswer(.missing) }
-        let interpreter = Self.interpreter(of: path)
-        guard !interpreter.isEmpty || FileManager.default.isExecutableFile(atPath: path) else {
+        guard let interpreter = Self.interpreter(of: path) else {
             return ProgramAnswer(.notExecutable)
         }
         let run = PipedRun(
@@ -79,11 +79,16 @@ struct ComputerPrograms: ProgramSource {
     }
 
     /// The words of a first line such as `#!/usr/bin/env python3`. Using them spares the learner `chmod +x`.
-    private static func interpreter(of path: String) -> [String] {
-        guard let file = FileHandle(forReadingAtPath: path),
-            let head = try? file.read(upToCount: 256), head.starts(with: "#!".utf8)
-        else { return [] }
-        let line = String(decoding: head.dropFirst(2), as: UTF8.self).prefix { !$0.isNewline }
-        return line.split(separator: " ").map(String.init)
+    ///
+    /// - Returns: No words for an executable binary; nil for any other file without such a line,
+    ///   which the system would hand to `/bin/sh`, whatever its language.
+    private static func interpreter(of path: String) -> [String]? {
+        let head = Array((try? FileHandle(forReadingAtPath: path)?.read(upToCount: 256)) ?? Data())
+        let line = TextFile.lossyText(head).prefix { !$0.isNewline }
+        if line.hasPrefix("#!") {
+            let words = line.dropFirst(2).split(whereSeparator: \.isWhitespace).map(String.init)
+            return words.isEmpty ? nil : words
+        }
+        return head.contains(0) && FileManager.default.isExecutableFile(atPath: path) ? [] : nil
     }
 }

@@ -9,7 +9,7 @@ package struct ProgramAnswer: Hashable, Sendable, Codable {
         case interrupted
         /// The program's file does not exist.
         case missing
-        /// The file is neither executable nor a script that names its interpreter.
+        /// The file is neither an executable binary nor a script that names its interpreter.
         case notExecutable
         /// Kubarium's command line does not allow this program of the learner's computer.
         case notAllowed

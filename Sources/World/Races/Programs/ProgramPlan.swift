@@ -31,7 +31,9 @@ struct ProgramPlan: Sendable {
                     "it has \"\(other)\", but may only have \"writes\" and \"note\".",
                     "它含有 \"\(other)\"，但只允许 \"writes\" 和 \"note\"。"))
         }
-        guard let list = (document["writes"] ?? []).array else {
+        // Go prints an empty slice as null.
+        let printed: Value = document["writes"] ?? .null
+        guard let list = printed.isNull ? [] : printed.array else {
             throw ProgramProblem(Phrase("\"writes\" must be a list.", "\"writes\" 必须是列表。"))
         }
         for write in list { writes.append(try ProgramWrite(write, namespace: namespace)) }

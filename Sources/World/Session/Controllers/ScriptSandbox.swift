@@ -1,3 +1,4 @@
+import Encoding
 import Machine
 import PodNetwork
 import Races
@@ -63,7 +64,7 @@ struct ScriptSandbox: Sendable {
         for name in programs.names {
             try files.write("/bin/" + name, Array("#!program \(name)\n".utf8), mode: 0o755)
         }
-        try files.write("/root/" + name, script)
+        try files.write("/root/" + name, Array(TextFile.lossyText(script).utf8))
         return SimulatedMachine(
             simulation: simulation, files: files,
             network: SimulatedNetwork(simulation).makeHost("controller", addresses: []),
