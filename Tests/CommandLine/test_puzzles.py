@@ -59,3 +59,20 @@ class PuzzleTests(InFolder):
         self.write({name: (RACES / name).read_text() + f"orders: {orders.get(name, 10)}\n" for name in names})
         shown = self.kubarium("lint", "--puzzles", *names)
         self.assertEqual(shown.count("with all safeguards"), len(names))
+
+
+class UndoTests(InFolder):
+    def test_undo_passes_over_what_has_made_no_move(self):
+        moves = ["race too-many-pods.yaml", "step replicaset", "step replicaset", "step replicaset hear pods"]
+        others = [moves[-1], "step replicaste", "step 2", "race --hint", "race none.yaml", "race --bogus"]
+        others += ["clock", "clock advance soon", "controller", "crash"]
+        shown = self.kubarium("run", 43, typed=[*moves, *others, "undo", "step --list", "undo"], code=None)
+        first, listed, second = re.split(r"\$ (?:undo|step --list)\n", shown)[1:]
+        self.assertIn(f"taken back ({len(others) + 1}): step replicaset hear pods", first)
+        self.assertIn("hear pods", listed)
+        self.assertIn("taken back (2): step replicaset\n", second)
+
+    def test_a_line_with_a_move_and_a_refused_move_is_taken_back_alone(self):
+        line = "for move in replicaset nobody; do step $move; done"
+        shown = self.kubarium("run", 43, typed=["race too-many-pods.yaml", line, "undo"], code=None)
+        self.assertIn(f"taken back (1): {line}", shown)

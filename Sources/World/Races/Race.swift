@@ -55,8 +55,8 @@ package final class Race: Sendable {
         var opener: Task<Void, Never>?
     }
 
-    /// The cluster has settled when nothing has been written or synced for this long.
-    private static let quietTime = Duration.milliseconds(10)
+    /// The cluster has settled when nothing has been written or synced for this long. No move is shorter.
+    package static let quietTime = Duration.milliseconds(10)
     /// How long a move waits for a cluster that does not become quiet.
     private static let settleLimit = Duration.milliseconds(200)
     /// How long a move waits for an actor that is still at work, such as a kubelet that pulls an image.

@@ -60,7 +60,7 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
     /// Empty for the first terminal.
     package let name: String
     package let interrupts: InterruptStack
-    private let simulation: Simulation
+    package let simulation: Simulation
     private let state: Confined<State>
     private let readers: WaitQueue
     private let editor: SessionEditor?

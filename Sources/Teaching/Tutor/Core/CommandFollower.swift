@@ -22,7 +22,7 @@ package struct CommandFollower {
         /// Whether the command was typed at a shell on the master.
         package var isAtHost: Bool
         /// Whether the command may have changed something. The value becomes false if the finished
-        /// command turns out to have only read.
+        /// command turns out to have only read, or to be a move that was refused.
         package var mayHaveChanged = true
 
         /// Whether the command ends Kubarium: `exit` or Ctrl-D in the first terminal's shell on the
@@ -48,6 +48,7 @@ package struct CommandFollower {
         /// program read instead of a shell, because the effects of those inputs are not fully
         /// recorded.
         var mark: Int?
+        var start: SimulatedInstant
     }
 
     package private(set) var marks: [Mark] = []
@@ -93,7 +94,8 @@ package struct CommandFollower {
         pending[terminal.name] = Pending(
             command: command, outputOfJobs: terminal.outputParts,
             shownBefore: terminal.takeOutput(),
-            mark: command != nil && terminal.reader != .program ? marks.count : nil)
+            mark: command != nil && terminal.reader != .program ? marks.count : nil,
+            start: terminal.simulation.now)
         let mark = Mark(
             index: index, text: text, isOwn: isOwn, isLine: command != nil,
             terminal: terminal.name, isAtHost: terminal.reader == .shellOnMaster)
@@ -116,7 +118,9 @@ package struct CommandFollower {
     ) -> (command: Transcript.Command?, result: ConsoleResult, shown: [UInt8]) {
         let done = pending.removeValue(forKey: terminal.name)
         let (output, record) = terminal.takeOutputAndRecord()
-        if let mark = done?.mark, !record.mayHaveChanged {
+        if let done, let mark = done.mark,
+            !record.isUndoable(after: done.start.duration(to: terminal.simulation.now))
+        {
             if marks[mark].isChanging { changingCommands -= 1 }
             marks[mark].mayHaveChanged = false
         }

@@ -144,7 +144,7 @@ final class PuzzleDesk: Sendable {
     }
 
     /// The commands that change the cluster without writing an object.
-    private static let faultWords: Set = [
+    static let faultWords: Set = [
         "crash", "disturb", "heal", "partition", "power", "restart",
     ]
 
