@@ -63,6 +63,15 @@ class GapTests(InFolder):
                 with self.subTest(hiding=hiding, kind=kind):
                     self.assertRegex(in_one_line(shown), f"gap: .*{re.escape(words)}")
 
+    def test_lint_names_each_outside_address_that_a_silent_set_up_cannot_reach(self):
+        outside = ["files.example.com", "get.tea.ai", "tea.invalid", "203.0.113.7:8080"]
+        inside = ["node07", "web.shop.svc.cluster.local", "10.96.0.77"]
+        script = "exec 2>/dev/null\n" + "".join(f"curl -m 1 {address} || :\n" for address in outside + inside)
+        files = {"setup.sh": script, "step.md": "Do it.", "verify.sh": "curl -m 1 shop.example.com"}
+        self.scenario("s", files, intro={"background": "setup.sh"}, steps=[STEP])
+        named = re.findall(r"gap: (?:setup.sh, line \d+: )?(\S+) is not in", self.kubarium("lint", "s", code=1))
+        self.assertEqual(named, outside)
+
     def test_a_gap_of_a_pod_is_named_at_the_prompt_by_why_by_check_and_by_lint(self):
         script = "\n".join(f"kubectl run p{place} --image={pod}" for place, pod in enumerate(IN_PODS))
         files = {"setup.sh": script, "step.md": "Do it.", "verify.sh": "echo no answer; exit 1"}

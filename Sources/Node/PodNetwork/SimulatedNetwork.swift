@@ -303,7 +303,11 @@ package final class SimulatedNetwork: Sendable {
     private func report(_ error: SocketError, of path: PacketPath) {
         path.captured.show("S")
         path.noteJourney(to: nil)
-        TypedWork.report(.connection(to: path.original.destination.description, error.outcome))
+        let remote = path.original.destination
+        TypedWork.report(.connection(to: remote.description, error.outcome))
+        if owner(of: remote.address) == nil, SetUpTraffic.needsInternet(for: remote.address) {
+            simulation.gaps.note(.address(remote.description))
+        }
     }
 
     /// Opens a TCP connection, and tells the way of its first packet. If that is lost, it returns at once and

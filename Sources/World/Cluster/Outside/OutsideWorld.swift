@@ -194,7 +194,9 @@ final class OutsideWorld: Sendable {
         else { return nil }
         let name = question.name.description.lowercased()
         guard let addresses = addresses(of: name) ?? addresses(ofRealSite: name) else {
-            if Self.isPublic(name) { simulation.gaps.note(.address(name)) }
+            if Self.isPublic(name) || SetUpTraffic.needsInternet(forName: name) {
+                simulation.gaps.note(.address(name))
+            }
             return query.reply(.nameError).bytes
         }
         var reply = query.reply()

@@ -61,9 +61,9 @@ extension LearnerSession {
                         file: "index.json", line: 0, kind: .missingAsset, message: $0)
                 } + page.assets.compactMap(layOut)
             let startFile = home.contents(of: ".bashrc")
-            let background = page.background.map { ScriptRun($0, on: master) }
+            let background = page.background.map { ScriptRun($0, on: master, isSetUp: true) }
             let foreground = page.foreground.map {
-                ScriptRun($0, on: master, after: [Self.profile, Self.bashrc])
+                ScriptRun($0, on: master, after: [Self.profile, Self.bashrc], isSetUp: true)
             }
             let runs = [foreground, background].compactMap(\.self)
             // A foreground script usually waits for a file that a failed background script never makes.

@@ -1,5 +1,6 @@
 import Encoding
 import Machine
+import PodNetwork
 import Simulation
 import Userland
 
@@ -20,6 +21,7 @@ final class ScriptRun: Program, Sendable {
 
     private let script: HostScript
     private let startFiles: [String]
+    private let isSetUp: Bool
     private let state: Confined<State>
 
     /// How many bytes at the end of the output are kept.
@@ -28,9 +30,13 @@ final class ScriptRun: Program, Sendable {
     private static let mostFailures = 3
 
     /// Starts `script` in the home of `master`, after the shell has read `startFiles`.
-    init(_ script: HostScript, on master: SimulatedMachine, after startFiles: [String] = []) {
+    init(
+        _ script: HostScript, on master: SimulatedMachine, after startFiles: [String] = [],
+        isSetUp: Bool = false
+    ) {
         self.script = script
         self.startFiles = startFiles
+        self.isSetUp = isSetUp
         state = Confined(master.simulation, State())
         state.value.process = master.processes.start(
             self, arguments: ["bash", script.file], environment: MasterHost.environment,
@@ -59,7 +65,7 @@ final class ScriptRun: Program, Sendable {
                     .init(file: file, line: line, kind: .passedOver, message: message))
             }
         }
-        let status = await runText(in: shell)
+        let status = await SetUpTraffic.$isCurrent.withValue(isSetUp) { await runText(in: shell) }
         let ending = failure(.ended(status: status))
         await shell.close()
         if status != 0, !state.value.isStopped {
