@@ -58,6 +58,10 @@ package final class LabSession {
     var peeked: Peeked?
     /// Whether `skip` is typing a solution.
     var isSkipping = false
+    /// What the session gets in place of the learner's passwords.
+    var substitutes = PasswordSubstitutes()
+    /// The substitutes that were assigned since the last command was judged.
+    var newSubstitutes: [String] = []
     /// The exam report and the task review that were shown last. The web page displays both.
     package var shownResults = ShownResults()
 
@@ -205,12 +209,13 @@ package final class LabSession {
 
     // MARK: - Input
 
-    /// Passes the learner's input to a terminal. If the input is a line, changed workspace files
-    /// are first copied to the master's home directory.
+    /// Passes the learner's input to a terminal. If the input is a line, its passwords are replaced,
+    /// and changed workspace files are first copied to the master's home directory.
     package func type(_ input: SessionInput, at terminal: String) {
         shutDownDropped()
         if isExamOverdue { return closeExam() }
-        guard case .line(let line) = input else { return _ = feed(input, to: terminal) }
+        guard case .line(let typed) = input else { return _ = feed(input, to: terminal) }
+        let line = withSubstitutes(typed, at: terminal)
         // Save the recording at once, because the exam may end before this command finishes.
         defer { if progress.lab?.isExam == true { saveRecording() } }
         sync.takeFilesIn()
@@ -220,7 +225,7 @@ package final class LabSession {
             prompt != "> ",
             let request = PromptRequest(
                 line: command, for: standing.reader, isInContainer: standing.isInContainer)
-        else { return _ = feed(input, to: terminal) }
+        else { return _ = feed(.line(line), to: terminal) }
         output.showTyped(prompt + line + "\n", at: terminal)
         if let refusal = core.refusalOnRealCluster(of: request) { return say(refusal) }
         guard request.word.isRecorded else {
@@ -350,6 +355,7 @@ package final class LabSession {
         if session.existingTerminal(terminal)?.hasEnded == false {
             say(lines: [takeOutsideNews()].compactMap(\.self))
         }
+        announceSubstitutes(at: terminal)
         show(events)
         adviseOnRealFile(after: ended)
         sayDownloadProblems()

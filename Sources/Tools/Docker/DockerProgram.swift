@@ -125,7 +125,7 @@ package struct DockerProgram: Applet {
         default:
             try RegistryLogins(call.process).set(isLoggedIn: true, at: options.operands.first)
             try await call.print(
-                "Login Succeeded. Kubarium's registries have no accounts, so no password was checked, sent or stored."
+                "Login Succeeded. Kubarium's registries have no accounts, so you need no password here."
             )
         }
     }

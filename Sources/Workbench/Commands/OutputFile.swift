@@ -54,7 +54,7 @@ struct OutputFile {
     func write(_ text: String, cause: String) throws(Failure) {
         try checkPlace()
         do {
-            // A proof has every line that was typed, passwords included, and progress holds proofs.
+            // A proof has every line that was typed, and progress holds proofs.
             try FileKeeper.write(
                 Array(text.utf8), toPath: path,
                 mode: [.proof, .progress].contains(kind) ? 0o600 : nil, cause: cause)

@@ -31,14 +31,20 @@ final class LineEditor {
     }
     private var history: HistoryFile?
     private let isPlain: Bool
+    private let withSubstitutes: (String) -> String
     private var isReading = false
     /// The lines that this run has added to the history.
     private(set) var typed: [String] = []
     /// The lines of a paste that `read` has not given yet.
     var pasted: ArraySlice<String> = []
 
-    /// `isPlain` is for screen readers: nothing is ever drawn again.
-    init(isPlain: Bool = false, history: HistoryFile? = nil, onIdle: @escaping () -> Void) {
+    /// `isPlain` is for screen readers: nothing is ever drawn again. `withSubstitutes` replaces the passwords in a
+    /// line, for the screen and the history.
+    init(
+        isPlain: Bool = false, history: HistoryFile? = nil,
+        withSubstitutes: @escaping (String) -> String, onIdle: @escaping () -> Void
+    ) {
+        self.withSubstitutes = withSubstitutes
         Self.onIdle = onIdle
         self.history = history
         self.isPlain = isPlain
@@ -93,7 +99,7 @@ final class LineEditor {
             pasted = lines[...]
         }
         let line = pasted.removeFirst()
-        Screen.show(prompt + line + "\n")
+        Screen.show(prompt + withSubstitutes(line) + "\n")
         return .line(line)
     }
 
@@ -134,8 +140,20 @@ final class LineEditor {
         let width = TextWidth.columns((prompt + line).parts(between: "\n").last ?? "")
         if isReading, width > 0, width % ScreenSize.current.columns == 0 { Screen.show("\n") }
         // What a program reads without a prompt is data, and not a command.
-        if HistoryFile.keeps(line), !prompt.isEmpty { remember(line) }
+        guard !prompt.isEmpty else { return .line(line) }
+        let shown = withSubstitutes(line)
+        if shown != line, isReading, !isPlain { redraw(prompt + line, as: prompt + shown) }
+        if HistoryFile.keeps(shown) { remember(shown) }
         return .line(line)
+    }
+
+    /// Erases `typed`, which stands directly above the cursor, and shows `text` in its place.
+    private func redraw(_ typed: String, as text: String) {
+        for line in typed.parts(between: "\n").reversed() {
+            let rows = TextWidth.columns(line) / ScreenSize.current.columns + 1
+            Screen.show(CopiedText.codesErasingLine(rows: rows))
+        }
+        Screen.show(text + "\n")
     }
 
     /// Calls `onIdle` each `period` from now on.

@@ -71,7 +71,9 @@ package final class PromptLoop {
     ///
     /// `lab` is opened at the start, and its introduction is shown. `showsTask` is for a session that continues a lab.
     package func run(lab: Lab? = nil, showsTask: Bool = false) -> Int32 {
-        let editor = LineEditor(isPlain: appearance.isPlain, history: history) { [weak self] in
+        let editor = LineEditor(isPlain: appearance.isPlain, history: history) { [labSession] in
+            labSession.withSubstitutes($0, at: labSession.session.control.front)
+        } onIdle: { [weak self] in
             self?.keepUp()
             if let self, let note = takeRestNote() {
                 self.editor?.showAbove { Screen.say(note, self.appearance) }
@@ -179,8 +181,9 @@ package final class PromptLoop {
         if case .line(let line) = input,
             givesBack || ![.hint, .answer].contains(PromptWord(beginning: line))
         {
-            Screen.show((terminal.prompt ?? "") + line + "\n")
-            editor?.remember(line)
+            let shown = labSession.withSubstitutes(line, at: terminal.name)
+            Screen.show((terminal.prompt ?? "") + shown + "\n")
+            editor?.remember(shown)
         }
         labSession.type(input, at: terminal.name)
     }

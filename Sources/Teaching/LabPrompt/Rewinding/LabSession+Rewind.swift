@@ -80,6 +80,7 @@ extension LabSession {
             hadPrediction: progress.hasPrediction, openStep: progress.active.step?.name,
             files: files,
             attempt: attempt, saverMemory: saver.memory, said: output.said,
+            substitutes: substitutes,
             thenSkips: thenSkips)
     }
 
@@ -124,6 +125,7 @@ extension LabSession {
         state.attempt = rewind.attempt
         saver.memory = rewind.saverMemory
         output.said = rewind.said
+        substitutes = rewind.substitutes
         replay(Array(rewind.entries.dropFirst(session.inputLog.count)), until: rewind.instant)
         progress.clues.remember(rewind.clues)
         state.attempt.proved = SessionState.Score(progress)

@@ -1,4 +1,5 @@
 import Labs
+import SavedWork
 package import Session
 package import Simulation
 
@@ -22,6 +23,7 @@ package struct Rewind: Codable, Sendable {
     let saverMemory: WorkSaver.Memory
     /// The notes that have been shown and must not be repeated.
     let said: Set<String>
+    let substitutes: PasswordSubstitutes
     /// Whether Kubarium types the open step's solution after the rewind, because the learner asked
     /// for `skip`.
     let thenSkips: Bool

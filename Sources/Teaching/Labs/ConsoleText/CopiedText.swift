@@ -15,7 +15,23 @@ package enum CopiedText {
         let copied =
             copied.utf8.contains(10) ? copied : TextFile.lines(copied).joined(separator: "\n")
         let recorded = withoutWraps(withEditsApplied(withoutEditorScreens(copied)))
-        return TextFile.lines(recorded.withoutTerminalCodes).map(String.init)
+        return TextFile.lines(withoutErasedLines(recorded).withoutTerminalCodes).map(String.init)
+    }
+
+    /// Returns the codes with which the prompt erases the line above the cursor. The line takes `rows` rows.
+    package static func codesErasingLine(rows: Int) -> String { "\u{1b}[\(rows)A" + eraseBelow }
+
+    private static let eraseBelow = "\u{1b}[0J"
+
+    /// Removes each line that the prompt has erased with ``codesErasingLine(rows:)``.
+    private static func withoutErasedLines(_ copied: String) -> String {
+        var lines: [String] = []
+        for line in copied.parts(between: "\n") {
+            let erased = line.hasPart(eraseBelow) ? line.ranges(of: /\u{1b}\[\d+A\u{1b}\[0J/) : []
+            lines.removeLast(min(erased.count, lines.count))
+            lines.append(String(line[(erased.last?.upperBound ?? line.startIndex)...]))
+        }
+        return lines.joined(separator: "\n")
     }
 
     /// Removes the drawing of full-screen editors such as vi. An editor draws on the terminal's

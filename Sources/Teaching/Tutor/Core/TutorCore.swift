@@ -54,7 +54,7 @@ package final class TutorCore {
     /// How many entries of the recording have been checked against the lab's goals.
     private var judgedEntries = 0
     /// The output of each finished command. A proof contains a digest of each output.
-    private var outputs: [[UInt8]] = []
+    package private(set) var outputs: [[UInt8]] = []
     /// The learner's last command, not counting prompt words such as `hint`.
     private(set) var lastTyped: EndedCommand?
     /// What `check --all` would have shown at the last `check`.

@@ -110,7 +110,7 @@ package struct Workspace: Sendable {
         }
         do throws(FileProblem) {
             var keeper = FileKeeper(cause: "\(word) \(name)", trash: trash)
-            // A proof has every typed line, passwords included.
+            // A proof has every typed line, and the files that commands have read.
             try keeper.write(contents, to: place, mode: 0o600)
             return keeper.keptEntries
         } catch { throw notWritten(name, error) }

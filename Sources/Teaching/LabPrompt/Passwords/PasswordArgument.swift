@@ -1,0 +1,165 @@
+import Encoding
+import Userland
+
+/// A word of a command line that holds a password.
+///
+/// ```
+///   docker login -u ann --password='top secret'
+///                       ───────────             prefix
+///                       ─────────────────────── range
+/// ```
+struct PasswordArgument {
+    /// The word's place in the line. Unit: bytes.
+    var range: Range<Int>
+    /// The part of the word that comes before the password.
+    var prefix = ""
+    /// The password, without quotes.
+    var password: String
+    /// True for a registry's password, which nothing in the cluster checks. False for an argument that etcd or a
+    /// database may check.
+    var isForRegistry: Bool
+
+    /// Finds the passwords that `line` spells out. A variable or a command substitution is not a password.
+    /// Order: from left to right.
+    static func all(in line: String) -> [Self] {
+        let bytes = Array(line.utf8)
+        let commands = Command.all(in: line)
+        var found: [Self] = []
+        for (index, command) in commands.enumerated() {
+            if command.isLogin, command.words.contains(where: { $0.text == "--password-stdin" }) {
+                let piped = command.readsPipe ? commands[index - 1].printedWords : []
+                found += (command.hereStrings + piped).map(\.asRegistryPassword)
+            }
+            for (previous, word) in zip([""] + command.words.map(\.text), command.words) {
+                if let argument = command.password(in: word, after: previous) {
+                    found.append(argument)
+                } else {
+                    found += nested(in: word, of: bytes)
+                }
+            }
+        }
+        return found.filter { $0.isLiteral(in: bytes) }
+            .sorted { $0.range.lowerBound < $1.range.lowerBound }
+    }
+
+    /// Finds the passwords in a quoted command, as in `ssh node 'docker login -p secret'`.
+    private static func nested(in word: Word, of line: [UInt8]) -> [Self] {
+        let typed = line[word.range]
+        guard typed.count > 2, let quote = typed.first, "'\"".utf8.contains(quote),
+            typed.last == quote
+        else { return [] }
+        let offset = word.range.lowerBound + 1
+        return all(in: String(decoding: typed.dropFirst().dropLast(), as: UTF8.self)).map {
+            var inner = $0
+            inner.range = $0.range.lowerBound + offset..<$0.range.upperBound + offset
+            return inner
+        }
+    }
+
+    private func isLiteral(in line: [UInt8]) -> Bool {
+        let isExpanded = password.hasPrefix("$") || password.hasPrefix("`")
+        let isInSingleQuotes = Array(line[range]).hasPart("'" + password)
+        return !password.isEmpty && (!isExpanded || isInSingleQuotes)
+    }
+}
+
+/// A word without its quotes, and its place in the line.
+private struct Word {
+    let text: String
+    let range: Range<Int>
+
+    var asRegistryPassword: PasswordArgument {
+        PasswordArgument(range: range, password: text, isForRegistry: true)
+    }
+}
+
+/// One simple command of a line.
+private struct Command {
+    var words: [Word] = []
+    /// The words after `<<<`.
+    var hereStrings: [Word] = []
+    var readsPipe = false
+
+    private static let engines: Set<Substring> = [
+        "docker", "podman", "nerdctl", "buildah", "skopeo",
+    ]
+
+    static func all(in line: String) -> [Command] {
+        var commands: [Command] = []
+        var command = Command()
+        var redirection: String?
+        for token in ShellTokens(line).tokens {
+            switch token {
+            case .word(let text, let range):
+                let word = Word(text: text, range: range)
+                if redirection == "<<<" { command.hereStrings.append(word) }
+                if redirection == nil { command.words.append(word) }
+                redirection = nil
+            case .redirection(let sign): redirection = sign
+            case .separator(let sign):
+                commands.append(command)
+                command = Command(readsPipe: sign == "|")
+                redirection = nil
+            }
+        }
+        return commands + [command]
+    }
+
+    /// Whether the command is `docker login`, `helm registry login` or the like.
+    var isLogin: Bool {
+        zip(words, words.dropFirst()).contains { program, verb in
+            let name = program.text.split(separator: "/").last ?? ""
+            return verb.text == "login"
+                && (Self.engines.contains(name) || name == "registry" && isHelm)
+        }
+    }
+
+    private var isHelm: Bool { words.contains { $0.text == "helm" } }
+
+    /// The text that the command prints, if it is `echo` or `printf`.
+    var printedWords: [Word] {
+        let operands = words.dropFirst().drop { ["-n", "-e", "-ne", "--"].contains($0.text) }
+        switch words.first?.text {
+        case "echo": return Array(operands)
+        case "printf": return Array(operands.count > 1 ? operands.dropFirst() : operands)
+        default: return []
+        }
+    }
+
+    /// Returns the password in `word`, which follows the word `previous`. Nil if the word holds no password.
+    func password(in word: Word, after previous: String) -> PasswordArgument? {
+        let registryFlags =
+            ["--docker-password"] + (isLogin ? ["--password", "-p"] : isHelm ? ["--password"] : [])
+        if registryFlags.contains(previous) { return word.asRegistryPassword }
+        let text = word.text
+        let registryPrefixes = registryFlags.map { $0 + "=" } + (isLogin ? ["-p"] : [])
+        let registryPrefix = registryPrefixes.first { text.hasPrefix($0) }
+        // A word with a space before the password is a quoted command.
+        guard
+            let prefix = registryPrefix ?? Self.prefixOfAccountPassword(in: text, after: previous),
+            !prefix.hasPart(" ")
+        else { return nil }
+        return PasswordArgument(
+            range: word.range, prefix: prefix, password: String(text.dropFirst(prefix.count)),
+            isForRegistry: registryPrefix != nil)
+    }
+
+    /// Returns the text before the password in `--password PW`, `--user NAME:PW`, `PGPASSWORD=PW` or `-pPW`.
+    private static func prefixOfAccountPassword(in text: String, after previous: String) -> String?
+    {
+        if previous.hasPrefix("--"), previous.hasSuffix("password"), !text.hasPrefix("-") {
+            return ""
+        }
+        let parts = text.parts(between: "=")
+        let key = parts.dropLast().firstIndex {
+            let name = $0.lowercased()
+            return name.hasSuffix("password") || name.hasSuffix("_pwd")
+        }
+        if let key { return parts[...key].joined(separator: "=") + "=" }
+        let isLogin =
+            ["--user", "-u", "add"].contains(previous)
+            || ["--user", "ETCDCTL_USER"].contains(parts.first)
+        if isLogin, let colon = text.firstIndex(of: ":") { return String(text[...colon]) }
+        return text.hasPrefix("-p") ? "-p" : nil
+    }
+}

@@ -1,0 +1,71 @@
+import API
+import Diagnosis
+import Encoding
+import Labs
+import Machine
+import Session
+import Tutor
+
+/// Looks for a password in plain text, in the places that a reader of the proof can see anyway.
+///
+/// A match counts only if no letter or digit touches it, so `same` is not found in `sesame`.
+struct PasswordSearch {
+    private let password: String
+
+    /// - Precondition: `password` is not empty.
+    init(_ password: String) { self.password = password }
+
+    /// Whether the lab's lesson, solution or files name the password.
+    func isFound(in lab: Lab?) -> Bool {
+        guard let lab = lab?.withOptionalSteps else { return false }
+        let texts = lab.blocks.flatMap { block -> [String] in
+            switch block {
+            case .prose(let text): [text]
+            case .step(let step):
+                [step.instructions, step.task, step.solutionText] + step.hints.map(\.text)
+                    + step.solution.flatMap(\.input)
+            }
+        }
+        return (texts + [lab.introduction]).contains(where: isFound(inText:))
+            || lab.files.values.contains(where: isFound(inBytes:))
+    }
+
+    /// Whether the password is in the session's input, its output, or a pod, ConfigMap or Secret of its cluster.
+    func isFound(in core: TutorCore) -> Bool {
+        let reader = ClusterReader(core.session.cluster)
+        func values(of kind: Item.Kind) -> [String] {
+            reader.items(kind).flatMap { Array(($0.value["data"]?.stringMap ?? [:]).values) }
+        }
+        return isFound(in: core.session.neededInput)
+            || core.outputs.contains(where: isFound(inBytes:))
+            || reader.items(.pod).contains { isFound(inText: JSONWriter.text($0.spec)) }
+            || values(of: .configMap).contains(where: isFound(inText:))
+            || values(of: .secret).compactMap { Base64.decode($0) }.contains(
+                where: isFound(inBytes:))
+    }
+
+    /// Whether the password is in a typed line or a file of `entries`.
+    func isFound(in entries: [InputLogEntry]) -> Bool {
+        entries.contains { entry in
+            switch entry.input {
+            case .line(let line): isFound(inText: line)
+            case .editor(let bytes?), .editorFile(_, let bytes), .file(_, let bytes?),
+                .outside(_, .file(let bytes, _)):
+                isFound(inBytes: bytes)
+            default: false
+            }
+        }
+    }
+
+    private func isFound(inBytes bytes: [UInt8]) -> Bool {
+        bytes.hasPart(password) && isFound(inText: String(decoding: bytes, as: UTF8.self))
+    }
+
+    private func isFound(inText text: String) -> Bool {
+        func joins(_ character: Character?) -> Bool {
+            character.map { $0.isASCII && ($0.isLetter || $0.isNumber) } ?? false
+        }
+        let parts = text.parts(between: password)
+        return zip(parts, parts.dropFirst()).contains { !joins($0.last) && !joins($1.first) }
+    }
+}

@@ -1,0 +1,55 @@
+import Digests
+import Foundation
+import UserFiles
+
+/// Assigns `substitute-1`, `substitute-2` and so on to a learner's passwords.
+///
+/// A substitute is a serial number, so a reader of a proof cannot test guesses against it. To recognize a password
+/// again, the table holds a checksum of 16 bits, which many passwords share.
+package struct PasswordSubstitutes: Codable, Sendable {
+    private static let file = "substitutes.json"
+    private static let prefix = "substitute-"
+
+    /// The number of each substitute, by the checksum of its password.
+    private var numbers: [String: Int] = [:]
+
+    package init() {}
+
+    package static func isSubstitute(_ text: String) -> Bool {
+        text.hasPrefix(prefix) && Int(text.dropFirst(prefix.count)) != nil
+    }
+
+    /// Returns the substitute that `password` has got in this process, or that `store` has saved for it.
+    package func substitute(for password: String, store: ProgressStore?) -> String? {
+        let checksum = Self.checksum(of: password)
+        return (numbers[checksum] ?? Self.saved(in: store)[checksum]).map { Self.prefix + "\($0)" }
+    }
+
+    /// Returns the substitute for `password`, which gets the next free number if it has no substitute yet.
+    ///
+    /// - Parameter saves: Whether `store` remembers the substitute, so that an account with this password still
+    ///   works in a continued attempt.
+    package mutating func assign(to password: String, store: ProgressStore?, saves: Bool) -> String
+    {
+        let checksum = Self.checksum(of: password)
+        var saved = Self.saved(in: store)
+        let highest = max(numbers.values.max() ?? 0, saved.values.max() ?? 0)
+        let number = numbers[checksum] ?? saved[checksum] ?? highest + 1
+        numbers[checksum] = number
+        if saves, saved.updateValue(number, forKey: checksum) != number {
+            // Ignore a failure. The command's own save reports a state folder that cannot be written.
+            try? store?.folder.write(Array(JSONEncoder().encode(saved)), to: Self.file)
+        }
+        return Self.prefix + "\(number)"
+    }
+
+    private static func checksum(of password: String) -> String {
+        String(Digest.sha256.hex(Array(password.utf8)).prefix(4))
+    }
+
+    private static func saved(in store: ProgressStore?) -> [String: Int] {
+        guard let bytes = try? store?.folder.read(file) else { return [:] }
+        let saved = try? JSONDecoder().decode([String: UInt32].self, from: Data(bytes))
+        return saved?.mapValues { Int($0) } ?? [:]
+    }
+}
