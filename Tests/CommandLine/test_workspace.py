@@ -25,6 +25,15 @@ class WorkspaceTests(InFolder):
         self.assertIn("skip leaves your self.yaml", shown)
         self.assertEqual(self.files("work")["self.yaml"], b"my first try\n")
 
+    def test_a_dot_file_comes_in_only_when_a_command_names_it(self):
+        self.write({"work/.env": "A=1\n", "work/app/.npmrc": "B=2\n", "work/.dockerignore": "C\n"})
+        typed = ["grep -r = .; ls -a . app; echo .spec.env .envrc", "kubectl create cm a --from-env-file=app/.npmrc"]
+        shown = self.kubarium("run", 21, "--workspace", "work", "--proof", "a.proof", typed=[*typed, "grep -r = ."])
+        self.assertIn(".env, app/.npmrc of the workspace; a dot file comes in when", shown)
+        self.assertRegex(shown, r"(?s)\.dockerignore.*configmap/a created.*app/.npmrc:B=2")
+        self.assertNotIn("A=1", shown)
+        self.assertNotIn("/root/.env", (self.folder / "a.proof").read_text())
+
     def test_a_file_whose_name_is_not_utf_8_is_reported(self):
         self.write({"work/" + os.fsdecode("笔记.txt".encode("gbk")): "x"})
         self.assertIn("only names in UTF-8", self.kubarium("--workspace", "work", typed=["ls"]))

@@ -218,7 +218,7 @@ package final class LabSession {
         let line = withSubstitutes(typed, at: terminal)
         // Save the recording at once, because the exam may end before this command finishes.
         defer { if progress.lab?.isExam == true { saveRecording() } }
-        sync.takeFilesIn()
+        sync.takeFilesIn(before: line)
         if session.control.language != texts.language { feed(.language(texts.language), to: "") }
         let command: String = progress.answerCommand(for: line) ?? line
         guard let standing = session.existingTerminal(terminal), let prompt = standing.prompt,

@@ -107,12 +107,14 @@ struct WorkspaceSync {
         }
     }
 
-    /// Copies the changes in the workspace folder to the master's home.
-    func takeFilesIn() {
+    /// Copies the changes in the workspace folder to the master's home. `command` is the line that runs next.
+    func takeFilesIn(before command: String = "") {
         giveFilesOut()
         withMirror { mirror in
             if session.home.takeHiddenChange() { mirror.expectHiddenScript() }
-            mirror.takeIn(to: session.master.files) { feed(.outside(path: $0, $1)) }
+            mirror.takeIn(to: session.master.files, before: command) {
+                feed(.outside(path: $0, $1))
+            }
         }
     }
 

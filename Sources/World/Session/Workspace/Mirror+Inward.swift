@@ -7,10 +7,15 @@ extension Mirror {
     /// Gives the session, through `feed`, what has changed in the folder; the first time, all that
     /// it lacks. `feed` must put the file into `files` before it returns.
     ///
+    /// A dot file such as `.env` often holds secrets, and `grep -r` would put it into the proof. So it
+    /// comes in only once `command`, the line that runs next, names it.
+    ///
     /// Order: after `carryOut`, so that no command's work is replaced before the folder has it.
-    package mutating func takeIn(to files: FileSystem, feed: (String, OutsideFile) -> Void) {
+    package mutating func takeIn(
+        to files: FileSystem, before command: String = "", feed: (String, OutsideFile) -> Void
+    ) {
         leftOut = [:]
-        var present = look()
+        var present = look(before: command)
         // What is inside a folder goes before the folder.
         for name in memory.known.keys.sorted(by: >)
         where present[name] == nil && !memory.refused.contains(name) {
@@ -38,7 +43,7 @@ extension Mirror {
 
     /// The folder's files and folders that are to be mirrored. Those that are mirrored already come
     /// first: a new one never takes the place of another.
-    private mutating func look() -> [String: Sight] {
+    private mutating func look(before command: String) -> [String: Sight] {
         let entries = workspace.folder.entries(limit: Defaults.workspaceNames) {
             Direction(ofFolder: $0) == .both
         }
@@ -52,6 +57,8 @@ extension Mirror {
                 == .neither
             {
                 leftOut[name] = "dot folders and a shell's start-up files are not mirrored"
+            } else if Self.isWithheld(name, from: command) {
+                leftOut[name] = "a dot file comes in when a command names it"
             } else if count >= Defaults.workspaceFiles || names.count >= Defaults.mirroredFiles {
                 leftOut[name] = "at most \(Defaults.workspaceFiles) files are mirrored"
             } else {
@@ -65,6 +72,23 @@ extension Mirror {
             present[name] = sight(of: name, after: before[name])
         }
         return present
+    }
+
+    /// The dot files that programs read although no command names them.
+    private static let settingsFiles: Set<Substring> = [".dockerignore", ".helmignore", ".vimrc"]
+
+    /// Whether `name` is a dot file that `command` does not name, with or without a folder.
+    private static func isWithheld(_ name: String, from command: String) -> Bool {
+        guard Direction(ofFile: name) == .inward, let file = name.split(separator: "/").last,
+            !settingsFiles.contains(file)
+        else { return false }
+        func isBoundary(_ character: Character?) -> Bool {
+            character.map { $0.isWhitespace || "'\"`/=,:@<>|&;()".contains($0) } ?? true
+        }
+        let parts = command.parts(between: String(file))
+        return !zip(parts, parts.dropFirst()).contains {
+            isBoundary($0.last) && isBoundary($1.first)
+        }
     }
 
     /// Nil if there is nothing to mirror.

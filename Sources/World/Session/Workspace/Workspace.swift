@@ -148,7 +148,7 @@ package struct Workspace: Sendable {
 /// Which way a name below the workspace is mirrored.
 enum Direction {
     case both
-    /// A project's dot file, such as `.env`: the session gets it, and cannot change the folder's.
+    /// A project's dot file, such as `.env`: the session can get it, and cannot change the folder's.
     case inward
     /// A dot folder with what is in it, or a file that sets up the master's own shell.
     case neither
