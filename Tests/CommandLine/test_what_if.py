@@ -16,6 +16,7 @@ from manifests import (
     service,
 )
 
+ALL_AT_ONCE = {"rollingUpdate": {"maxUnavailable": "100%"}}
 PACKED = {
     "affinity": {
         "podAffinity": {
@@ -67,7 +68,7 @@ class RemedyTests(WhatIf):
         self.loses_until("pre-stop", "rollout", deployment(PROBE, replicas=6))
 
     def test_a_rolling_update_keeps_an_old_pod(self):
-        self.loses_until("rolling-update", "rollout", deployment(strategy={"type": "Recreate"}))
+        self.loses_until("rolling-update", "rollout", deployment(strategy=ALL_AT_ONCE))
 
     def test_a_budget_makes_a_drain_wait_for_a_slow_start(self):
         self.loses_until("budget", "drain", deployment(), options=["--start", "3m"])
@@ -194,7 +195,7 @@ class ReportTests(WhatIf):
         self.assertIn("No traffic to: web:9090 (a further port)", head)
 
     def test_the_prompt_opens_while_requests_fail(self):
-        self.write({"app.yaml": manifest(SERVICE, deployment(strategy={"type": "Recreate"}))})
+        self.write({"app.yaml": manifest(SERVICE, deployment(strategy=ALL_AT_ONCE))})
         (row,) = self.report("app.yaml", "--events", "rollout", code=1)["results"]
         shown = self.kubarium(*row["open"].split()[1:], typed=["sleep 60", "traffic"])
         self.assertRegex(shown, rf"\b{row['failed']} failed")

@@ -100,6 +100,26 @@ class DataTests(WhatIf):
         self.assertEqual(report["patches"], [])
 
 
+class RecreateTests(WhatIf):
+    def test_a_single_pod_with_recreate_gets_advice_and_no_patch(self):
+        self.write({"app.yaml": manifest(SERVICE, deployment({}, replicas=1, **RECREATE))})
+        shown = self.kubarium("what-if", "app.yaml")
+        self.assertEqual(shown.count("unavoidable with Recreate\n"), 5, shown)
+        self.assertIn("- web: Recreate means that a new pod must not run beside an old one", shown)
+        self.assertNotIn("Patch for", shown)
+        self.assertTrue(shown.endswith("No findings. The workloads with the strategy Recreate have outages.\n"), shown)
+
+    def test_several_pods_with_recreate_keep_the_strategy_and_get_the_other_remedies(self):
+        report = self.study("rollout,pod-loss", SERVICE, deployment(PROBE, **RECREATE), code=1)
+        self.assertEqual([row["remedies"] for row in report["results"]], [[], ["pre-stop"]])
+        self.assertEqual(report["workloadsWithRecreate"][0]["subjects"], ["web"])
+
+    def test_a_blocked_drain_gives_a_single_pod_with_recreate_no_second_one(self):
+        report = self.study("drain", SERVICE, deployment(replicas=1, **RECREATE), budget(minAvailable=1), code=1)
+        self.assertEqual(report["patches"], [])
+        self.assertIn("The budget protects a single pod", report["summary"][0]["text"])
+
+
 class ProbeAndHookTests(WhatIf):
     def test_a_probe_asks_only_the_port_of_the_service(self):
         web = deployment({})

@@ -73,13 +73,10 @@ struct KeptData {
 extension Workload {
     var mayKeepData: Bool { item.kind == .statefulSet || data.isDatabase || !data.volumes.isEmpty }
 
-    var isSinglePodWithData: Bool { mayKeepData && isSingle }
-
     /// Whether, during a rollout, the new pod starts while the single old pod still uses its
     /// volume. This happens with every strategy except `Recreate`.
     var overlapsOnVolume: Bool {
-        item.kind == .deployment && replicas == 1 && !data.volumes.isEmpty
-            && item.spec["strategy"]["type"] != "Recreate"
+        item.kind == .deployment && replicas == 1 && !data.volumes.isEmpty && !hasRecreate
     }
 
     /// The problem that arises if two pods use one of the workload's volumes, and that volume's
@@ -93,20 +90,5 @@ extension Workload {
         }
         guard overlapsOnVolume, !stopsAllPodsFirst else { return nil }
         return data.volumes.first { $0.storage == .disk }.map { (.diskInUse, $0.title) }
-    }
-
-    /// Whether an outage during `event` must be accepted, because every patch that prevents it
-    /// could endanger the workload's data.
-    func hasUnavoidableOutage(in event: TrialEvent) -> Bool {
-        // Return false for a pod without a controller, which can always be improved by running it
-        // from a controller.
-        guard mayKeepData, item.kind != .pod else { return false }
-        // If old and new pods overlap on a volume, a readiness probe or a preStop hook would
-        // prolong the overlap.
-        if event.isRelease { return stopsAllPodsFirst || overlapsOnVolume }
-        let isOnOneNode =
-            nodeNames.count == 1
-            || data.volumes.contains { $0.claim != nil && $0.storage == .local }
-        return isSingle || event != .podLoss && isOnOneNode
     }
 }

@@ -67,10 +67,9 @@ struct Workload {
 
     /// Whether a rollout ends the last old pod before a new pod is ready.
     var stopsAllPodsFirst: Bool {
-        let strategy = item.spec["strategy"]
-        if strategy["type"] == "Recreate" { return true }
+        if hasRecreate { return true }
         guard item.kind == .deployment else { return isSingle }
-        let limits = strategy["rollingUpdate"]
+        let limits = item.spec["strategy"]["rollingUpdate"]
         let unavailable = limits["maxUnavailable"]
         let lacksSurge = limits["maxSurge"] == 0 || limits["maxSurge"] == "0%"
         return unavailable == "100%" || unavailable.int ?? 0 >= replicas || isSingle && lacksSurge

@@ -8,8 +8,9 @@ import Simulation
 /// **Invariants**
 /// 1. If the workload may store data, no fix adds a replica, spreads its pods, or makes old and new
 ///    pods overlap for longer.
-/// 2. An added probe checks only a TCP port to which a Service sends traffic.
-/// 3. A container's existing hooks and probes are never changed.
+/// 2. If the workload has the strategy `Recreate`, no fix adds a replica or changes the strategy.
+/// 3. An added probe checks only a TCP port to which a Service sends traffic.
+/// 4. A container's existing hooks and probes are never changed.
 struct WorkloadPatch {
     let workload: Workload
     let application: Application
@@ -51,29 +52,31 @@ struct WorkloadPatch {
         else {
             return false
         }
-        let isStateless = !workload.mayKeepData
+        let mayAddPod = workload.restriction == nil
         let canChangeStrategy =
-            item.kind == .deployment && !remedies.contains(.rollingUpdate)
+            item.kind == .deployment && !workload.hasRecreate && !remedies.contains(.rollingUpdate)
             && !remedies.contains(.roomForRollout)
         switch remedy {
-        case .replicas: return isStateless && workload.isSingle
+        case .replicas: return mayAddPod && workload.isSingle
         case .readinessProbe: return !unprobed.isEmpty && !hasPeers
         case .preStop:
+            // The wait would keep a deleted pod running beside its replacement.
+            if workload.hasRecreate, workload.isSingle { return false }
             return application.services.ports(of: workload).contains {
                 unhooked.contains(workload.server(at: $0).text("name"))
             }
         case .recreate: return workload.overlapsOnVolume && workload.volumeConflict != nil
         case .rollingUpdate:
             let strategy = item.spec["strategy"]
-            return isStateless && canChangeStrategy
+            return mayAddPod && canChangeStrategy
                 && (workload.stopsAllPodsFirst
                     || strategy["rollingUpdate"]["maxUnavailable"] ?? 0 != 0)
-        case .roomForRollout:
-            return canChangeStrategy && item.spec["strategy"]["type"] != "Recreate"
+        case .roomForRollout: return canChangeStrategy
         case .budget:
-            return item.kind != .daemonSet && !workload.isSinglePodWithData && canHaveOwnBudget
+            return item.kind != .daemonSet && !workload.mustStaySingle && canHaveOwnBudget
         case .looserBudget: return canLoosenBudget
-        case .spreading: return isStateless && item.kind != .daemonSet && workload.nodeNames.isEmpty
+        case .spreading:
+            return !workload.mayKeepData && item.kind != .daemonSet && workload.nodeNames.isEmpty
         }
     }
 
@@ -89,15 +92,16 @@ struct WorkloadPatch {
     }
 
     /// Whether the workload has exactly one PodDisruptionBudget, and setting its `maxUnavailable`
-    /// to 1 is a safe change. It is unsafe if the budget also covers a single pod that stores data.
+    /// to 1 is a safe change. It is unsafe if the budget also covers a pod that must stay single,
+    /// because an evicted pod may still run when its replacement starts.
     private var canLoosenBudget: Bool {
         guard workload.budgets.count == 1, let budget = workload.budgets.first else { return false }
-        return budget.spec["maxUnavailable"] != 1 && !protectsData(budget)
+        return budget.spec["maxUnavailable"] != 1 && !protectsSinglePod(budget)
     }
 
-    private func protectsData(_ budget: Item) -> Bool {
+    private func protectsSinglePod(_ budget: Item) -> Bool {
         application.workloads.contains { other in
-            other.isSinglePodWithData && other.budgets.contains { $0.subject == budget.subject }
+            other.mustStaySingle && other.budgets.contains { $0.subject == budget.subject }
         }
     }
 
@@ -148,10 +152,10 @@ struct WorkloadPatch {
                 "请让就绪探针检查 Service 的端口，并且不要发布未就绪的地址。")
         case .blockedDrain where workload.budgets.count > 1:
             return Phrase("Let only one budget select them.", "请只让一个预算选中它们。")
-        case .blockedDrain where workload.budgets.contains(where: protectsData):
+        case .blockedDrain where workload.budgets.contains(where: protectsSinglePod):
             return Phrase(
-                "The budget protects a single pod with data. Exempt that pod, unless you want to approve each of its evictions by hand.",
-                "这个预算保护着一个保存数据的单个 Pod。请把它排除在预算之外，除非你想亲自批准它的每次驱逐。")
+                "The budget protects a single pod that has data or the strategy Recreate. Exempt that pod, unless you want to approve each of its evictions by hand.",
+                "这个预算保护着一个保存数据或使用 Recreate 策略的单个 Pod。请把它排除在预算之外，除非你想亲自批准它的每次驱逐。")
         case .noReadyPod where !workload.nodeNames.isEmpty:
             return Phrase("Let the pods run on more nodes.", "请允许这些 Pod 运行在更多节点上。")
         case .noReadyPod where !withdrawn.isEmpty:

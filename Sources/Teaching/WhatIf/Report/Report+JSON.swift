@@ -18,6 +18,7 @@ extension Report {
             "summary": .array(findingsByCause.map(value)),
             "notJudged": .array(unjudgedByReason.map(value)),
             "podsWithData": .array(dataRemarks.map(value)),
+            "workloadsWithRecreate": .array(recreateRemarks.map(value)),
             "results": .array(shownRows.map { result($0, command: command) }),
             "patches": .array(patches.map(value)),
         ]

@@ -35,17 +35,30 @@ extension Report {
             "By their image name or port, the pods run a database or a broker, but they have no persistent volume. Each new pod starts empty, also in the rollout that a patch starts. If the data matters, add a claim, and use a StatefulSet or the strategy Recreate.",
             "从镜像名称或端口看，这些 Pod 在运行数据库或消息代理，但没有持久卷。每个新 Pod 启动时都没有数据，打补丁引起的滚动更新也不例外。如果数据重要，请添加 PVC，并使用 StatefulSet 或 Recreate 策略。"
         )
-        let paused = targets.filter { target in
-            rows.contains {
-                $0.impact.target == target.name && $0.impact.isUnavoidable
-                    && $0.impact.hasTrouble
-            }
-        }
         let withoutVolume = targets.filter { target in
             target.workloads.contains { $0.data.isDatabase && $0.data.volumes.isEmpty }
         }
         return Self.grouped(
-            paused.map { ($0.name, pausing) } + withoutVolume.map { ($0.name, forgetting) })
+            targets(restrictedBy: .data).map { ($0.name, pausing) }
+                + withoutVolume.map { ($0.name, forgetting) })
+    }
+
+    /// Advice for workloads whose strategy `Recreate` causes outages. They do not count as findings.
+    var recreateRemarks: [SummaryEntry] {
+        let advice = Phrase(
+            "Recreate means that a new pod must not run beside an old one, so no patch adds a pod. The outages that remain for this reason are in brackets. If the program can run twice, also in two versions, remove the strategy and run what-if again.",
+            "Recreate 表示新 Pod 不能与旧 Pod 同时运行，所以补丁不会增加 Pod。因此留下的中断写在括号中。如果程序可以同时运行两份（包括两个不同的版本），请删除这个策略，然后重新运行 what-if。"
+        )
+        return Self.grouped(targets(restrictedBy: .recreate).map { ($0.name, advice) })
+    }
+
+    /// Returns the targets that have an outage because of `restriction`.
+    func targets(restrictedBy restriction: Restriction) -> [Target] {
+        targets.filter { target in
+            rows.contains {
+                $0.impact.target == target.name && $0.impact.outageRestriction == restriction
+            }
+        }
     }
 
     var unjudgedByReason: [SummaryEntry] { Self.grouped(unjudged.map { ($0.subject, $0.reason) }) }
@@ -94,6 +107,30 @@ extension Phrase {
     func followed(by next: Phrase?) -> Phrase {
         guard let next else { return self }
         return isEmpty ? next : self + Phrase(" ", "") + next
+    }
+}
+
+extension Restriction {
+    /// The text for the CAUSE column of the report's table.
+    var label: Phrase {
+        switch self {
+        case .data: Phrase("unavoidable with data", "保存数据，无法避免")
+        case .recreate: Phrase("unavoidable with Recreate", "使用 Recreate，无法避免")
+        }
+    }
+
+    /// The sentence that follows "No findings." if such outages remain.
+    var remainder: Phrase {
+        switch self {
+        case .data:
+            Phrase(
+                "The pods with data have outages that no safe patch prevents.",
+                "保存数据的 Pod 仍有中断，没有安全的补丁能避免。")
+        case .recreate:
+            Phrase(
+                "The workloads with the strategy Recreate have outages.",
+                "使用 Recreate 策略的工作负载仍有中断。")
+        }
     }
 }
 

@@ -22,6 +22,9 @@ extension Report {
             section(Phrase("Findings by cause:", "按原因归类的问题："), findingsByCause),
             section(Phrase("Not judged, in whole or in part:", "全部或部分未评判："), unjudgedByReason),
             section(Phrase("Pods with data:", "保存数据的 Pod："), dataRemarks),
+            section(
+                Phrase("Workloads with the strategy Recreate:", "使用 Recreate 策略的工作负载："),
+                recreateRemarks),
             table,
         ]
         parts += patchGroups.map(lines)
@@ -92,10 +95,7 @@ extension Report {
 
     private static func labels(of impact: Impact) -> Phrase {
         if let obstacle = impact.obstacle { return obstacle.label }
-        if impact.isUnavoidable, impact.hasTrouble {
-            return Phrase("unavoidable with data", "保存数据，无法避免")
-        }
-        return .list(impact.causes.map(\.label))
+        return impact.outageRestriction?.label ?? .list(impact.causes.map(\.label))
     }
 
     /// Formats the length of the outage. It is put in brackets if no safe patch could prevent the
@@ -197,15 +197,11 @@ extension Report {
         let subjects = Phrase.list(Phrase.first(5, of: unjudged.map { Phrase($0.subject) }))
         let gaps = isComplete ? nil : Phrase("Not judged: {0}.", "未评判：{0}。", subjects)
         if findingCount == 0 {
-            let hasUnavoidableOutages = rows.contains {
-                $0.impact.isUnavoidable && $0.impact.hasTrouble
-            }
-            let remaining = Phrase(
-                "The pods with data have outages that no safe patch prevents.",
-                "保存数据的 Pod 仍有中断，没有安全的补丁能避免。")
+            let restrictions = Restriction.allCases.filter { !targets(restrictedBy: $0).isEmpty }
             return gaps?.followed(by: Phrase("The rest has no findings.", "其余部分没有发现问题。"))
-                ?? Phrase("No findings.", "没有发现问题。").followed(
-                    by: hasUnavoidableOutages ? remaining : nil)
+                ?? restrictions.reduce(Phrase("No findings.", "没有发现问题。")) {
+                    $0.followed(by: $1.remainder)
+                }
         }
         let left = rows.count { ($0.patched ?? $0.impact).isFinding }
         let patched = Phrase("With all patches: \(left).", "打上全部补丁后：\(left) 个。")

@@ -19,7 +19,7 @@ struct Unjudged {
             target.workloads.contains { workload in
                 guard let port = target.podPort(of: workload) else { return false }
                 let isHookIrrelevant = TrialEvent.allCases.allSatisfy {
-                    workload.hasUnavoidableOutage(in: $0)
+                    workload.restriction(in: $0) != nil
                 }
                 return PreStopHook(of: workload.server(at: port)) == .unknown && !isHookIrrelevant
             }

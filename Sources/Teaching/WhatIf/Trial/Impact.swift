@@ -42,8 +42,8 @@ struct Impact: Codable {
     var failed = 0
     /// Whether the Service had not recovered when the simulation ended.
     var isLasting = false
-    /// Whether every patch against the outage would endanger the data that the pods keep.
-    var isUnavoidable = false
+    /// The reason why no patch against the outage is safe, if there is one.
+    var restriction: Restriction?
     /// Whether the target had several pods before the event, and all were on one node.
     var isPacked = false
     /// The node that was powered off, if the event is `nodeLoss`.
@@ -56,7 +56,7 @@ struct Impact: Codable {
     /// Kubernetes has noticed a dead node.
     var faults: [Problem] {
         if let obstacle { return [obstacle] }
-        return isUnavoidable ? [] : causes.filter { $0 != .nodeDown || isLasting }
+        return restriction != nil ? [] : causes.filter { $0 != .nodeDown || isLasting }
     }
 
     /// Whether the report counts this result as a finding. Any finding makes `what-if` exit with
@@ -64,6 +64,9 @@ struct Impact: Codable {
     var isFinding: Bool { !faults.isEmpty }
 
     var hasTrouble: Bool { obstacle != nil || !causes.isEmpty }
+
+    /// The restriction because of which an outage is no finding. Nil if there was no outage.
+    var outageRestriction: Restriction? { hasTrouble ? restriction : nil }
 
     /// The value of `--open` that shows this impact, such as `web:rollout`.
     var place: String { target + (event.map { ":" + $0.rawValue } ?? "") }

@@ -59,9 +59,7 @@ extension Trial {
                 impact.moment = obstacle.moment
             }
             impact.isPacked = packed.contains { $0.name == target.name }
-            impact.isUnavoidable = target.workloads.allSatisfy {
-                $0.hasUnavoidableOutage(in: event)
-            }
+            impact.restriction = target.restriction(in: event)
             impact.node = node
             return impact
         }
