@@ -166,6 +166,12 @@ class ReportTests(WhatIf):
         self.assertEqual(first, second)
         self.assertEqual(self.files("app"), before)
 
+    def test_the_last_line_counts_the_findings_that_need_a_second_replica(self):
+        self.write({"app.yaml": manifest(SERVICE, deployment(PROBE, replicas=1))})
+        shown = self.kubarium("what-if", "app.yaml", "--events", "rollout,pod-loss,node-loss", code=1)
+        last = "Findings: 3. With all patches: 0. Findings that need a second replica: 2."
+        self.assertEqual(shown.splitlines()[-1], last)
+
     def test_the_assumptions_name_what_was_made_up_or_left_out(self):
         secret = {"envFrom": [{"secretRef": {"name": "keys"}}]}
         monitor = {"apiVersion": "monitoring.coreos.com/v1", "kind": "ServiceMonitor", "metadata": {"name": "m"}}

@@ -205,7 +205,11 @@ extension Report {
         }
         let left = rows.count { ($0.patched ?? $0.impact).isFinding }
         let patched = Phrase("With all patches: \(left).", "打上全部补丁后：\(left) 个。")
+        let doubled = rows.count { $0.impact.isFinding && $0.remedies.contains(.replicas) }
+        let condition = Phrase(
+            "Findings that need a second replica: \(doubled).", "需要第二个副本的问题：\(doubled) 个。")
         return Phrase("Findings: \(findingCount).", "发现的问题：\(findingCount) 个。")
-            .followed(by: patches.isEmpty ? nil : patched).followed(by: gaps)
+            .followed(by: patches.isEmpty ? nil : patched)
+            .followed(by: doubled == 0 ? nil : condition).followed(by: gaps)
     }
 }
