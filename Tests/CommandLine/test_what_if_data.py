@@ -65,6 +65,13 @@ class DataTests(WhatIf):
         self.assertEqual(report["results"][0]["remedies"], ["pre-stop"])
         self.assertIn("no persistent volume", report["podsWithData"][0]["text"])
 
+    def test_an_outage_that_a_patch_removes_is_not_called_unavoidable(self):
+        probe = {"readinessProbe": {"tcpSocket": {"port": 8080}, "periodSeconds": 1}}
+        self.write({"app.yaml": manifest(SERVICE, deployment(probe | {"image": "redis:7"}, replicas=1))})
+        shown = self.kubarium("what-if", "app.yaml", "--events", "rollout,pod-loss", code=1)
+        self.assertRegex(shown, r"pod-loss .*\) +0 +.*no ready pod")
+        self.assertNotRegex(shown, "unavoidable|outages that remain")
+
     def test_a_rollout_that_overlaps_on_a_volume_gets_only_recreate(self):
         for container, volume, cause in [
             (POSTGRES, claim("ReadWriteMany"), "a second server on the same volume"),

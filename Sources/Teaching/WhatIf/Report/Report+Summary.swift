@@ -52,11 +52,12 @@ extension Report {
         return Self.grouped(targets(restrictedBy: .recreate).map { ($0.name, advice) })
     }
 
-    /// Returns the targets that have an outage because of `restriction`.
+    /// Returns the targets that have an outage because of `restriction`, also with the patches.
     func targets(restrictedBy restriction: Restriction) -> [Target] {
         targets.filter { target in
             rows.contains {
                 $0.impact.target == target.name && $0.impact.outageRestriction == restriction
+                    && $0.patched?.hasTrouble != false
             }
         }
     }

@@ -69,8 +69,8 @@ extension Report {
         let cells = [titles.map(say)] + shownRows.map(cells)
         let widths = TextWidth.widths(of: cells)
         let legend = Phrase(
-            "OUTAGE and PATCHED are the time in which requests can fail, without and with the patches. A time in brackets is no finding, because no safe patch prevents that outage.",
-            "“中断”和“打补丁后”是打补丁前后请求可能失败的时间。括号中的时间不算问题，因为没有安全的补丁能避免这段中断。")
+            "OUTAGE and PATCHED are the time in which requests can fail, without and with the patches. A time in brackets is no finding, because no safe patch is sure to prevent that outage.",
+            "“中断”和“打补丁后”是打补丁前后请求可能失败的时间。括号中的时间不算问题，因为没有安全的补丁能确保避免这段中断。")
         return cells.map { row in
             String(zip(row, widths).map { $0.padding(to: $1 + 2) }.joined()[...].trimmedEnd)
         } + Self.hanging("", say(legend))
@@ -78,7 +78,9 @@ extension Report {
 
     private func cells(_ row: Row) -> [String] {
         let impact = row.impact
-        var cause = Self.labels(of: impact)
+        // A patch against another event's outage can remove this one, too. It is then not unavoidable.
+        let isRemoved = impact.obstacle == nil && row.patched?.hasTrouble == false
+        var cause = isRemoved ? .list(impact.causes.map(\.label)) : Self.labels(of: impact)
         if let patched = row.patched,
             patched.isFinding
                 ? patched.faults != impact.faults : patched.hasTrouble && !impact.hasTrouble
