@@ -145,6 +145,12 @@ class VerdictTests(WhatIf):
             self.assertIsNone(row["event"])
             self.assertIn(cause, row["cause"])
 
+    def test_a_target_port_of_zero_or_without_a_name_is_the_port_of_the_service(self):
+        for target, container in [(0, {"ports": [], "readinessProbe": None}), ("", PROBE)]:
+            objects = [service(ports=[{"port": 8080, "targetPort": target}]), deployment(container)]
+            (row,) = self.study("pod-loss", *objects, code=1)["results"]
+            self.assertIn("pre-stop", row["remedies"])
+
     def test_a_headless_service_is_judged_unless_another_service_has_its_pods(self):
         headless = service(clusterIP="None") | {"metadata": {"name": "peers"}}
         for services, judged in [([headless], "peers"), ([headless, SERVICE], "web")]:

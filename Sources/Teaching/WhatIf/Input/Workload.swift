@@ -124,7 +124,9 @@ struct Workload {
     /// Returns the container port to which the Service port `servicePort` forwards. Returns nil if
     /// its `targetPort` is a name that no container declares.
     func podPort(behind servicePort: Value) -> Int? {
-        let target = servicePort["targetPort"] ?? servicePort["port"]
+        let written = servicePort["targetPort"] ?? .null
+        // The API server reads 0 and an empty name as "the same as `port`".
+        let target = [.null, 0, ""].contains(written) ? servicePort["port"] : written
         let named = servers.flatMap { $0.list("ports") }.first { $0["name"] == target }
         return target.int ?? named["containerPort"].int
     }
