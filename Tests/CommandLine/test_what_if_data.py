@@ -59,6 +59,19 @@ class DataTests(WhatIf):
         self.assertNotIn("Patch for", shown)
         self.assertNotIn("no persistent volume", shown)
 
+    def test_a_service_for_one_member_of_a_stateful_set_is_judged_like_a_single_pod(self):
+        objects = [stateful_set(PROBE | PRE_STOP), service(clusterIP="None")]
+        for name, label in {
+            "first": {"statefulset.kubernetes.io/pod-name": "web-0"},
+            "second": {"app": "web", "apps.kubernetes.io/pod-index": "1"},
+            "third": {"statefulset.kubernetes.io/pod-name": "web-2"},
+        }.items():
+            objects.append(service(selector=label) | {"metadata": {"name": name}})
+        report = self.study("rollout", *objects, code=3)
+        outages = {row["service"]: row["outageMillis"] > 0 for row in report["results"]}
+        self.assertEqual(outages, {"first": True, "second": True, "web": False})
+        self.assertEqual(report["notJudged"][0]["subjects"], ["third"])
+
     def test_a_database_without_a_volume_gets_the_wait_and_a_warning(self):
         cache = deployment(PROBE | {"image": "redis:7"}, replicas=1)
         report = self.study("rollout", SERVICE, cache, code=1)

@@ -39,7 +39,11 @@ extension Target {
     /// Returns the reason why an outage during `event` must be accepted, or nil if a safe patch of
     /// any of the workloads could prevent it.
     func restriction(in event: TrialEvent) -> Restriction? {
-        let restrictions = workloads.map { $0.restriction(in: event) }
+        let restrictions = workloads.map { workload -> Restriction? in
+            // No other member of a StatefulSet can take over from the one that a Service selects.
+            let isForOneMember = item.kind == .service && !workload.servesWithAllPods(item)
+            return isForOneMember ? .data : workload.restriction(in: event)
+        }
         return restrictions.contains(nil) ? nil : restrictions.first ?? nil
     }
 }

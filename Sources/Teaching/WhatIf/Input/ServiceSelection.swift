@@ -54,7 +54,7 @@ struct ServiceSelection {
             let workloads = application.workloads.filter { $0.serves(service) }
             let isCovered =
                 !workloads.isEmpty
-                && workloads.allSatisfy { withClusterIP.contains(where: $0.serves) }
+                && workloads.allSatisfy { withClusterIP.contains(where: $0.servesWithAllPods) }
             if !isChosen(service) {
                 omit(service.name, Phrase("not chosen", "未选择"))
             } else if service.spec["type"] == "ExternalName" {

@@ -101,10 +101,32 @@ struct Workload {
         selector.map { LabelSelector($0).matches(podLabels) } ?? false
     }
 
-    /// Whether `service` selects this workload's pods.
+    /// Whether `service` selects all of this workload's pods, or one of them.
     func serves(_ service: Item) -> Bool {
-        runsSteadily && item.namespace == service.namespace && !service.selector.isEmpty
-            && service.selector.allSatisfy { podLabels[$0.key] == $0.value }
+        guard runsSteadily, item.namespace == service.namespace, !service.selector.isEmpty else {
+            return false
+        }
+        let labels = podLabels.merging(memberLabels(namedBy: service)) { _, added in added }
+        return service.selector.allSatisfy { labels[$0.key] == $0.value }
+    }
+
+    /// Whether `service` selects all of this workload's pods.
+    func servesWithAllPods(_ service: Item) -> Bool {
+        serves(service) && (isSingle || memberLabels(namedBy: service).isEmpty)
+    }
+
+    /// Returns the labels that a StatefulSet adds to the one pod whose name or index is in the
+    /// selector of `service`. Empty if the workload has no such pod.
+    private func memberLabels(namedBy service: Item) -> [String: String] {
+        let nameKey = "statefulset.kubernetes.io/pod-name"
+        let indexKey = "apps.kubernetes.io/pod-index"
+        let named = service.selector[nameKey]?.split(separator: "-").last.map(String.init)
+        let first = item.spec["ordinals"]["start"].int ?? 0
+        guard item.kind == .statefulSet,
+            let index = (named ?? service.selector[indexKey]).flatMap({ Int($0) }),
+            first >= 0, index >= first, index - first < replicas
+        else { return [:] }
+        return [nameKey: "\(item.name)-\(index)", indexKey: "\(index)"]
     }
 
     /// The TCP ports that `container` declares.
