@@ -51,6 +51,14 @@ class DataTests(WhatIf):
         self.assertEqual(report["results"][0]["remedies"], ["replicas"])
         self.assertIn("only if the program keeps no data", report["summary"][0]["text"])
 
+    def test_a_proxy_on_the_port_of_a_database_is_no_database(self):
+        objects = []
+        for name, image in {"a": "haproxy:3.0", "b": "edoburu/pgbouncer", "c": "team/store:1"}.items():
+            container = PRE_STOP | {"image": image, "ports": [{"containerPort": 5432}]}
+            objects += renamed(name, service(ports=[{"port": 5432}]), deployment(container))
+        report = self.study("pod-loss", *objects, code=1)
+        self.assertEqual([entry["subjects"] for entry in report["podsWithData"]], [["c"]])
+
     def test_the_outages_of_a_single_database_are_shown_and_are_no_findings(self):
         database = deployment(POSTGRES | MOUNT, ON_CLAIM, replicas=1, **RECREATE)
         self.write({"app.yaml": manifest(SERVICE, database, claim("ReadWriteOnce"))})

@@ -34,8 +34,11 @@ struct KeptData {
         // Look only at the first container's ports. A sidecar with a database's port is usually a
         // proxy.
         let ownPorts = Workload.declaredPorts(of: workload.servers.first ?? [:])
+        let ports = (servicePorts + ownPorts).filter {
+            !KnownDatabases.isProxy(workload.server(at: $0).text("image"))
+        }
         isDatabase =
-            (servicePorts + ownPorts).contains(where: KnownDatabases.hasPort)
+            ports.contains(where: KnownDatabases.hasPort)
             || workload.servers.contains { KnownDatabases.hasImage($0.text("image")) }
         volumes = workload.podSpec.list("volumes").compactMap {
             Self.persistentVolume($0, of: workload, claims)

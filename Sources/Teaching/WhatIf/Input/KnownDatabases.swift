@@ -19,6 +19,12 @@ enum KnownDatabases {
         "stack",
     ]
 
+    /// The proxies whose names do not end with "proxy", as those of HAProxy and cloud-sql-proxy do.
+    private static let proxyWords: Set<Substring> = [
+        "envoy", "maxscale", "mcrouter", "nginx", "pgbouncer", "pgcat", "pgpool", "proxysql",
+        "router", "socat", "traefik",
+    ]
+
     private static let ports: Set<Int> = [
         1433,  // SQL Server
         1521,  // Oracle
@@ -46,13 +52,22 @@ enum KnownDatabases {
     /// Whether the name of `image` ends with that of a database or a broker: `team/orders-mysql8:3` and `mssql/server`
     /// do, but `mongo-express` and `kafka-consumer` do not.
     static func hasImage(_ image: String) -> Bool {
+        let name = product(in: image)
+        // Also accept any name that ends with "db", such as MariaDB, MongoDB and InfluxDB.
+        return words.contains(name) || name.hasSuffix("db")
+    }
+
+    /// Whether `image` is a known proxy, which listens on a database's port but keeps no data.
+    static func isProxy(_ image: String) -> Bool {
+        let name = product(in: image)
+        return proxyWords.contains(name) || name.hasSuffix("proxy")
+    }
+
+    /// Returns the last word in the name of `image` that is no edition and no number.
+    private static func product(in image: String) -> Substring {
         let path = image.lowercased().prefix { $0 != "@" }.split(separator: "/")
         let parts = path.suffix(2).flatMap { $0.prefix { $0 != ":" }.split { "-_.".contains($0) } }
         let names = parts.map { $0.replacing(/\d+$/, with: "") }
-        guard let name = names.last(where: { !$0.isEmpty && !editionWords.contains($0) }) else {
-            return false
-        }
-        // Also accept any name that ends with "db", such as MariaDB, MongoDB and InfluxDB.
-        return words.contains(name) || name.hasSuffix("db")
+        return names.last { !$0.isEmpty && !editionWords.contains($0) } ?? ""
     }
 }
