@@ -121,6 +121,22 @@ class DataTests(WhatIf):
         self.assertIn("write to one volume", report["notJudged"][0]["text"])
         self.assertIn("On a disk of one node: pvc/data", report["assumptions"])
 
+    def test_postgres_18_with_the_volume_of_earlier_releases_is_named(self):
+        mount = {"volumeMounts": [{"name": "data", "mountPath": "/var/lib/postgresql/data"}]}
+        settings = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "pg"}, "data": {"PGDATA": "/a"}}
+        objects = [settings]
+        for name, container in {
+            "latest": {"image": "postgres"},
+            "new": {"image": "postgres:18-alpine"},
+            "old": POSTGRES,
+            "variable": {"image": "postgres", "env": [{"name": "PGDATA", "value": "/a"}]},
+            "from-map": {"image": "postgres", "envFrom": [{"configMapRef": {"name": "pg"}}]},
+        }.items():
+            objects += renamed(name, SERVICE, deployment(mount | container, ON_HOST, replicas=1, **RECREATE))
+        (entry,) = self.study("pod-loss", *objects, code=3)["notJudged"]
+        self.assertEqual(entry["subjects"], ["deployment/latest", "deployment/new"])
+        self.assertIn("does not start with a volume at /var/lib/postgresql/data", entry["text"])
+
     def test_the_budget_that_protects_a_single_database_is_not_loosened(self):
         database = deployment(POSTGRES, replicas=1, **RECREATE)
         both = budget(maxUnavailable=0, selector={})

@@ -39,7 +39,7 @@ package struct Report {
         unjudged =
             application.services.unjudged + trial.unjudged
             + Unjudged.hooks(behind: trial.targets) + Unjudged.sharedVolumes(behind: trial.targets)
-            + Unjudged.objects(of: application)
+            + Unjudged.refusedVolumes(in: application) + Unjudged.objects(of: application)
             + Unjudged.folders(in: input)
     }
 
