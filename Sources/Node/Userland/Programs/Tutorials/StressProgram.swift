@@ -7,27 +7,43 @@ import Simulation
 struct StressProgram: Applet {
     static let usage = "[--cpu N] [--io N] [--vm N] [--vm-bytes B] [--vm-hang N] [--timeout T]"
 
-    func main(_ call: Call) async throws -> Int32 {
-        let flags = AgnhostFlags(call.arguments[...])
-        let cpu = flags.number("cpu", 0)
-        let io = flags.number("io", 0)
-        let vm = flags.number("vm", 0)
-        guard max(cpu, io, vm) > 0 else { throw AppletFailure("", showsUsage: true) }
-        try await call.print(
-            "stress: info: [\(call.process.id)] dispatching hogs: \(cpu) cpu, \(io) io, \(vm) vm, "
-                + "0 hdd")
-        try await call.flush()
-        let bytes = try HeadProgram.count(flags["vm-bytes"] ?? "256M")
-        for _ in 0..<min(vm, 1024) { try call.process.allocate(bytes) }
-        let threads = min(max(cpu, 0), 1024)
+    /// The seconds in each unit of `--timeout`.
+    private static let units: [Character: Int] = [
+        "s": 1, "m": 60, "h": 3600, "d": 86_400, "y": 31_536_000,
+    ]
 
-        let timeout = flags["timeout"].flatMap { GoDuration.parse($0) }
-        try await call.process.work.spin(threads: threads) {
-            try await call.sleep(timeout ?? .hours(24 * 365))
+    func main(_ call: Call) async throws -> Int32 {
+        // The options from `v,verbose` on change neither the use of CPU and memory nor the result.
+        let options = try Options(
+            call.arguments,
+            table: "c,cpu= i,io= m,vm= vm-bytes= t,timeout= q,quiet "
+                + "v,verbose vm-hang= vm-keep vm-stride= backoff=")
+        let cpu = try options.number("cpu") ?? 0
+        let io = try options.number("io") ?? 0
+        let vm = try options.number("vm") ?? 0
+        let bytes = try HeadProgram.count(options["vm-bytes"] ?? "256M")
+        let seconds = try options["timeout"].map(Self.seconds)
+        guard max(cpu, io, vm) > 0 else { throw AppletFailure("", showsUsage: true) }
+        func inform(_ text: String) async throws {
+            guard !options.has("quiet") else { return }
+            try await call.print("stress: info: [\(call.process.id)] \(text)")
+            try await call.flush()
         }
-        try await call.print(
-            "stress: info: [\(call.process.id)] successful run completed in "
-                + "\(timeout?.components.seconds ?? 0)s")
+        try await inform("dispatching hogs: \(cpu) cpu, \(io) io, \(vm) vm, 0 hdd")
+        for _ in 0..<min(vm, 1024) { try call.process.allocate(bytes) }
+        try await call.process.work.spin(threads: min(cpu, 1024)) {
+            try await call.sleep(seconds.map { .seconds($0) } ?? .hours(24 * 365))
+        }
+        try await inform("successful run completed in \(seconds ?? 0)s")
         return 0
+    }
+
+    /// Reads a time such as `20`, `20s` or `5m`, up to a year.
+    private static func seconds(_ word: String) throws -> Int {
+        let unit = word.lowercased().last.flatMap { units[$0] }
+        guard let count = Int32(word.dropLast(unit == nil ? 0 : 1)), count > 0 else {
+            throw AppletFailure("invalid timeout value: \(word)")
+        }
+        return min(Int(count) * (unit ?? 1), 31_536_000)
     }
 }
