@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// A column with its declared type. SQLite stores any value in any column, so the rows that a statement has written are checked afterwards.
+/// A column with its declared type. SQLite stores any value in any column, so the rows that a statement has written are rounded and checked afterwards.
 struct SQLColumn {
     let name: String
     /// In lower case, as in `varchar(20)`.
@@ -22,29 +22,60 @@ struct SQLColumn {
     ]
     private static let dates: Set = ["date", "datetime", "timestamp", "timestamptz"]
 
+    /// The type's first word, as in `varchar`.
+    private var base: String { String(type.prefix { $0.isLetter || $0.isNumber }) }
+
+    /// How many digits a number has in all and after the point, as `decimal(5,2)` declares. Nil if
+    /// the type does not limit them.
+    private func digits(_ dialect: SQLDialect) -> (precision: Int, scale: Int)? {
+        guard Self.fractions.contains(base) else { return nil }
+        let sizes = type.drop { $0 != "(" }.split { !$0.isNumber && $0 != "-" }.compactMap {
+            Int16($0)
+        }
+        if sizes.count == 2 { return (Int(sizes[0]), Int(sizes[1])) }
+        guard base == "decimal" || base == "numeric" else { return nil }
+        return sizes.first.map { (Int($0), 0) }
+            ?? (dialect == .mySQL && type == base ? (10, 0) : nil)
+    }
+
+    /// Returns `value` as the column stores it. A half is rounded away from zero.
+    func rounded(_ value: Value, _ dialect: SQLDialect) -> Value {
+        guard let number = value.real, value.int == nil,
+            let scale = Self.integers[base] == nil ? digits(dialect)?.scale : 0
+        else { return value }
+        let units = number.shifted(by: scale)
+        return units.isFinite ? Value(real: units.rounded().shifted(by: -scale)) : value
+    }
+
     /// - Throws: The server's error if `value` does not fit the type.
     func check(_ value: Value, _ dialect: SQLDialect) throws {
         guard !value.isNull, !type.contains("[") else { return }
-        let base = String(type.prefix { $0.isLetter || $0.isNumber })
         let text = GoText.plain(value)
         func incorrect(_ number: String, _ kind: String) -> DataError {
             dialect.error(
                 number, "Incorrect \(kind) value: '\(text)' for column '\(name)' at row 1",
                 "invalid input syntax for type \(base): \"\(text)\"")
         }
+        func outOfRange(_ postgres: String) -> DataError {
+            dialect.error(
+                "1264 (22003)", "Out of range value for column '\(name)' at row 1", postgres)
+        }
         // SQLite has already converted each text that is a number.
         let isText = value.string != nil
         if Self.integers[base] != nil || dialect == .mySQL && base.hasPrefix("bool") {
             if isText { throw incorrect("1366 (HY000)", "integer") }
             if let number = value.real, !holds(number, bits: Self.integers[base] ?? 8) {
-                throw dialect.error(
-                    "1264 (22003)", "Out of range value for column '\(name)' at row 1",
-                    "\(base) out of range")
+                throw outOfRange("\(base) out of range")
             }
         } else if base == "uuid" {
             if text.count(where: \.isHexDigit) != 32 { throw incorrect("1292 (22007)", base) }
         } else if Self.fractions.contains(base) {
             if isText, Double(text) == nil { throw incorrect("1366 (HY000)", "decimal") }
+            if let number = value.real, let (precision, scale) = digits(dialect),
+                abs(number).shifted(by: scale - precision) >= 1
+            {
+                throw outOfRange("numeric field overflow")
+            }
         } else if base.hasPrefix("bool") {
             if !Self.booleans.contains(text.lowercased()) { throw incorrect("", "boolean") }
         } else if Self.dates.contains(base) {
@@ -73,20 +104,42 @@ struct SQLColumn {
     }
 }
 
+extension Double {
+    /// Moves the decimal point `places` to the right. A multiplication would turn 1.005 into 100.4999.
+    fileprivate func shifted(by places: Int) -> Double {
+        let (digits, exponent) = description.splitOnce("e") ?? (description, "0")
+        return Double("\(digits)e\((Int(exponent) ?? 0) + places)") ?? self
+    }
+}
+
 extension SQLSandbox {
+    /// Rounds the written numbers as their columns demand, also in `returned`, the rows of a `RETURNING`.
+    ///
     /// - Throws: The server's error for the first written value that does not fit its column.
-    func checkWrittenRows(_ dialect: SQLDialect) throws {
+    func fitWrittenRows(_ dialect: SQLDialect, returned: inout SQLResult) throws {
         for (table, rows) in writtenRows.sorted(by: { $0.key < $1.key }) {
             let literal = SQLStatement.Token.string(table).sql
             let columns = try run(
                 "SELECT name, lower(type), pk OR instr(ifnull(dflt_value, ''), 'nextval') FROM pragma_table_info(\(literal))"
             ).cells(null: "").map { SQLColumn(name: $0[0], type: $0[1], counts: $0[2] == "1") }
             let written = try run(
-                "SELECT * FROM \(literal) WHERE _rowid_ BETWEEN \(rows.lowerBound) AND \(rows.upperBound)"
+                "SELECT _rowid_, * FROM \(literal) WHERE _rowid_ BETWEEN \(rows.lowerBound) AND \(rows.upperBound)"
             )
             for row in written.rows {
-                for (title, value) in zip(written.columns, row) {
-                    try columns.first { $0.name == title }?.check(value, dialect)
+                for (title, value) in zip(written.columns, row).dropFirst() {
+                    guard let column = columns.first(where: { $0.name == title }) else { continue }
+                    let stored = column.rounded(value, dialect)
+                    try column.check(stored, dialect)
+                    guard stored != value else { continue }
+                    let name = SQLStatement.Token(text: title, quote: "`").sql
+                    _ = try run(
+                        "UPDATE\(literal) SET\(name) = \(GoText.plain(stored)) WHERE _rowid_ = \(GoText.plain(row[0]))"
+                    )
+                }
+            }
+            returned.rows = returned.rows.map { [titles = returned.columns] row in
+                zip(titles, row).map { title, value in
+                    columns.first { $0.name == title }?.rounded(value, dialect) ?? value
                 }
             }
         }

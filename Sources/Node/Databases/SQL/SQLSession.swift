@@ -195,8 +195,8 @@ struct SQLSession: DataSession {
     /// Runs one statement in SQLite's dialect.
     mutating func query(_ sql: String, in name: String?) throws -> SQLResult {
         try withDatabase(name) { [dialect] sqlite in
-            let result = try sqlite.run(sql)
-            try sqlite.checkWrittenRows(dialect)
+            var result = try sqlite.run(sql)
+            try sqlite.fitWrittenRows(dialect, returned: &result)
             return result
         }
     }

@@ -3,7 +3,8 @@ import Encoding
 /// One statement as words, strings and signs, and its translation for SQLite.
 ///
 /// Differs: MySQL and PostgreSQL run their statements on SQLite. A column rejects values of another type, size or range,
-/// but does not round a number. MySQL ignores case only for ASCII letters, and takes a collation only from a column or a table. A statement can use only one database, and there are no procedures, triggers or date arithmetic.
+/// and rounds a number to its scale. A cast does not round, and a number is shown without trailing zeros.
+/// MySQL ignores case only for ASCII letters, and takes a collation only from a column or a table. A statement can use only one database, and there are no procedures, triggers or date arithmetic.
 struct SQLStatement {
     struct Token {
         /// Without its quotes.
@@ -172,7 +173,7 @@ struct SQLStatement {
             ["ADD", "COLUMN"].contains($0.keyword)
         }
         let collation = SQLTable.collation(of: Array(addedColumn), dialect)
-        return (tokens.applying(SQLTable.columnRules) + collation).sql
+        return (SQLTable.translated(definition: tokens) + collation).sql
     }
 }
 
