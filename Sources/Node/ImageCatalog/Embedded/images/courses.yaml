@@ -265,7 +265,35 @@ ikubernetes/myapp: {from: .nginxGreeter, tags: 'v[1-4]'}
 ikubernetes/demoapp: {from: .greeter, ports: 80, tags: 'v1.[0-2]'}
 kiamol/ch02-hello-kiamol: {from: .greeter, ports: 80}
 argoproj/rollouts-demo: {from: .greeter, tags: 'blue green yellow red purple orange'}
-stefanprodan/podinfo: {from: .greeter, ports: 9898, tags: '[3-6].[0-9].[0-6]'}
+stefanprodan/podinfo:
+  from: .greeter
+  ports: 9898
+  tags: '[3-6].[0-9].[0-6]'
+  passwd: ['app:x:100:101::/home/app:/sbin/nologin']
+  user: app
+  workdir: /home/app
+  cmd: /home/app/podinfo
+  files:
+    /home/app/podinfo: |
+      #!/bin/sh
+      port=${PODINFO_PORT:-9898} metrics=
+      set -- $(echo " $*" | tr = ' ')
+      while [ $# -gt 0 ]; do
+        case "$1 $2" in
+        '--port '*) port=$2 ;;
+        '--port-metrics '*) metrics=${2#0} ;;
+        '--grpc-port '*) echo 'podinfo: gRPC is not supported by Kubarium; only HTTP is served' >&2 ;;
+        '--level '*|'--grpc-service-name '*|'--cert-path '*|*' false') ;;
+        *) echo "podinfo: $1 is not supported by Kubarium" >&2; exit 2 ;;
+        esac
+        shift 2 || break
+      done
+      exec cgi-server /usr/local/bin/serve $port $metrics
+    /usr/local/bin/podcli: |
+      #!/bin/sh
+      [ "$1 $2" = 'check http' ] && exec curl -fsS -o /dev/null "$3"
+      echo "podcli: $1 $2 is not supported by Kubarium" >&2
+      exit 2
 mcr.microsoft.com/azuredocs/aks-helloworld: {from: .greeter, ports: 80, tags: 'v1'}
 quay.io/rhdevelopers/quarkus-demo: {from: .greeter, tags: 'v1'}
 quay.io/rhdevelopers/mynode: {from: .greeter, ports: 8000, tags: 'v1'}
