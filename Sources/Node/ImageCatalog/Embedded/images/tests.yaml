@@ -64,7 +64,7 @@ registry.k8s.io/sig-storage/nfs-provisioner: {from: .agent, tags: 'v4.0.[0-8]'}
 registry.k8s.io/e2e-test-images/agnhost:
   is: the servers of the conformance tests
   mb: 53
-  tags: 2.[2-70].0
+  tags: 2.[62-70].[1-3] 2.[2-70].0
   bin: /agnhost /agnhost-2=agnhost /coredns=hosts-dns /bin/bash curl dig getent
   passwd: ['user-defined-in-image:x:1000:1000::/home/user-defined-in-image:/bin/sh']
   group:
