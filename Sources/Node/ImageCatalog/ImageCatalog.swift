@@ -7,7 +7,8 @@ package import Simulation
 ///
 /// Differs: image sizes and digests are plausible, but not those of the real images. An image that
 /// `docs/reference/images.md` calls a stand-in only starts and passes its probes, and says so.
-/// Any digest that could be a real one pulls. A digest fails if it repeats a pattern, or is a
+/// Any digest that could be a real one pulls, and the prompt says that it was not checked.
+/// A digest fails if it repeats a pattern, or is a
 /// mistyped copy of one that the cluster has shown.
 package final class ImageCatalog: ImageSource {
     /// The unparsed YAML of each row in `Embedded/images`, by the familiar name of its repository.
@@ -32,11 +33,13 @@ package final class ImageCatalog: ImageSource {
         }
 
     private let bases: BaseImages
+    private let gaps: GapLog
     private let made: Confined<[ImageReference: Image]>
 
     /// A catalog that has made no image yet.
     package init(_ simulation: Simulation, on bases: BaseImages) {
         self.bases = bases
+        gaps = simulation.gaps
         made = Confined(simulation, [:])
     }
 
@@ -103,6 +106,11 @@ package final class ImageCatalog: ImageSource {
                 && reference.digest == nil && !reference.repository.contains("/bitnamilegacy/")
             if hasMoved { return nil }
             made.value[reference] = try? Self.row(name).image(reference, on: bases)
+            // Only the real registry knows which digests exist, and real manifests pin them.
+            if reference.digest != nil, made.value[reference] != nil {
+                gaps.note(
+                    .setting("the check that \(reference.familiar) exists", owner: "registry"))
+            }
         }
         return made.value[reference]
     }
