@@ -20,3 +20,14 @@ class ImageNoteTests(InFolder):
         )
         self.assertIn(f"not simulated: the check that nginx@{DIGEST} exists", unknown)
         self.assertNotIn("exists", shown)
+
+    def test_a_stand_in_says_that_it_lacks_the_files_of_the_real_image(self):
+        _, read, listed, other = self.notes(
+            "k run a --image=fluentd; k run b --image=tomcat; k run c --image=nginx; sleep 30",
+            "k exec a -- cat /fluentd/etc/fluent.conf",
+            "k exec b -- ls /usr/local/tomcat",
+            "k exec a -- cat /tmp/none; k exec c -- cat /etc/none; true",
+        )
+        self.assertRegex(read, "fluentd is a stand-in .* may have /fluentd/etc/fluent.conf")
+        self.assertIn("tomcat is a stand-in", listed)
+        self.assertNotIn("stand-in", other)

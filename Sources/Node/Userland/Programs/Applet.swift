@@ -199,10 +199,7 @@ package final class Call: Sendable {
     package func open(_ path: String) throws -> any ByteSource {
         if path == "-" { return process.input }
         do throws(FileError) { return try process.openForReading(path) } catch {
-            let place = process.resolve(path)
-            if error == .notFound, place.hasPrefix("/proc/") || place.hasPrefix("/sys/") {
-                simulation.gaps.note(.standIn("the kernel's files, which lack \(place)"))
-            }
+            if error == .notFound { noteMissing(path) }
             let wording = (isGNU ? Self.gnuOpenErrors : Self.busyBoxOpenErrors)[name] ?? "FILE"
             throw AppletFailure("\(wording.replacing("FILE", with: path)): \(error.text)")
         }

@@ -7,10 +7,12 @@
     echo '%NAME% is a stand-in in Kubarium: it keeps running and does nothing else.'
     exec pause
   bin: pause /bin/bash
+  files: {/usr/lib/stand-in: '%NAME%'}
 .standIn:
   is: a stand-in that answers on its ports
   variants: alpine jdk jre
   bin: /bin/bash curl
+  files: {/usr/lib/stand-in: '%NAME%'}
   env: {NOTE: '%NAME% is a stand-in in Kubarium: it only answers with this line.'}
   start: echo "$NOTE"
   serves: {'*': echo "$NOTE"}

@@ -42,6 +42,7 @@ struct LsProgram: Applet {
             var directories: [Item] = []
             for name in options.operands.isEmpty ? ["."] : options.operands {
                 guard let item = item(name, call.process.resolve(name), isArgument: true) else {
+                    call.noteMissing(name)
                     try await call.warn(
                         call.says(gnu: "cannot access '\(name)'", busyBox: name)
                             + ": No such file or directory")

@@ -1,0 +1,24 @@
+import Machine
+import Simulation
+
+extension Call {
+    /// The file with the image's name that marks a stand-in of the catalog.
+    private static let standInMark = "/usr/lib/stand-in"
+
+    /// Notes a gap if `path` is missing here, but a real machine or image may have it.
+    func noteMissing(_ path: String) {
+        let place = process.resolve(path)
+        func isBelow(_ directory: String) -> Bool { (place + "/").hasPrefix(directory + "/") }
+        if isBelow("/proc") || isBelow("/sys") {
+            return simulation.gaps.note(.standIn("the kernel's files, which lack \(place)"))
+        }
+        // The image has no files in a volume or in /tmp.
+        guard !isBelow("/tmp"), !files.mounts.contains(where: { isBelow($0.path) }),
+            let image = TypedWork.apart({ files.text(Self.standInMark) })
+        else { return }
+        simulation.gaps.note(
+            .refusal(
+                "\(image) is a stand-in in Kubarium, without the files of the real image, which may have \(place)"
+            ), on: process.machine.hostname)
+    }
+}
