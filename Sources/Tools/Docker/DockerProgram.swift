@@ -105,7 +105,10 @@ package struct DockerProgram: Applet {
             let isOCI = try options.choice(
                 "format", ["docker-archive": false, "oci-archive": true])
             let image = try store.local(name())
-            let bytes = try isOCI == true ? OCIArchive.pack(image) : ImageArchive.pack(image)
+            let isPodman = call.name == "podman"
+            let bytes =
+                try isPodman && isOCI != true
+                ? ImageArchive.pack(image) : OCIArchive.pack(image, forDocker: !isPodman)
             if let path = options["output"] {
                 try call.save(bytes, as: path)
             } else if call.process.streams.isOutputTerminal {

@@ -5,9 +5,10 @@ import Machine
 import Simulation
 import Userland
 
-/// The tar file of `docker save` and `docker load`.
+/// The tar file that `podman save` writes by default, and the reading of all archives by `load`.
 ///
-/// Differs: a saved image is its `manifest.json` and a `rootfs` directory, which only Kubarium can load.
+/// Differs: a saved image has one layer, and only Kubarium can load it.
+/// Without `--format oci-archive`, `podman save` writes a `manifest.json` and a `rootfs` directory.
 enum ImageArchive {
     private static let folder = "rootfs/"
 

@@ -4,7 +4,7 @@ import Digests
 import Encoding
 import Userland
 
-/// The tar file of `podman save --format oci-archive`: blobs that are named after their digests.
+/// The tar file of `docker save` and of `podman save --format oci-archive`: blobs that are named after their digests.
 ///
 /// ```
 ///   index.json ──▶ manifest ──▶ configuration
@@ -14,7 +14,8 @@ import Userland
 enum OCIArchive {
     private static let mediaType = "application/vnd.oci.image."
 
-    static func pack(_ image: Image) throws -> [UInt8] {
+    /// - Parameter forDocker: Whether to add `manifest.json` and `repositories`, as Docker does since release 25.
+    static func pack(_ image: Image, forDocker: Bool) throws -> [UInt8] {
         var members = [file("oci-layout", JSONWriter.compact(["imageLayoutVersion": "1.0.0"]))]
         func blob(_ content: [UInt8], of type: String) -> Value {
             let hash = Digest.sha256.hex(content)
@@ -35,15 +36,37 @@ enum OCIArchive {
             "org.opencontainers.image.ref.name": .string(image.reference.description)
         ]
         let index = JSONWriter.compact(["schemaVersion": 2, "manifests": [manifest]])
-        return TarArchive(members: members + [file("index.json", index)]).bytes
+        members.append(file("index.json", index))
+        if forDocker { members += dockerFiles(image.reference, configuration, layer) }
+        return TarArchive(members: members).bytes
+    }
+
+    /// The files in which Docker's own format names an image's blobs.
+    private static func dockerFiles(_ name: ImageReference, _ configuration: Value, _ layer: Value)
+        -> [TarArchive.Member]
+    {
+        let entry: Value = [
+            "Config": .string(path(of: configuration)),
+            "RepoTags": [.string(ImageReference.familiar(name.description))],
+            "Layers": [.string(path(of: layer))],
+        ]
+        let hash = String(layer.text("digest").trimmingPrefix("sha256:"))
+        var repositories: Value = [:]
+        repositories[ImageReference.familiar(name.repository)] = Value(stringMap: [name.tag: hash])
+        return [
+            file("manifest.json", JSONWriter.compact([entry])),
+            file("repositories", JSONWriter.compact(repositories)),
+        ]
+    }
+
+    private static func path(of descriptor: Value?) -> String {
+        "blobs/" + (descriptor?.text("digest") ?? "").replacing(":", with: "/")
     }
 
     /// The image's configuration and files; nil if `members` are not of such an archive.
     static func parts(of members: [TarArchive.Member]) -> (Value?, [TarArchive.Member])? {
         func content(_ name: String) -> [UInt8] { members.first { $0.name == name }?.content ?? [] }
-        func blob(_ descriptor: Value?) -> [UInt8] {
-            content("blobs/" + (descriptor?.text("digest") ?? "").replacing(":", with: "/"))
-        }
+        func blob(_ descriptor: Value?) -> [UInt8] { content(path(of: descriptor)) }
         guard let index = try? JSONParser.parse(content("index.json")),
             let manifest = try? JSONParser.parse(blob(index["manifests"]?.array?.first))
         else { return nil }
