@@ -76,12 +76,12 @@ struct ContainerdProgram: Applet {
     /// Takes the settings of the file. Returns whether the kubelet's interface, CRI, is on.
     private func configure(_ call: Call) throws -> Bool {
         let isBare = HostKernel(call.files).isBare
-        var settings = Self.settings(in: call.files.text(Self.file) ?? "")
+        var settings = try Self.settings(in: call.files.text(Self.file) ?? "")
         let usesSystemd = settings.removeValue(forKey: "SystemdCgroup") == "true"
         // Only bare machines have containerd 1.7. With containerd 2, the kubelet adopts the runtime's driver.
         if isBare { runtime.cgroupDriver = usesSystemd ? .systemd : .cgroupfs }
         let disabled = settings.removeValue(forKey: "disabled_plugins") ?? ""
-        let usual = Self.settings(in: Self.defaults)
+        let usual = try Self.settings(in: Self.defaults)
         var fixed = Self.fixedSettings
         fixed["enable_unprivileged_ports"] = "\(!isBare)"
         for (name, value) in settings.sorted(by: <) where value != usual[name] {
@@ -97,10 +97,10 @@ struct ContainerdProgram: Applet {
         return !disabled.hasPart("cri\"") && !disabled.hasPart("cri'")
     }
 
-    /// The assignments of a TOML text by their keys, whatever their tables.
-    private static func settings(in text: String) -> [String: String] {
-        let pairs = TextFile.lines(text).compactMap { $0.prefix { $0 != "#" }.halves(at: "=") }
-        return Dictionary(pairs.map { ($0.trimmed, $1.trimmed) }) { _, last in last }
+    private static func settings(in text: String) throws -> [String: String] {
+        do { return try TOMLReader.assignments(in: text) } catch {
+            throw AppletFailure("failed to load TOML: \(file): line \(error.line): \(error.reason)")
+        }
     }
 }
 
