@@ -9,7 +9,7 @@ import Testing
 @Suite("traffic", .contained)
 struct TrafficTests {
     private static let preStop = "lifecycle: {preStop: {sleep: {seconds: 5}}}"
-    private static let slowStart = #"command: [sh, -c, "sleep 5; exec nginx"]"#
+    private static let slowStart = #"command: [sh, -c, "sleep 5; exec nginx -g \"daemon off;\""]"#
     private static let probe = "readinessProbe: {httpGet: {port: 80}, periodSeconds: 1}"
 
     /// A Deployment of nginx behind a Service, with traffic that has run for ten seconds.

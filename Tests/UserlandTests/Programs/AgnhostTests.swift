@@ -78,8 +78,9 @@ struct AgnhostTests {
             #expect(try await server.wait() == 2)
             // What a shell is replaced by gets the signal, and its port is free when it has ended.
             for (words, code) in [
-                (["pause"], Int32(0)), (["nginx"], 0), (["sleep", "99"], 143),
-                (["sh", "-c", "trap : TERM; exec nginx"], 0), (["nginx"], 0),
+                (["pause"], Int32(0)), (["nginx", "-g", "daemon off;"], 0), (["sleep", "99"], 143),
+                (["sh", "-c", "trap : TERM; exec nginx -g 'daemon off;'"], 0),
+                (["nginx", "-g", "daemon off;"], 0),
             ] {
                 let process = try box.start(words, output: sink, error: sink)
                 try await box.simulation.sleep(for: .seconds(1))

@@ -52,7 +52,7 @@ struct TutorialTests {
     @Test("a program that a shell has become hears signals, and gives its port back")
     func replaced() throws {
         let script = """
-            sh -c 'exec nginx' 2> log & sleep 1; kill $!; wait $!; echo $?
+            sh -c 'exec nginx -g "daemon off;"' 2> log & sleep 1; kill $!; wait $!; echo $?
             nginx > log 2>&1 & sleep 1; curl -s -o page -w '%{http_code}' localhost
             """
         let shown = try ShellMachine().transcript(script)

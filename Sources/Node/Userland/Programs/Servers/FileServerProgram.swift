@@ -50,10 +50,7 @@ struct FileServerProgram: Applet {
         }
         guard options.has("f") || isInBackground else {
             listener.close()
-            _ = process.machine.processes.start(
-                Self(isInBackground: true), arguments: process.arguments,
-                environment: process.environment, workingDirectory: process.workingDirectory,
-                streams: process.streams, on: process.machine, parent: 1)
+            process.startDaemon(Self(isInBackground: true))
             return 0
         }
         let verbosity = options.given.filter { $0.name == "v" }.count

@@ -11,7 +11,7 @@ enum SiteDirectives {
 
     /// The directives that act, with the blocks that may have them. The file itself is the block "".
     private static let acting: [String: Set<String>] = [
-        ("user pid events http", [""]),
+        ("user pid daemon events http", [""]),
         ("upstream map", ["http"]),
         ("server", ["http", "upstream"]),
         ("listen server_name", ["server"]),
@@ -32,7 +32,7 @@ enum SiteDirectives {
     /// The directives that decide neither the status nor the text of an answer.
     private static let ignored = Set(
         """
-        daemon master_process error_log log_format log_not_found rewrite_log use multi_accept accept_mutex pcre_jit
+        master_process error_log log_format log_not_found rewrite_log use multi_accept accept_mutex pcre_jit
         types charset sendfile tcp_nopush tcp_nodelay send_timeout reset_timedout_connection expires etag http2 zone least_conn
         client_body_timeout client_header_timeout client_body_buffer_size client_header_buffer_size large_client_header_buffers
         ssl_certificate_key ssl_protocols ssl_ciphers ssl_prefer_server_ciphers ssl_ecdh_curve ssl_dhparam
@@ -85,6 +85,7 @@ enum SiteDirectives {
         let alone = SiteConfiguration(block: [directive])
         let isValid: Bool =
             switch directive.name {
+            case "daemon": first == "on" || first == "off"
             case "allow", "deny": first.contains(":") || addresses(first) != nil
             case "listen":
                 Int(first.split(separator: ":").last ?? "").map((1...65_535).contains) ?? true

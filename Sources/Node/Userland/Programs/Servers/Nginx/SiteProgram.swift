@@ -13,6 +13,8 @@ package struct SiteProgram: Applet {
     let isNginx: Bool
     /// The directory that is served unless the configuration names another.
     let root: String
+    /// Whether this is the daemon process that the original command started.
+    var isInBackground = false
 
     package func main(_ call: Call) async throws -> Int32 {
         let process = call.process
@@ -67,6 +69,13 @@ package struct SiteProgram: Applet {
             let listeners = try listeners ?? listen(on: site.endpoints, process)
             // The ports are open first, so that a probe at the container's start waits and is not refused.
             try await site.resolve(process)
+            if isNginx, !isInBackground, site.settings["daemon"] != "off",
+                isConfigured || !global.hasPart("daemon off")
+            {
+                for listener in listeners { listener.close() }
+                process.startDaemon(Self(isNginx: true, root: root, isInBackground: true))
+                return 0
+            }
             await serve(site, on: listeners, process) {
                 try await reloads.wait()
                 var next = try read()

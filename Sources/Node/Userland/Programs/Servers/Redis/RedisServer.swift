@@ -13,6 +13,9 @@ import Simulation
 struct RedisServer: Program {
     private static let version = "7.4.7"
 
+    /// Whether this is the daemon process that the original command started.
+    var isInBackground = false
+
     func run(_ process: Process) async -> Int32 {
         process.endOnRequest()
         let log = Log(process: process)
@@ -23,9 +26,13 @@ struct RedisServer: Program {
             return 1
         }
         let port = Int(store.settings["port"]) ?? 0
+        if store.settings["daemonize"] == "yes", !isInBackground {
+            let silent = Process.Streams(
+                input: process.input, output: DiscardingSink(), error: DiscardingSink())
+            process.startDaemon(Self(isInBackground: true), streams: silent)
+            return 0
+        }
         await log.write("M", "Running mode=standalone, port=\(port).")
-        // The container's first process ends when the server goes into the background.
-        if store.settings["daemonize"] == "yes", process.isFirstOfContainer { return 0 }
         let address = Self.address(store.settings["bind"])
         guard (1...65_535).contains(port), let listener = try? process.listen(port, on: address)
         else {

@@ -1,0 +1,12 @@
+import Machine
+
+extension Process {
+    /// Starts `program` with this process's arguments as a child of PID 1, as a server does when it
+    /// goes into the background. If this process is the first of a container, the container ends with it.
+    func startDaemon(_ program: any Program, streams: Streams? = nil) {
+        _ = machine.processes.start(
+            program, arguments: arguments, environment: environment,
+            workingDirectory: workingDirectory, streams: streams ?? self.streams, on: machine,
+            parent: 1)
+    }
+}
