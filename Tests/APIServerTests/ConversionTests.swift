@@ -171,6 +171,42 @@ struct ConversionTests {
         }
     }
 
+    /// Applies `fields` to the Site `a`, and returns the message of a refusal.
+    private static func apply(
+        _ server: TestServer, _ version: String, _ fields: String, as manager: String
+    ) async throws -> String? {
+        let answer = await server.curl(
+            "PATCH", sites(version) + "/a?fieldManager=\(manager)",
+            "{apiVersion: stable.example.com/\(version), kind: Site, metadata: {name: a}, \(fields)}",
+            contentType: MediaType.applyPatch)
+        return try JSONParser.parse(answer.text)["message"].string
+    }
+
+    @Test("an apply conflicts with a manager that knows the field by another version's name")
+    func applyConflict() throws {
+        try run { server in
+            #expect(try await Self.apply(server, "v1", "hostPort: 'local:80'", as: "old") == nil)
+            #expect(try await Self.apply(server, "v2", "host: local", as: "new") == nil)
+            #expect(
+                try await Self.apply(server, "v2", "host: remote", as: "new")
+                    == #"Apply failed with 1 conflict: conflict with "old": .hostPort"#)
+            #expect(try await Self.apply(server, "v2", "host: remote", as: "new&force=true") == nil)
+            let site = try await server.get(Self.sites("v1") + "/a")
+            #expect(site["hostPort"] == "remote:80")
+            #expect(site["metadata"]["managedFields"].array?.map { $0["manager"] } == ["new"])
+        }
+    }
+
+    @Test("a manager that moves to another version keeps what it still applies")
+    func applyAfterUpgrade() throws {
+        try run { server in
+            #expect(try await Self.apply(server, "v2", "host: local, port: '80'", as: "a") == nil)
+            #expect(try await Self.apply(server, "v1", "hostPort: 'local:81'", as: "a") == nil)
+            let site = try await server.get(Self.sites("v1") + "/a")
+            #expect(site["hostPort"] == "local:81")
+        }
+    }
+
     private static func first(_ member: String, _ value: Value) -> @Sendable (inout Value) -> Void {
         {
             var object = $0["response"]["convertedObjects"].array?.first ?? [:]

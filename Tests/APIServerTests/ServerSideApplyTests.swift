@@ -15,7 +15,7 @@ struct ServerSideApplyTests {
         var fields = ManagedFields()
 
         /// The conflicts; nil if it was applied.
-        mutating func apply(_ manager: String, _ yaml: String, force: Bool = false) throws
+        mutating func apply(_ manager: String, _ yaml: String, force: Bool = false) async throws
             -> String?
         {
             var config = try YAMLParser.parse(yaml)
@@ -23,13 +23,12 @@ struct ServerSideApplyTests {
             let entry = ManagedFields.Entry(
                 manager: manager, operation: "Apply", apiVersion: "v1", time: "", subresource: "",
                 fields: FieldSet())
-            do throws(ApplyConflict) {
-                let outcome = try ServerSideApply(shape: shape).apply(
-                    config, to: object, fields, as: entry, isForced: force)
-                object = outcome.object
-                fields = outcome.fields
-                return nil
-            } catch { return error.status.message }
+            let outcome = try await ServerSideApply(shape: shape).apply(
+                config, to: object, fields, as: entry)
+            if !force, !outcome.conflict.isEmpty { return outcome.conflict.status.message }
+            object = outcome.object
+            fields = outcome.fields
+            return nil
         }
 
         func owners(of path: String) -> [String] {
@@ -67,24 +66,24 @@ struct ServerSideApplyTests {
     private var world: World { World(shape: .object(Thing())) }
 
     @Test("what is applied first is owned; the same again changes nothing")
-    func first() throws {
+    func first() async throws {
         var world = world
-        #expect(try world.apply("a", "text: t\nmap: {k: v}\ninner: {text: i}") == nil)
+        #expect(try await world.apply("a", "text: t\nmap: {k: v}\ninner: {text: i}") == nil)
         #expect(world.json("map") == #"{"k":"v"}"#)
         #expect(
             world.fields.entries[0].fields.paths == [".text", ".inner.text", ".map.k"])
         let before = world.object
-        #expect(try world.apply("a", "text: t\nmap: {k: v}\ninner: {text: i}") == nil)
+        #expect(try await world.apply("a", "text: t\nmap: {k: v}\ninner: {text: i}") == nil)
         #expect(world.object == before)
     }
 
     @Test("a field that is no longer applied is removed, unless another manager owns it too")
-    func removal() throws {
+    func removal() async throws {
         var world = world
-        #expect(try world.apply("a", "map: {k: v, l: w}\ntext: t\nset: [x, z]") == nil)
-        #expect(try world.apply("b", "map: {k: v}\nset: [z]") == nil)
+        #expect(try await world.apply("a", "map: {k: v, l: w}\ntext: t\nset: [x, z]") == nil)
+        #expect(try await world.apply("b", "map: {k: v}\nset: [z]") == nil)
         #expect(world.owners(of: ".map.k") == ["a", "b"])
-        #expect(try world.apply("a", "number: 1") == nil)
+        #expect(try await world.apply("a", "number: 1") == nil)
         #expect(world.json("map") == #"{"k":"v"}"#)
         #expect(world.json("set") == #"["z"]"#)
         #expect(world.json("text") == "none")
@@ -93,58 +92,59 @@ struct ServerSideApplyTests {
     }
 
     @Test("an item that is no longer applied is removed together with its defaulted fields")
-    func dangling() throws {
+    func dangling() async throws {
         var world = world
-        #expect(try world.apply("a", "items: [{name: p}, {name: q}]") == nil)
+        #expect(try await world.apply("a", "items: [{name: p}, {name: q}]") == nil)
         // A default.
         world.object["items"] = [
             ["name": "p", "text": "default"], ["name": "q", "text": "default"],
         ]
-        #expect(try world.apply("a", "items: [{name: q}]") == nil)
+        #expect(try await world.apply("a", "items: [{name: q}]") == nil)
         #expect(world.json("items") == #"[{"name":"q","text":"default"}]"#)
     }
 
     @Test("another value of what others own is a conflict, by force it is taken over")
-    func conflicts() throws {
+    func conflicts() async throws {
         var world = world
-        #expect(try world.apply("a", "text: t\nnumber: 1\nitems: [{name: p, text: s}]") == nil)
         #expect(
-            try world.apply("b", "text: u")
+            try await world.apply("a", "text: t\nnumber: 1\nitems: [{name: p, text: s}]") == nil)
+        #expect(
+            try await world.apply("b", "text: u")
                 == #"Apply failed with 1 conflict: conflict with "a": .text"#)
         #expect(
-            try world.apply("b", "text: u\nitems: [{name: p, text: r}]") == """
+            try await world.apply("b", "text: u\nitems: [{name: p, text: r}]") == """
                 Apply failed with 2 conflicts: conflicts with "a":
                 - .text
                 - .items[name="p",port=80].text
                 """)
         #expect(world.json("text") == #""t""#)
-        #expect(try world.apply("b", "text: u", force: true) == nil)
+        #expect(try await world.apply("b", "text: u", force: true) == nil)
         #expect(world.owners(of: ".text") == ["b"])
         #expect(world.owners(of: ".number") == ["a"])
         // A manager that lost the field and applies it again gets a conflict.
-        let lost = try world.apply("a", "text: t")
+        let lost = try await world.apply("a", "text: t")
         #expect(lost == #"Apply failed with 1 conflict: conflict with "b": .text"#)
     }
 
     @Test("a key that is left out counts as its default")
-    func keyDefaults() throws {
+    func keyDefaults() async throws {
         var world = world
-        #expect(try world.apply("a", "items: [{name: p, port: 80, text: s}]") == nil)
-        #expect(try world.apply("b", "items: [{name: p, number: 2}]") == nil)
+        #expect(try await world.apply("a", "items: [{name: p, port: 80, text: s}]") == nil)
+        #expect(try await world.apply("b", "items: [{name: p, number: 2}]") == nil)
         #expect(world.object["items"].array?.count == 1)
         // So it does where an item has one owner for all of it.
-        #expect(try world.apply("a", "wholes: [{}, {port: 81}]") == nil)
-        #expect(try world.apply("a", "wholes: [{}, {port: 81}]") == nil)
+        #expect(try await world.apply("a", "wholes: [{}, {port: 81}]") == nil)
+        #expect(try await world.apply("a", "wholes: [{}, {port: 81}]") == nil)
         #expect(world.json("wholes") == #"[{},{"port":81}]"#)
         let own = world.fields.entries.first { $0.manager == "a" }
         #expect(own?.fields.paths.contains(".wholes[port=80]") == true)
     }
 
     @Test("atomic lists and maps have one owner and are replaced as a whole")
-    func atomic() throws {
+    func atomic() async throws {
         var world = world
-        #expect(try world.apply("a", "atomic: [x, y]\nwhole: {k: v}") == nil)
-        #expect(try world.apply("a", "atomic: [z]\nwhole: {l: w}") == nil)
+        #expect(try await world.apply("a", "atomic: [x, y]\nwhole: {k: v}") == nil)
+        #expect(try await world.apply("a", "atomic: [z]\nwhole: {l: w}") == nil)
         #expect(world.json("atomic") == #"["z"]"#)
         #expect(world.json("whole") == #"{"l":"w"}"#)
         #expect(world.fields.entries[0].fields.paths == [".atomic", ".whole"])
@@ -159,20 +159,20 @@ struct ServerSideApplyTests {
             ("[a]", "[x, a, z]", #"["x","a","z"]"#),
             ("[]", "[p, q]", #"["p","q"]"#),
         ])
-    func order(live: String, applied: String, merged: String) throws {
+    func order(live: String, applied: String, merged: String) async throws {
         var world = world
         world.object["set"] = try YAMLParser.parse(live)
-        #expect(try world.apply("a", "set: \(applied)") == nil)
+        #expect(try await world.apply("a", "set: \(applied)") == nil)
         #expect(world.json("set") == merged)
     }
 
     @Test("without a schema objects are merged and lists replaced")
-    func untyped() throws {
+    func untyped() async throws {
         var world = World(shape: .object(UntypedObject()))
-        #expect(try world.apply("a", "spec: {list: [1, 2], map: {a: 1}}") == nil)
-        #expect(try world.apply("b", "spec: {map: {b: 1}}") == nil)
+        #expect(try await world.apply("a", "spec: {list: [1, 2], map: {a: 1}}") == nil)
+        #expect(try await world.apply("b", "spec: {map: {b: 1}}") == nil)
         #expect(world.json("spec") == #"{"list":[1,2],"map":{"a":1,"b":1}}"#)
-        let conflict = try world.apply("b", "spec: {list: [3]}")
+        let conflict = try await world.apply("b", "spec: {list: [3]}")
         #expect(conflict == #"Apply failed with 1 conflict: conflict with "a": .spec.list"#)
     }
 

@@ -224,7 +224,9 @@ extension ServedResource {
             subresources: CustomCatalog.resource(kind, definition).subresources,
             storageVersion: GroupVersion(
                 group: definition.group, version: definition.storageVersion),
-            custom: kind, conversionWebhook: webhook)
+            custom: kind, conversionWebhook: webhook,
+            fieldVersions: webhook.map { FieldVersions(besides: kind, of: definition, webhook: $0) }
+        )
     }
 }
 

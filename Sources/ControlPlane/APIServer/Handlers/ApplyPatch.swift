@@ -73,22 +73,20 @@ struct ApplyPatch: Sendable {
     ///
     /// - Throws: 409 when others own what would change, 400 when strict validation was asked for
     ///   and finds a key twice.
-    func apply(to live: Value?) throws(Status) -> Value {
+    func apply(to live: Value?) async throws(Status) -> Value {
         let kind = resource.groupVersionKind
         var live =
             live ?? ["kind": .string(kind.kind), "apiVersion": .string(kind.apiVersion)]
         var fields = ManagedFields(live["metadata"]["managedFields"]) ?? ManagedFields()
         if live["metadata"]["managedFields"] != nil { live["metadata"]["managedFields"] = nil }
         if fields.isEmpty { fields = beforeFirstApply(live) }
-        let outcome: ServerSideApply.Outcome
-        do throws(ApplyConflict) {
-            outcome = try merge(live, fields, isForced: isForced)
-        } catch {
-            let kept = error.subtracting(fieldsOfKubectl(live))
-            if !kept.isEmpty { throw kept.status }
-            do throws(ApplyConflict) {
-                outcome = try merge(live, fields, isForced: true)
-            } catch { throw error.status }
+        let outcome = try await ServerSideApply(
+            shape: resource.mergeShape, versions: resource.fieldVersions,
+            part: { FieldTracking.part(of: $0, resource, subresource) }
+        ).apply(config, to: live, fields, as: entry(of: manager, "Apply", FieldSet()))
+        if !isForced, !outcome.conflict.isEmpty {
+            let conflict = outcome.conflict.subtracting(fieldsOfKubectl(live))
+            if !conflict.isEmpty { throw conflict.status }
         }
         var object = outcome.hasChanged ? outcome.object : live
         if manager == LastApplied.manager, subresource.isEmpty {
@@ -126,17 +124,6 @@ struct ApplyPatch: Sendable {
     ) -> ManagedFields.Entry {
         ManagedFields.Entry(
             manager, operation, resource, subresource: subresource, now: now, fields)
-    }
-
-    private func merge(
-        _ live: Value, _ fields: ManagedFields, isForced: Bool
-    ) throws(ApplyConflict) -> ServerSideApply.Outcome {
-        try ServerSideApply(
-            shape: resource.mergeShape,
-            part: { FieldTracking.part(of: $0, resource, subresource) }
-        ).apply(
-            config, to: live, fields, as: entry(of: manager, "Apply", FieldSet()),
-            isForced: isForced)
     }
 
     /// The fields that kubectl may change without force, because it set them by client-side apply.

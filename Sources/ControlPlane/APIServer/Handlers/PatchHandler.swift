@@ -56,8 +56,8 @@ struct PatchHandler: Sendable {
             warnings: context.warnings, custom: target.resource.custom)
         let result = try await target.store.update(
             namespace: target.namespace, name: target.name, subresource: subresource, options: write
-        ) { (old: Value?) throws(Status) -> Value in
-            let applied = try patch.apply(to: old)
+        ) { (old: Value?) async throws(Status) -> Value in
+            let applied = try await patch.apply(to: old)
             return try decoder.canonicalPatched(applied, of: old ?? applied)
         }
         return writer.object(

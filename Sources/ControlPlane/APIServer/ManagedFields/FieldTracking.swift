@@ -17,9 +17,11 @@ import API
 enum FieldTracking {
     /// Brings the list up to date with what the writer has changed. `object` is as it was sent,
     /// with defaults, before admission: what admission adds has no manager.
+    ///
+    /// `inVersions` is the result of `changesInOtherVersions`.
     static func record(
         _ object: inout Value, old: Value?, options: WriteOptions, resource: ServedResource,
-        subresource: String = "", now: String
+        subresource: String = "", now: String, inVersions: [String: FieldComparison] = [:]
     ) {
         // Server-side apply has already updated `managedFields`.
         if options.isApply { return }
@@ -51,10 +53,26 @@ enum FieldTracking {
                 by: comparison.isSame ? nil : writer, path,
                 to: ScalePaths.find(path, in: object)?.int ?? 0)
         } else if !comparison.isSame {
-            fields = updated(before, by: writer, comparison)
+            fields = updated(before, by: writer, comparison, inVersions)
         }
         fields.capUpdaters()
         object["metadata"]["managedFields"] = fields.value
+    }
+
+    /// What an update changes in the other API versions that the object's managers have used.
+    ///
+    /// As upstream, a failed conversion does not fail the update.
+    static func changesInOtherVersions(
+        _ object: Value, old: Value, options: WriteOptions, resource: ServedResource,
+        subresource: String
+    ) async -> [String: FieldComparison] {
+        guard !resource.fieldVersions.shapes.isEmpty, !options.isApply,
+            let managers = ManagedFields(old["metadata"]["managedFields"])
+        else { return [:] }
+        let comparisons = try? await resource.fieldVersions.compare(
+            old, with: object, of: resource.groupVersionKind.apiVersion, for: managers
+        ) { part(of: $0, resource, subresource) }
+        return comparisons ?? [:]
     }
 
     /// The part of an object that can be written through `subresource`.
@@ -76,7 +94,8 @@ enum FieldTracking {
     }
 
     private static func updated(
-        _ before: ManagedFields, by writer: ManagedFields.Entry, _ comparison: FieldComparison
+        _ before: ManagedFields, by writer: ManagedFields.Entry, _ comparison: FieldComparison,
+        _ inVersions: [String: FieldComparison]
     ) -> ManagedFields {
         var result = before
         var writer = writer
@@ -89,7 +108,8 @@ enum FieldTracking {
         }
         for index in result.entries.indices {
             // Somebody else has changed or removed these fields.
-            result.entries[index].lose(changed: comparison.changed, removed: comparison.removed)
+            let change = inVersions[result.entries[index].apiVersion] ?? comparison
+            result.entries[index].lose(changed: change.changed, removed: change.removed)
         }
         result.entries.append(writer)
         result.entries.removeAll { $0.isEmpty }

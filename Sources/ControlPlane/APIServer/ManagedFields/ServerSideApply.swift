@@ -14,50 +14,55 @@ import API
 /// 2. Fields that the manager no longer applies are removed, unless another manager owns them.
 /// 3. What changed by this and is owned by others is a conflict; by force they lose it.
 ///
-/// Pure: objects in, object out; times are the caller's.
-///
-/// Differs: server-side apply compares `managedFields` entries of other API versions in the applied
-/// version.
+/// Steps 2 and 3 look at each manager's fields in that manager's API version (`FieldVersions`).
 ///
 /// Upstream: sigs.k8s.io/structured-merge-diff merge/update.go Updater.Apply.
 struct ServerSideApply {
     let shape: MergeShape
+    var versions = FieldVersions()
     /// The part of an object that this request may write. The rest is merged too and reset later,
     /// but has no owner and causes no conflicts.
     var part: (Value) -> Value = { $0 }
 
     struct Outcome {
         var object: Value
+        /// The managers after the others have lost the fields of `conflict`.
         var fields: ManagedFields
+        /// Unless it is empty, only a forced request may store the object.
+        var conflict: ApplyConflict
         /// Whether the object itself changed; its managers may change even if it did not.
         var hasChanged: Bool
     }
 
     /// Applies `config` to `live`. `manager` says who applies and when; its fields do not matter.
     ///
-    /// - Throws: The conflicts, unless they are forced.
+    /// - Throws: 500 if a conversion webhook fails.
     func apply(
-        _ config: Value, to live: Value, _ fields: ManagedFields, as manager: ManagedFields.Entry,
-        isForced: Bool
-    ) throws(ApplyConflict) -> Outcome {
+        _ config: Value, to live: Value, _ fields: ManagedFields, as manager: ManagedFields.Entry
+    ) async throws(Status) -> Outcome {
         var fields = fields
         let last = fields.remove(manager)
         var object = ObjectMerge.merged(live, config, shape)
         if let last, !last.isEmpty {
             // The whole configuration counts here: its name keeps the metadata alive.
-            object = pruned(object, last: last.fields, FieldSet(of: config, shape), fields)
+            var applier = manager
+            applier.fields = FieldSet(of: config, shape)
+            object = try await pruned(
+                object, of: manager.apiVersion, last: last, owners: [applier] + fields.entries)
         }
         let comparison = FieldComparison(from: part(live), to: part(object), shape: shape)
         // Another name or version in the metadata is nobody's, but must be seen.
         let hasChanged =
             object["metadata"] != live["metadata"]
             || !FieldComparison(from: live, to: object, shape: shape).isSame
-        fields = try settled(fields, comparison, isForced: isForced)
+        let inVersions = try await versions.compare(
+            live, with: object, of: manager.apiVersion, for: fields, part: part)
+        let conflict = takeChanges(from: &fields) { inVersions[$0.apiVersion] ?? comparison }
         var own = manager
         own.fields = Self.fields(of: part(config), shape)
         if !hasChanged { own.time = last?.time ?? "" }
         if !own.isEmpty { fields.entries.append(unchanged(own, last)) }
-        return Outcome(object: object, fields: fields, hasChanged: hasChanged)
+        return Outcome(object: object, fields: fields, conflict: conflict, hasChanged: hasChanged)
     }
 
     /// The fields of `config` that can have an owner.
@@ -76,47 +81,75 @@ struct ServerSideApply {
         if let last, last == own { last } else { own }
     }
 
-    /// Removes the fields of `last` that are no longer applied and have no other owner.
+    /// Removes the fields of `last` that none of `owners` has. `merged` is in the version `applied`.
     private func pruned(
-        _ merged: Value, last: FieldSet, _ own: FieldSet, _ others: ManagedFields
-    ) -> Value {
-        let all = FieldSet(of: merged, shape).withStructs(shape)
-        let last = last.withStructs(shape)
+        _ merged: Value, of applied: String, last: ManagedFields.Entry,
+        owners: [ManagedFields.Entry]
+    ) async throws(Status) -> Value {
+        func version(of entry: ManagedFields.Entry) -> String {
+            versions.shapes[entry.apiVersion] == nil ? applied : entry.apiVersion
+        }
+        let lastVersion = version(of: last)
+        let lastShape = versions.shapes[lastVersion] ?? shape
+        let lastFields = last.fields.withStructs(lastShape)
+        let whole = try await versions.convert(merged, from: applied, to: lastVersion)
         // 1. Without everything that was applied before...
-        let bare = FieldSet(of: merged.removing(last, shape), shape).withStructs(shape)
-        // 2. ...but with what has an owner...
-        var owned = own
-        for entry in others.entries { owned.formUnion(entry.fields) }
-        let unowned = all.subtracting(bare).subtracting(owned.withStructs(shape))
-        let rest = FieldSet(of: merged.removing(unowned, shape), shape).withStructs(shape)
+        var rest = whole.removing(lastFields, lastShape)
+        var restVersion = lastVersion
+        // 2. ...but with what has an owner. The last version comes first, so that a webhook gets
+        // the most complete object.
+        let others = Set(owners.map(version)).subtracting([lastVersion]).sorted()
+        for next in [lastVersion] + others {
+            let shape = versions.shapes[next] ?? shape
+            var owned = FieldSet()
+            for owner in owners where version(of: owner) == next { owned.formUnion(owner.fields) }
+            let all =
+                next == lastVersion
+                ? whole : try await versions.convert(merged, from: applied, to: next)
+            rest = try await versions.convert(rest, from: restVersion, to: next)
+            restVersion = next
+            let unowned = Self.fields(of: all, missingIn: rest, shape)
+                .subtracting(owned.withStructs(shape))
+            if unowned.isEmpty, next == lastVersion { return merged }
+            rest = all.removing(unowned, shape)
+        }
         // 3. ...and with what never was this manager's.
-        return merged.removing(all.subtracting(rest).intersection(last), shape)
+        rest = try await versions.convert(rest, from: restVersion, to: lastVersion)
+        let dropped = Self.fields(of: whole, missingIn: rest, lastShape).intersection(lastFields)
+        if dropped.isEmpty { return merged }
+        return try await versions.convert(
+            whole.removing(dropped, lastShape), from: lastVersion, to: applied)
     }
 
-    /// The others' parts after the change.
-    private func settled(
-        _ others: ManagedFields, _ comparison: FieldComparison, isForced: Bool
-    ) throws(ApplyConflict) -> ManagedFields {
-        var others = others
+    private static func fields(of whole: Value, missingIn rest: Value, _ shape: MergeShape)
+        -> FieldSet
+    {
+        FieldSet(of: whole, shape).withStructs(shape)
+            .subtracting(FieldSet(of: rest, shape).withStructs(shape))
+    }
+
+    /// Takes changed and removed fields away from `others`, and returns the changed ones.
+    private func takeChanges(
+        from others: inout ManagedFields, _ comparison: (ManagedFields.Entry) -> FieldComparison
+    ) -> ApplyConflict {
         var conflict = ApplyConflict()
-        for index in others.entries.indices {
-            let entry = others.entries[index]
-            let contested = entry.fields.intersection(comparison.changed)
+        for (index, entry) in others.entries.enumerated() {
+            let change = comparison(entry)
+            let contested = entry.fields.intersection(change.changed)
             conflict.add(contested, of: entry)
             var left = entry.fields.subtracting(contested)
-            left.subtractWhole(comparison.removed)
+            left.subtractWhole(change.removed)
             others.entries[index].fields = left
         }
-        if !isForced, !conflict.isEmpty { throw conflict }
         others.entries.removeAll(where: \.isEmpty)
-        return others
+        return conflict
     }
 }
 
 /// Applied fields that other managers own with a different value.
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/managedfields/internal/conflict.go.
-struct ApplyConflict: Error {
+struct ApplyConflict {
     private(set) var parts: [(manager: String, fields: FieldSet)] = []
 
     var isEmpty: Bool { parts.isEmpty }

@@ -10,12 +10,12 @@ extension ResourceStore {
     /// - Throws: 404, what `change` throws, and 409 if it sets an older resourceVersion.
     func modify(
         namespace: String, name: String, options: WriteOptions, subresource: String? = nil,
-        _ change: @Sendable (Value) throws(Status) -> Value
+        _ change: @Sendable (Value) async throws(Status) -> Value
     ) async throws(Status) -> Value {
         let key = resource.key(namespace: namespace, name: name)
         for _ in 0..<APIServerDefaults.updateAttemptsMax {
             guard let current = try await read(key) else { throw notFound(name) }
-            var object = arranged(try change(current.object), like: current.object)
+            var object = arranged(try await change(current.object), like: current.object)
             if let subresource {
                 FieldTracking.record(
                     &object, old: current.object, options: options, resource: resource,

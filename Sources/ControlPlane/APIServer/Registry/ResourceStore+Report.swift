@@ -14,17 +14,15 @@ extension ResourceStore {
         let shape = resource.mergeShape
         _ = try await modify(
             namespace: "", name: name, options: WriteOptions(user: .apiServer)
-        ) { (live: Value) throws(Status) in
+        ) { (live: Value) async throws(Status) in
             let fields = ManagedFields(live["metadata"]["managedFields"]) ?? ManagedFields()
             var object = live
             object["metadata"]["managedFields"] = nil
-            do throws(ApplyConflict) {
-                let outcome = try ServerSideApply(shape: shape).apply(
-                    ["status": status], to: object, fields, as: writer, isForced: true)
-                object = outcome.object
-                object["metadata"]["managedFields"] = outcome.fields.value
-                return object
-            } catch { throw error.status }
+            let outcome = try await ServerSideApply(shape: shape).apply(
+                ["status": status], to: object, fields, as: writer)
+            object = outcome.object
+            object["metadata"]["managedFields"] = outcome.fields.value
+            return object
         }
     }
 }

@@ -60,9 +60,11 @@ extension ResourceStore {
         carryOver(&object, old: old, subresource: subresource)
         strategy.setDefaults(&object)
         DuplicateOwners.remove(from: &object, warning: options.warnings)
+        let inVersions = await FieldTracking.changesInOtherVersions(
+            object, old: old, options: options, resource: resource, subresource: subresource)
         FieldTracking.record(
             &object, old: old, options: options, resource: resource, subresource: subresource,
-            now: timestamp)
+            now: timestamp, inVersions: inVersions)
         var request = AdmissionRequest(
             operation: .update, resource: resource, subresource: subresource,
             namespace: namespace, name: name, object: object, oldObject: old, options: options,

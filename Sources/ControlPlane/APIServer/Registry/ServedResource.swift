@@ -31,12 +31,14 @@ package final class ServedResource: Sendable {
     let custom: CustomKind?
     /// Converts between the versions of a custom resource; nil where they differ in name only.
     let conversionWebhook: ConversionWebhook?
+    /// The versions in which managers may know its fields by other names.
+    let fieldVersions: FieldVersions
 
     init(
         resource: GroupVersionResource, kind: String, isNamespaced: Bool, verbs: [String],
         subresources: [APIResource.Subresource] = [], storageVersion: GroupVersion? = nil,
         unmanagedMembers: [String] = [], custom: CustomKind? = nil,
-        conversionWebhook: ConversionWebhook? = nil
+        conversionWebhook: ConversionWebhook? = nil, fieldVersions: FieldVersions? = nil
     ) {
         self.resource = resource
         self.kind = kind
@@ -55,6 +57,7 @@ package final class ServedResource: Sendable {
         mergeShape =
             custom.map { .object(CustomMergeType($0.schema, isResource: true)) }
             ?? MergeShape(of: type)
+        self.fieldVersions = fieldVersions ?? FieldVersions(besides: named)
         emptyObject = (try? Schema.shared.decode([:], as: named))?.value ?? [:]
         traits = ResourceTraits(resource.groupResource)
         keyPrefix = "/registry/\(traits.storagePath)/"

@@ -1,4 +1,4 @@
-import API
+package import API
 
 /// Converts HorizontalPodAutoscalers between `autoscaling/v1` and `autoscaling/v2`.
 ///
@@ -10,12 +10,20 @@ import API
 ///   v2 status.conditions            ─▶  v1 annotation .../conditions
 /// ```
 /// Upstream: kubernetes pkg/apis/autoscaling/v1/conversion.go.
-enum AutoscalerConversion {
+package enum AutoscalerConversion {
     private static let prefix = "autoscaling.alpha.kubernetes.io/"
     private static let v1 = GroupVersionKind(
         apiVersion: "autoscaling/v1", kind: "HorizontalPodAutoscaler")
     private static let v2 = GroupVersionKind(
         apiVersion: "autoscaling/v2", kind: "HorizontalPodAutoscaler")
+
+    /// The kind in both versions.
+    package static var kinds: [GroupVersionKind] { [v1, v2] }
+
+    /// Converts an autoscaler of the other version to `version`, and sets no defaults.
+    package static func convert(_ object: Value, to version: GroupVersion) -> Value {
+        version.description == v1.apiVersion ? toV1(object) : toV2(object)
+    }
 
     // MARK: - v2 to v1
 

@@ -62,7 +62,7 @@ struct ScaleHandler: Sendable {
         let resource = target.resource
         let result = try await target.store.update(
             namespace: target.namespace, name: name, subresource: "scale", options: write
-        ) { (old: Value?) throws(Status) -> Value in
+        ) { (old: Value?) async throws(Status) -> Value in
             guard let old else { throw target.store.notFound(name) }
             _ = try Self.apply(patch.config, to: old, name: name, resource)
             var config: Value = .object(
@@ -71,7 +71,7 @@ struct ScaleHandler: Sendable {
                 let paths = resource.custom?.scale ?? .builtIn
                 config = ScalePaths.set(replicas, at: paths.specReplicas[...], in: config)
             }
-            return try patch.with(config).apply(to: old)
+            return try await patch.with(config).apply(to: old)
         }
         return respond(try Self.scale(of: result.object, resource), target)
     }
