@@ -38,6 +38,20 @@ struct CustomStrategy: Strategy {
         _ object: Value, old: Value, _ context: StrategyContext
     ) -> [FieldError] { problems(object, old: old, context) }
 
+    /// Warns of each new finalizer that a built-in kind would refuse.
+    func warnings(for object: Value, old: Value?, _ context: StrategyContext) -> [String] {
+        let known = old["metadata"]["finalizers"].array ?? []
+        let added = (object["metadata"]["finalizers"].array ?? []).filter {
+            !known.contains($0) && !Field($0).isQualifiedFinalizer
+        }
+        return Set(added.compactMap(\.string)).sorted().map { name in
+            let path = name.contains(".") ? " including a path (/)" : ""
+            return
+                "metadata.finalizers: \(GoText.quoted(name)): prefer a domain-qualified finalizer "
+                + "name\(path) to avoid accidental conflicts with other finalizer writers"
+        }
+    }
+
     private func problems(
         _ object: Value, old: Value?, _ context: StrategyContext
     ) -> [FieldError] {

@@ -166,9 +166,14 @@ extension Field {
     ///
     /// Upstream: kubernetes pkg/apis/core/validation/validation.go validateKubeFinalizerName.
     package func mustBeFinalizer() -> [FieldError] {
-        text.contains("/") || Self.standardFinalizers.contains(text)
+        isQualifiedFinalizer
             ? []
             : [invalid("name is neither a standard finalizer name nor is it fully qualified")]
+    }
+
+    /// Whether the text has a path, or is one of Kubernetes' own finalizers.
+    package var isQualifiedFinalizer: Bool {
+        text.contains("/") || Self.standardFinalizers.contains(text)
     }
 
     // MARK: - Changes
