@@ -219,34 +219,53 @@ final class GarbageCollector: Sendable {
                     }
                 }
             case .delete(let propagation):
-                if try await hasCurrentOwners(node) { try await delete(node, propagation) }
+                if let latest = try await confirmed(node) { try await delete(latest, propagation) }
                 return
             case .dropReferences(let uids):
-                if try await hasCurrentOwners(node) { try await drop(uids, from: node) }
+                if let latest = try await confirmed(node) { try await drop(uids, from: latest) }
                 return
             case .unblockOwners:
-                if try await hasCurrentOwners(node) { try await unblockOwners(of: node) }
+                if let latest = try await confirmed(node) { try await unblockOwners(of: latest) }
                 return
             case .finishForeground: return try await remove("foregroundDeletion", from: node)
             case .orphanDependents:
                 for dependent in graph.value.dependents(of: uid) {
-                    try await drop([uid], from: dependent)
+                    try await orphan(dependent, of: uid)
                 }
                 return try await remove("orphan", from: node)
             }
         }
     }
 
-    /// Whether the server still has this object, with the owners that the graph knows.
+    /// An object as the API server has just returned it.
+    ///
+    /// Each write of the collector names `version`, so it fails if somebody has changed the object
+    /// since then.
+    private struct Latest {
+        let node: OwnerGraph.Node
+        let path: String
+        let version: Value?
+    }
+
+    /// Nil if the object's name now belongs to another one.
+    ///
+    /// - Throws: 404 if it is gone.
+    private func read(_ node: OwnerGraph.Node) async throws(Status) -> Latest? {
+        guard let path = path(node) else { return nil }
+        let object = try await client.value("GET", path)
+        let latest = OwnerGraph.Node(object, kind: node.kind)
+        guard latest.uid == node.uid else { return nil }
+        return Latest(node: latest, path: path, version: object["metadata"]["resourceVersion"])
+    }
+
+    /// Nil unless the server still has this object, with the owners that the graph knows.
     ///
     /// The graph can lag. After `--cascade=orphan`, the graph may show that the owner is gone while
     /// the object still has its owner reference there. The late event queues the object again.
-    private func hasCurrentOwners(_ node: OwnerGraph.Node) async throws(Status) -> Bool {
-        guard let path = path(node) else { return false }
-        let latest = OwnerGraph.Node(try await client.value("GET", path), kind: node.kind)
-        if latest.uid == node.uid, latest.owners == node.owners { return true }
+    private func confirmed(_ node: OwnerGraph.Node) async throws(Status) -> Latest? {
+        if let latest = try await read(node), latest.node.owners == node.owners { return latest }
         RaceActor.current?.report(.objectDiffers)
-        return false
+        return nil
     }
 
     /// Whether the server has the owner, with that uid.
@@ -268,48 +287,69 @@ final class GarbageCollector: Sendable {
         }
     }
 
-    private func delete(_ node: OwnerGraph.Node, _ propagation: String) async throws(Status) {
-        guard let path = path(node) else { return }
+    /// Upstream: kubernetes pkg/controller/garbagecollector/operations.go deleteObject.
+    private func delete(_ latest: Latest, _ propagation: String) async throws(Status) {
+        do {
+            try await sendDelete(of: latest, at: latest.version, propagation)
+        } catch {
+            guard error.reason == .conflict,
+                try await read(latest.node)?.node.owners == latest.node.owners
+            else { throw error }
+            // The change has left the owners alone. An object that changes all the time must go, too.
+            try await sendDelete(of: latest, at: nil, propagation)
+        }
+    }
+
+    private func sendDelete(
+        of latest: Latest, at version: Value?, _ propagation: String
+    ) async throws(Status) {
+        let node = latest.node
         var options: Value = ["kind": "DeleteOptions", "apiVersion": "v1"]
         // The path has only a name, which a new object may have by the time the request arrives.
         if Safeguard.uidPrecondition.isInPlace {
             options["preconditions"] = ["uid": .string(node.uid)]
+            options["preconditions"]["resourceVersion"] = version
         }
         options["propagationPolicy"] = .string(propagation)
-        _ = try await client.value("DELETE", path, body: options)
+        _ = try await client.value("DELETE", latest.path, body: options)
     }
 
-    private func drop(_ uids: [String], from node: OwnerGraph.Node) async throws(Status) {
-        let left = node.owners.filter { !uids.contains($0.uid) }
-        let references: Value = left.isEmpty ? .null : .array(left.map(\.value))
-        do {
-            try await patch(
-                node, ["uid": .string(node.uid), "ownerReferences": references])
+    private func drop(_ uids: [String], from latest: Latest) async throws(Status) {
+        let left = latest.node.owners.filter { !uids.contains($0.uid) }
+        try await set("ownerReferences", of: latest, to: left.map(\.value))
+    }
+
+    private func orphan(_ dependent: OwnerGraph.Node, of owner: String) async throws(Status) {
+        do throws(Status) {
+            if let latest = try await read(dependent) { try await drop([owner], from: latest) }
         } catch {
             if error.reason != .notFound { throw error }
         }
     }
 
     /// The change comes back as an event, and with it the next verdict.
-    private func unblockOwners(of node: OwnerGraph.Node) async throws(Status) {
-        let references = node.owners.map { owner in
+    private func unblockOwners(of latest: Latest) async throws(Status) {
+        let references = latest.node.owners.map { owner in
             var value = owner.value
             value["blockOwnerDeletion"] = false
             return value
         }
-        try await patch(node, ["uid": .string(node.uid), "ownerReferences": .array(references)])
+        try await set("ownerReferences", of: latest, to: references)
     }
 
     private func remove(_ finalizer: String, from node: OwnerGraph.Node) async throws(Status) {
-        let left = node.finalizers.filter { $0 != finalizer }
-        let finalizers: Value = left.isEmpty ? .null : .array(left.map(Value.string))
-        try await patch(node, ["uid": .string(node.uid), "finalizers": finalizers])
+        guard let latest = try await read(node) else { return }
+        let left = latest.node.finalizers.filter { $0 != finalizer }
+        try await set("finalizers", of: latest, to: left.map(Value.string))
     }
 
-    private func patch(_ node: OwnerGraph.Node, _ metadata: Value) async throws(Status) {
-        guard let path = path(node) else { return }
+    /// Replaces a list in the object's metadata.
+    private func set(_ list: String, of latest: Latest, to items: [Value]) async throws(Status) {
+        var metadata: Value = ["uid": .string(latest.node.uid)]
+        metadata["resourceVersion"] = latest.version
+        metadata[list] = items.isEmpty ? Value.null : .array(items)
         _ = try await client.value(
-            "PATCH", path, body: ["metadata": metadata], contentType: MediaType.mergePatch)
+            "PATCH", latest.path, body: ["metadata": metadata], contentType: MediaType.mergePatch)
     }
 
     private func path(_ node: OwnerGraph.Node) -> String? {

@@ -116,9 +116,11 @@ struct Narrator {
         return object["metadata"]["deletionTimestamp"].string != nil
     }
 
-    /// The API server's message, in fewer words for the two conflicts whose text fills several lines.
+    /// The API server's message, in fewer words for the conflicts whose text fills several lines.
     private static func reason(in status: Status) -> Phrase {
-        if status.message.contains("the object has been modified") {
+        if status.message.contains("the object has been modified")
+            || status.message.contains("the ResourceVersion in the precondition")
+        {
             return Phrase("the object has a newer resourceVersion", "对象已有更新的 resourceVersion")
         }
         if status.message.contains("the UID in the precondition") {
