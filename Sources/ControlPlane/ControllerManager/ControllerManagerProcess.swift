@@ -15,8 +15,7 @@ import Simulation
 ///
 /// The caller must ensure that only one instance runs (`LeaderElector`).
 ///
-/// Differs: of upstream's forty or so controllers, only those of `ControllerName` run. None deletes old
-/// CertificateSigningRequests.
+/// Differs: of upstream's forty or so controllers, only those of `ControllerName` run.
 package final class ControllerManagerProcess: Sendable {
     package let name = "kube-controller-manager"
     private let client: KubeClient
@@ -243,6 +242,7 @@ package final class ControllerManagerProcess: Sendable {
                 AttributesClassProtection.start
             ),
             (.certificateApproving, "certificate-controller", CertificateApprover.start),
+            (.certificateCleaner, "certificate-controller", CertificateCleaner.start),
             (.bootstrapSigner, "bootstrap-signer", BootstrapSigner.start),
             (.tokenCleaner, "token-cleaner", TokenCleaner.start),
             // Others need tokens to have a client of their own, so this one uses the manager's.

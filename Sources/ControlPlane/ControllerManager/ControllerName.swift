@@ -10,6 +10,7 @@ package enum ControllerName: String, CaseIterable, Sendable {
     case binder = "persistentvolume-binder"
     case bootstrapSigner = "bootstrap-signer"
     case certificateApproving = "certificatesigningrequest-approving"
+    case certificateCleaner = "certificatesigningrequest-cleaner"
     case certificateSigning = "certificatesigningrequest-signing"
     case claimProtection = "persistentvolumeclaim-protection"
     case clusterRoleAggregation = "clusterrole-aggregation"
@@ -36,6 +37,7 @@ package enum ControllerName: String, CaseIterable, Sendable {
     package static let actors = allCases.filter {
         ![
             .attributesClassProtection, .bootstrapSigner, .certificateApproving,
+            .certificateCleaner,
             .certificateSigning, .clusterRoleAggregation, .nodeIPAM, .nodeLifecycle,
             .rootCAPublisher, .serviceaccount, .tokenCleaner, .ttl, .ttlAfterFinished,
         ].contains($0)
@@ -48,6 +50,7 @@ package enum ControllerName: String, CaseIterable, Sendable {
         case .autoscaler: "horizontalpodautoscaling"
         case .bootstrapSigner: "bootstrapsigner"
         case .certificateApproving: "csrapproving"
+        case .certificateCleaner: "csrcleaner"
         case .certificateSigning: "csrsigning"
         case .claimProtection: "pvc-protection"
         case .endpoints: "endpoint"
@@ -68,11 +71,11 @@ package enum ControllerName: String, CaseIterable, Sendable {
     /// The names of upstream's other controllers.
     private static let others =
         [
-            "cloud-node-lifecycle", "csrcleaner", "persistentvolume-expander", "route", "service",
+            "cloud-node-lifecycle", "persistentvolume-expander", "route", "service",
             "storage-version-gc",
         ]
         + [
-            "certificatesigningrequest-cleaner", "cloud-node-lifecycle", "device-taint-eviction",
+            "cloud-node-lifecycle", "device-taint-eviction",
             "kube-apiserver-serving-clustertrustbundle-publisher",
             "legacy-serviceaccount-token-cleaner", "node-route", "persistentvolume-expander",
             "podcertificaterequest-cleaner", "selinux-warning", "service-cidr", "service-lb",

@@ -77,6 +77,13 @@ enum Defaults {
     static let requestBurst = 30
     /// How long a signed certificate is good. Source: `--cluster-signing-duration`.
     static let certificateLifetime = Duration.hours(365 * 24)
+    /// Between two looks for old certificate requests. Upstream: cleaner `pollingInterval`.
+    static let requestCleaningPeriod = Duration.hours(1)
+    /// How long a request stays that is issued, denied or failed. Upstream: `approvedExpiration`,
+    /// `deniedExpiration`.
+    static let closedRequestLifetime = Duration.hours(1)
+    /// How long a request waits for its approval, or its certificate. Upstream: `pendingExpiration`.
+    static let openRequestLifetime = Duration.hours(24)
     /// A little after the minute, so that it is over. Upstream: cronjob nextScheduleDelta.
     static let cronDelay = Duration.milliseconds(100)
     /// Source: `--horizontal-pod-autoscaler-sync-period`.

@@ -122,6 +122,10 @@ struct SlowLearnerTests {
             ["kubectl rollout restart deployment web", "kubectl rollout status deploy/web"]
         ),
         "13-node-controller/who": ("DisruptionTarget still", ["kubectl get pods -o yaml"]),
+        "30-security/forbidden": (
+            "submit and approve it again",
+            ["sh request.sh alice", "kubectl certificate approve alice"]
+        ),
     ]
 
     /// Chooses the step of each lab that follows the break. `BREAK_SEED=2` chooses other steps.
