@@ -122,33 +122,42 @@ struct AutoscalerTests {
         #expect(Self.calculator(2, uses: []).proposal(average: 100) == nil)
     }
 
-    @Test("upwards it doubles or takes four at once; downwards it waits for five minutes")
-    func patience() {
-        let autoscaler = HorizontalPodAutoscaler(namespace: "default", name: "web")
-        var history = ScalingHistory()
+    /// The sizes that an autoscaler chooses, one after another, for proposals at these seconds.
+    private static func sizes(
+        from first: Int, _ proposals: [(replicas: Int, second: Int)], behavior: Value? = nil,
+        downscaleWindow: Duration = Defaults.downscaleWindow
+    ) -> [Int] {
+        var autoscaler = HorizontalPodAutoscaler(namespace: "default", name: "web")
+        autoscaler.value["spec"] = ["maxReplicas": 16]
+        autoscaler.value["spec"]["behavior"] = behavior
         let start = SimulatedInstant(secondsSinceEpoch: 0)
-        func settle(_ proposed: Int, from current: Int, after seconds: Int) -> Int {
-            let now = start.advanced(by: .seconds(seconds))
-            let settled = history.settle(proposed, current: current, autoscaler, now: now)
-            history.note(change: settled.replicas - current, at: now)
-            return settled.replicas
+        var history = ScalingHistory(replicas: first, now: start, downscaleWindow: downscaleWindow)
+        var current = first
+        return proposals.map { proposal in
+            let now = start.advanced(by: .seconds(proposal.second))
+            let next = history.settle(proposal.replicas, current: current, autoscaler, now: now)
+            history.note(change: next.replicas - current, at: now)
+            current = next.replicas
+            return current
         }
-        #expect(settle(50, from: 1, after: 0) == 5)
-        #expect(settle(50, from: 5, after: 15 + 1) == 10)
-        #expect(settle(50, from: 10, after: 20) == 10)
-        #expect(settle(2, from: 10, after: 60) == 10)
-        #expect(settle(2, from: 10, after: 310) == 10)
-        #expect(settle(2, from: 10, after: 330) == 2)
+    }
+
+    @Test("without a behavior it grows to four pods or doubles, and shrinks after five minutes")
+    func patience() {
+        let proposals = [(50, 0), (50, 15), (2, 30), (2, 310), (2, 330)]
+        #expect(Self.sizes(from: 1, proposals) == [4, 8, 16, 16, 2])
+    }
+
+    @Test("the default policies add four pods, or as many as there are, in 15 seconds")
+    func policies() {
+        let behavior: Value = ["scaleUp": ["policies": .array(ScalingPolicies.up)]]
+        let proposals = [(50, 0), (50, 15), (50, 20), (2, 40)]
+        #expect(Self.sizes(from: 1, proposals, behavior: behavior) == [5, 10, 10, 10])
     }
 
     @Test("the controller manager's window for scaling down replaces the five minutes")
     func shorterWindow() {
-        let autoscaler = HorizontalPodAutoscaler(namespace: "default", name: "web")
-        var history = ScalingHistory(downscaleWindow: .seconds(30))
-        let replicas = [(10, 0), (2, 20), (2, 40)].map { proposed, second in
-            let now = SimulatedInstant(secondsSinceEpoch: 0).advanced(by: .seconds(second))
-            return history.settle(proposed, current: 10, autoscaler, now: now).replicas
-        }
-        #expect(replicas == [10, 10, 2])
+        let proposals = [(2, 0), (2, 20), (2, 40)]
+        #expect(Self.sizes(from: 10, proposals, downscaleWindow: .seconds(30)) == [10, 10, 2])
     }
 }

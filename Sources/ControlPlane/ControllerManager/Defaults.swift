@@ -88,6 +88,8 @@ enum Defaults {
     static let cronDelay = Duration.milliseconds(100)
     /// Source: `--horizontal-pod-autoscaler-sync-period`.
     static let autoscalerSyncPeriod = Duration.seconds(15)
+    /// The part by which a metric may miss its target. Source: `--horizontal-pod-autoscaler-tolerance`.
+    static let autoscalerTolerance = 0.1
     /// How far an autoscaler looks back before it scales down. Source:
     /// `--horizontal-pod-autoscaler-downscale-stabilization`.
     static let downscaleWindow = Duration.seconds(300)

@@ -42,27 +42,44 @@ struct AutoscalerReport {
         autoscaler.value["status"]["conditions"] = .array(conditions)
     }
 
+    /// Reports whether a stabilization window has changed the proposal.
+    mutating func stabilize(_ proposed: Int, to stable: Int) {
+        if stable > proposed {
+            set(
+                "AbleToScale", true, "ScaleDownStabilized",
+                "recent recommendations were higher than current one, applying the highest recent "
+                    + "recommendation")
+        } else if stable < proposed {
+            set(
+                "AbleToScale", true, "ScaleUpStabilized",
+                "recent recommendations were lower than current one, applying the lowest recent "
+                    + "recommendation")
+        } else {
+            set("AbleToScale", true, "ReadyForNewScale", "recommended size matches current size")
+        }
+    }
+
     /// Reports whether a limit kept the workload from the size that the metrics ask for.
-    mutating func limit(_ wanted: Int, to bounded: Int, isTooFast: Bool, from current: Int) {
-        if bounded < wanted {
+    mutating func limit(_ wanted: Int, to bounded: Int) {
+        if bounded == wanted {
+            set(
+                "ScalingLimited", false, "DesiredWithinRange",
+                "the desired count is within the acceptable range")
+        } else if bounded < wanted, bounded == autoscaler.maxReplicas {
             set(
                 "ScalingLimited", true, "TooManyReplicas",
                 "the desired replica count is more than the maximum replica count")
-        } else if bounded > wanted {
+        } else if bounded > wanted, bounded == autoscaler.minReplicas {
             set(
                 "ScalingLimited", true, "TooFewReplicas",
                 "the desired replica count is less than the minimum replica count")
-        } else if isTooFast {
+        } else {
             let (reason, way) =
-                bounded > current
+                bounded < wanted
                 ? ("ScaleUpLimit", "increasing") : ("ScaleDownLimit", "decreasing")
             set(
                 "ScalingLimited", true, reason,
                 "the desired replica count is \(way) faster than the maximum scale rate")
-        } else {
-            set(
-                "ScalingLimited", false, "DesiredWithinRange",
-                "the desired count is within the acceptable range")
         }
     }
 }

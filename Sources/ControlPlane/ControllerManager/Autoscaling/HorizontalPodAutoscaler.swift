@@ -21,6 +21,18 @@ struct HorizontalPodAutoscaler: APIObject {
         return (kind, reference["name"].string ?? "")
     }
 
+    /// If so, the API server has filled in the rules of both directions.
+    var hasBehavior: Bool { value["spec"]["behavior"].object != nil }
+
     /// What the rules of one direction say: `scaleUp` or `scaleDown`.
     func rules(_ direction: String) -> Value? { value["spec"]["behavior"][direction] }
+
+    /// The ratios of usage to target at which the autoscaler keeps the present size.
+    var tolerated: ClosedRange<Double> {
+        func tolerance(_ direction: String) -> Double {
+            let own = rules(direction)["tolerance"].flatMap { Quantity($0) }
+            return own.map { Double($0.milliValue) / 1000 } ?? Defaults.autoscalerTolerance
+        }
+        return (1 - tolerance("scaleDown"))...(1 + tolerance("scaleUp"))
+    }
 }

@@ -75,6 +75,11 @@ struct HorizontalReconciler: Reconciler {
             "AbleToScale", true, "SucceededGetScale",
             "the HPA controller was able to get the target's current scale")
         report.currentReplicas = current
+        let name = autoscaler.namespacedName
+        if histories.value[name] == nil {
+            histories.value[name] = ScalingHistory(
+                replicas: current, now: client.simulation.now, downscaleWindow: downscaleWindow)
+        }
         let wanted: Int
         let reason: String
         if current == 0, autoscaler.minReplicas != 0 {
@@ -132,9 +137,7 @@ struct HorizontalReconciler: Reconciler {
         events.record(
             autoscaler, .normal, reason: "SuccessfulRescale",
             message: "New size: \(wanted); reason: \(reason)")
-        histories.value[
-            autoscaler.namespacedName, default: ScalingHistory(downscaleWindow: downscaleWindow)
-        ].note(
+        histories.value[autoscaler.namespacedName]?.note(
             change: wanted - current, at: client.simulation.now)
     }
 
@@ -143,25 +146,15 @@ struct HorizontalReconciler: Reconciler {
         _ proposed: Int, current: Int, _ autoscaler: HorizontalPodAutoscaler,
         _ report: inout AutoscalerReport
     ) -> Int {
-        let name = autoscaler.namespacedName
-        let settled = histories.value[
-            name, default: ScalingHistory(downscaleWindow: downscaleWindow)
-        ].settle(
+        // The history is gone if the autoscaler was deleted during this look.
+        let decision = histories.value[autoscaler.namespacedName]?.settle(
             proposed, current: current, autoscaler, now: client.simulation.now)
-        if settled.isStabilized {
-            // A later poll will scale, although nothing else changes.
-            client.simulation.stir()
-            report.set(
-                "AbleToScale", true, "ScaleDownStabilized",
-                "recent recommendations were higher than current one, applying the highest recent "
-                    + "recommendation")
-        } else {
-            report.set(
-                "AbleToScale", true, "ReadyForNewScale", "recommended size matches current size")
-        }
-        let bounded = min(max(settled.replicas, autoscaler.minReplicas), autoscaler.maxReplicas)
-        report.limit(settled.replicas, to: bounded, isTooFast: settled.isLimited, from: current)
-        return bounded
+        guard let decision else { return current }
+        // A later poll will scale, although nothing else changes.
+        if decision.stable != proposed { client.simulation.stir() }
+        report.stabilize(proposed, to: decision.stable)
+        report.limit(decision.stable, to: decision.replicas)
+        return decision.replicas
     }
 
     // MARK: - Figures
@@ -262,7 +255,8 @@ struct HorizontalReconciler: Reconciler {
                 message: "container \(name) not found in Pod \(pod.metadata.name)")
         }
         let calculator = ReplicaCalculator(
-            currentReplicas: current, usage: usage, pods: pods, container: metric.container)
+            currentReplicas: current, usage: usage, pods: pods, container: metric.container,
+            tolerated: autoscaler.tolerated)
         func status(_ current: Value) -> Value {
             var source: Value = ["name": .string(metric.resource), "current": current]
             guard let container = metric.container else {

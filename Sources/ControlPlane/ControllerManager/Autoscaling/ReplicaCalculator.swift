@@ -11,9 +11,6 @@ import Simulation
 ///
 /// Upstream: kubernetes pkg/controller/podautoscaler/replica_calculator.go.
 struct ReplicaCalculator {
-    /// Differences below a tenth are left alone. Upstream: horizontal-pod-autoscaler-tolerance.
-    static let tolerance = 0.1
-
     let currentReplicas: Int
     /// What each pod uses, by its name. Unit: thousandths.
     let usage: [String: Int]
@@ -21,6 +18,8 @@ struct ReplicaCalculator {
     let pods: [Pod]
     /// The only container whose request counts; nil for all.
     var container: String?
+    /// The ratios of usage to target that change nothing.
+    var tolerated = (1 - Defaults.autoscalerTolerance)...(1 + Defaults.autoscalerTolerance)
 
     struct Proposal: Equatable {
         var replicas: Int
@@ -55,14 +54,14 @@ struct ReplicaCalculator {
     }
 
     private func replicas(ratio: Double, known: Int) -> Int {
-        if abs(ratio - 1) <= Self.tolerance { return currentReplicas }
+        if tolerated.contains(ratio) { return currentReplicas }
         let missing = pods.count - known
         guard missing > 0 else { return Int(clamping: (ratio * Double(known)).rounded(.up)) }
         // Upwards the unknown pods count as idle, downwards as just right.
         let sum = ratio * Double(known) + (ratio < 1 ? Double(missing) : 0)
         let cautious = sum / Double(pods.count)
         let hasTurned = (cautious > 1) != (ratio > 1)
-        if hasTurned || abs(cautious - 1) <= Self.tolerance { return currentReplicas }
+        if hasTurned || tolerated.contains(cautious) { return currentReplicas }
         return Int(clamping: sum.rounded(.up))
     }
 

@@ -3,63 +3,85 @@ import Simulation
 
 /// Stabilizes an autoscaler, so that it does not follow every fluctuation of its metrics.
 ///
-/// Scaling down uses the highest recommendation of the last five minutes. Scaling up may at most
-/// double the pods, or add four, in 15 seconds.
+/// | | without `behavior` | with `behavior` |
+/// | --- | --- | --- |
+/// | follows | the highest proposal of five minutes | the proposal of each direction's window that is nearest to the present size |
+/// | grows to at most | twice the pods, or four pods | what the policies allow |
 ///
-/// Upstream: kubernetes pkg/controller/podautoscaler/horizontal.go
-/// stabilizeRecommendationWithBehaviors, convertDesiredReplicasWithBehaviorRate.
+/// The size that the workload has at first counts as a proposal. So a new autoscaler, or one whose
+/// controller has restarted, waits for a whole window before it scales down.
+///
+/// Upstream: kubernetes pkg/controller/podautoscaler/horizontal.go recordInitialRecommendation,
+/// normalizeDesiredReplicas, normalizeDesiredReplicasWithBehaviors.
 struct ScalingHistory: Sendable {
     private struct Entry {
         var time: SimulatedInstant
         var replicas: Int
     }
+
+    /// What has become of a proposal.
+    struct Decision {
+        /// After the stabilization windows.
+        var stable: Int
+        /// After the rate limits and the autoscaler's bounds, too.
+        var replicas: Int
+    }
+
     /// For an autoscaler that has no `stabilizationWindowSeconds` for scaling down.
     private let downscaleWindow: Duration
-    private var proposals: [Entry] = []
+    private var proposals: [Entry]
     /// By how much the set grew (or, negative, shrank), and when.
     private var changes: [Entry] = []
 
     /// An hour is the longest that rules may look back.
     private static let memory = Duration.hours(1)
 
-    init(downscaleWindow: Duration = Defaults.downscaleWindow) {
+    /// Begins with the size that the workload has `now`.
+    init(replicas: Int, now: SimulatedInstant, downscaleWindow: Duration = Defaults.downscaleWindow)
+    {
         self.downscaleWindow = downscaleWindow
+        proposals = [Entry(time: now, replicas: replicas)]
     }
 
     mutating func note(change: Int, at now: SimulatedInstant) {
         changes.append(Entry(time: now, replicas: change))
     }
 
-    /// What becomes of a proposal, with the reason if it is not followed.
+    /// Records a proposal, and decides how far to follow it.
     mutating func settle(
         _ proposed: Int, current: Int, _ autoscaler: HorizontalPodAutoscaler, now: SimulatedInstant
-    ) -> (replicas: Int, isStabilized: Bool, isLimited: Bool) {
+    ) -> Decision {
         let isRecent = { (entry: Entry) in entry.time.duration(to: now) <= Self.memory }
-        proposals = proposals.filter(isRecent) + [Entry(time: now, replicas: proposed)]
+        proposals = proposals.filter(isRecent)
         changes = changes.filter(isRecent)
         let stable = stabilized(proposed, current: current, autoscaler, now: now)
+        proposals.append(Entry(time: now, replicas: proposed))
         var replicas = stable
-        if stable > current {
+        if !autoscaler.hasBehavior {
+            replicas = min(stable, max(2 * current, 4))
+        } else if stable > current {
             let limit = limit(autoscaler.rules("scaleUp"), current: current, sign: 1, now: now)
             replicas = min(stable, max(current, limit))
         } else if stable < current {
             let limit = limit(autoscaler.rules("scaleDown"), current: current, sign: -1, now: now)
             replicas = max(stable, min(current, limit))
         }
-        return (replicas, stable != proposed, replicas != stable)
+        return Decision(
+            stable: stable,
+            replicas: min(max(replicas, autoscaler.minReplicas), autoscaler.maxReplicas))
     }
 
     private func stabilized(
         _ proposed: Int, current: Int, _ autoscaler: HorizontalPodAutoscaler, now: SimulatedInstant
     ) -> Int {
-        func recent(_ direction: String, _ fallback: Int) -> [Int] {
-            let seconds =
-                autoscaler.rules(direction)["stabilizationWindowSeconds"].int ?? fallback
-            return proposals.filter { $0.time.duration(to: now) <= .seconds(seconds) }
-                .map(\.replicas)
+        func recent(_ direction: String, _ fallback: Duration) -> [Int] {
+            let seconds = autoscaler.rules(direction)["stabilizationWindowSeconds"].int
+            let window = seconds.map { Duration.seconds($0) } ?? fallback
+            return proposals.filter { $0.time.duration(to: now) < window }.map(\.replicas)
         }
-        let least = recent("scaleUp", 0).min() ?? proposed
-        let most = recent("scaleDown", Int(downscaleWindow.components.seconds)).max() ?? proposed
+        let most = recent("scaleDown", downscaleWindow).reduce(proposed, max)
+        guard autoscaler.hasBehavior else { return most }
+        let least = recent("scaleUp", .zero).reduce(proposed, min)
         return min(max(current, least), most)
     }
 
@@ -69,12 +91,9 @@ struct ScalingHistory: Sendable {
     ) -> Int {
         let choice = rules["selectPolicy"].string ?? "Max"
         if choice == "Disabled" { return current }
-        let standard = sign > 0 ? ScalingPolicies.up : ScalingPolicies.down
-        let limits = (rules["policies"].array ?? standard).map { policy -> Int in
+        let limits = (rules["policies"].array ?? []).map { policy -> Int in
             let period = Duration.seconds(policy["periodSeconds"].int ?? 15)
-            let done = changes.filter {
-                $0.time.duration(to: now) <= period && ($0.replicas > 0) == (sign > 0)
-            }
+            let done = changes.filter { $0.time.duration(to: now) < period }
             let start = current - done.reduce(0) { $0 + $1.replicas }
             let amount = policy["value"].int ?? 0
             if policy["type"].string == "Pods" { return start + sign * amount }
