@@ -10,7 +10,7 @@ import Simulation
 /// bounds.
 ///
 /// Upstream: kubernetes pkg/controller/podautoscaler/horizontal.go reconcileAutoscaler.
-/// Differs: the autoscaler scales only built-in kinds. Custom and external metrics fail, as in a cluster without an adapter.
+/// Differs: custom and external metrics fail, as in a cluster without an adapter.
 struct HorizontalReconciler: Reconciler {
     let informers: Informers
     let client: KubeClient
@@ -68,7 +68,7 @@ struct HorizontalReconciler: Reconciler {
     private func scale(
         _ autoscaler: HorizontalPodAutoscaler, _ report: inout AutoscalerReport
     ) async throws(Status) {
-        let path = try scalePath(of: autoscaler)
+        let path = try await scalePath(of: autoscaler)
         let scale = try await client.value("GET", path)
         let current = scale["spec"]["replicas"].int ?? 0
         report.set(
@@ -95,8 +95,7 @@ struct HorizontalReconciler: Reconciler {
             wanted = autoscaler.minReplicas
             reason = "Current number of replicas below Spec.MinReplicas"
         } else {
-            let selector = scale["status"]["selector"].string ?? ""
-            guard
+            guard let selector = selector(of: scale, autoscaler, &report),
                 let proposal = await proposal(
                     autoscaler, current: current, selector: selector, &report)
             else { return }
@@ -105,13 +104,19 @@ struct HorizontalReconciler: Reconciler {
         }
         report.desiredReplicas = wanted
         if wanted == current { return }
-        try await resize(autoscaler, at: path, scale, to: wanted, reason: reason, &report)
+        await resize(autoscaler, at: path, scale, to: wanted, reason: reason, &report)
     }
 
-    private func scalePath(of autoscaler: HorizontalPodAutoscaler) throws(Status) -> String {
+    /// As upstream, it finds the target by group and kind, whatever version the reference names.
+    private func scalePath(of autoscaler: HorizontalPodAutoscaler) async throws(Status) -> String {
         let (kind, name) = autoscaler.target
-        guard let resource = ResourceCatalog.shared.resource(of: kind),
-            resource.subresources.contains(where: { $0.name == "scale" })
+        let resources =
+            ResourceCatalog.shared.group(named: kind.group) != nil || kind.group.isEmpty
+            ? ResourceCatalog.shared.resources
+            : try await CustomDiscovery(client, only: kind.group).resources
+        guard
+            let resource = resources.first(where: { $0.group == kind.group && $0.kind == kind.kind }
+            )
         else {
             throw Status(
                 code: 404, reason: .notFound,
@@ -125,11 +130,19 @@ struct HorizontalReconciler: Reconciler {
     private func resize(
         _ autoscaler: HorizontalPodAutoscaler, at path: String, _ scale: Value, to wanted: Int,
         reason: String, _ report: inout AutoscalerReport
-    ) async throws(Status) {
+    ) async {
         let current = scale["spec"]["replicas"].int ?? 0
         var scale = scale
         scale["spec"]["replicas"] = .int(Int64(wanted))
-        _ = try await client.value("PUT", path, body: scale)
+        do { _ = try await client.value("PUT", path, body: scale) } catch {
+            report.set(
+                "AbleToScale", false, "FailedUpdateScale",
+                "the HPA controller was unable to update the target scale: " + error.message)
+            events.record(
+                autoscaler, .warning, reason: "FailedRescale",
+                message: "New size: \(wanted); reason: \(reason); error: \(error.message)")
+            return
+        }
         report.set(
             "AbleToScale", true, "SucceededRescale",
             "the HPA controller was able to update the target scale to \(wanted)")
@@ -158,6 +171,34 @@ struct HorizontalReconciler: Reconciler {
     }
 
     // MARK: - Figures
+
+    /// The label selector of the target's pods; nil if a custom kind reports no valid one.
+    private func selector(
+        of scale: Value, _ autoscaler: HorizontalPodAutoscaler, _ report: inout AutoscalerReport
+    ) -> String? {
+        let selector = scale["status"]["selector"].string ?? ""
+        let message: String
+        if selector.isEmpty {
+            message = "selector is required"
+            events.record(autoscaler, .warning, reason: "SelectorRequired", message: message)
+            report.set(
+                "ScalingActive", false, "InvalidSelector",
+                "the HPA target's scale is missing a selector")
+        } else {
+            do {
+                _ = try Selector(parsing: selector)
+                return selector
+            } catch {
+                message =
+                    "couldn't convert selector into a corresponding internal selector object: \(error)"
+            }
+            events.record(autoscaler, .warning, reason: "InvalidSelector", message: message)
+            report.set("ScalingActive", false, "InvalidSelector", message)
+        }
+        events.record(
+            autoscaler, .warning, reason: "FailedComputeMetricsReplicas", message: message)
+        return nil
+    }
 
     /// The largest number of pods that one of the metrics asks for; nil if none can be read.
     private func proposal(

@@ -5,24 +5,30 @@ import Client
 ///
 /// Upstream: kubernetes client-go/discovery ServerPreferredResources.
 struct CustomDiscovery {
-    /// The resources of all groups that are not built in, each in the preferred version.
+    /// The resources of all groups that are not built in, each in the most preferred version that has it.
     private(set) var resources: [APIResource] = []
     /// The groups that have not answered, such as those of an APIService whose server is down.
     private(set) var failedGroups: [GroupVersion] = []
 
-    /// Asks the API server. A group that fails does not hide the others.
-    init(_ client: KubeClient) async throws(Status) {
+    /// Asks the API server about all groups, or `only` one. A group that fails does not hide the others.
+    init(_ client: KubeClient, only: String? = nil) async throws(Status) {
         let groups = try await client.value("GET", "/apis")["groups"].array ?? []
         for group in groups {
             let name = group["name"].string ?? ""
-            guard ResourceCatalog.shared.group(named: name) == nil,
-                let version = group["preferredVersion"]["version"].string
-            else { continue }
-            let place = GroupVersion(group: name, version: version)
-            do throws(Status) {
-                resources += try await Self.resources(in: place, client)
-            } catch {
-                failedGroups.append(place)
+            guard ResourceCatalog.shared.group(named: name) == nil, name == only ?? name else {
+                continue
+            }
+            var known: Set<String> = []
+            // Order: the preferred version comes first.
+            for version in group["versions"].array ?? [] {
+                let place = GroupVersion(group: name, version: version["version"].string ?? "")
+                do throws(Status) {
+                    resources += try await Self.resources(in: place, client).filter {
+                        known.insert($0.name).inserted
+                    }
+                } catch {
+                    failedGroups.append(place)
+                }
             }
         }
     }
