@@ -2,7 +2,8 @@ package import Simulation
 
 /// Counts and limits the processor time of a container's processes, like a CPU cgroup.
 ///
-/// A *spinning* thread only counts: nothing is computed for it. All other work is computed, and waits as long as
+/// A *spinning* thread only counts: nothing is computed for it. The same holds for requests that `traffic` counts
+/// without sending them. All other work is computed, and waits as long as
 /// the container's share of its node's `Processors` demands.
 package final class CPUGroup: Sendable {
     /// Unit: thousandths of a CPU; a limit of 0 is none.
@@ -29,11 +30,16 @@ package final class CPUGroup: Sendable {
         /// What a second adds to `throttling`.
         var throttlingRate = Throttling()
         var spinning = 0
-        /// What the spinning threads get. Unit: CPUs.
-        var spinRate = 0.0
+        var requestCost = Duration.zero
+        /// What unsent requests ask for in each second.
+        var unsent = Duration.zero
+        /// What the spinning threads and the unsent requests get. Unit: CPUs.
+        var countedRate = 0.0
         var shareOfThread = 0.0
         /// What computed work has lately asked for. Unit: CPUs.
         var computing = 0.0
+        /// What computed work has lately used. Unit: CPUs.
+        var computedRate = 0.0
         /// Computed work since `computing` was last measured.
         var recent = Duration.zero
         var isMeasured = false
@@ -58,7 +64,7 @@ package final class CPUGroup: Sendable {
 
     /// The processor time used so far. Unit: seconds.
     package var used: Double {
-        let load = max(state.value.spinRate, Defaults.restingCPUs)
+        let load = max(state.value.countedRate, Defaults.restingCPUs)
         return state.value.used + load * sinceGrant
     }
 
@@ -81,6 +87,20 @@ package final class CPUGroup: Sendable {
     func compute(_ duration: Duration) async throws(CancellationError) {
         try await simulation.sleep(for: reserve(duration, burst: .zero))
         state.value.used += duration.inSeconds
+    }
+
+    // MARK: - Requests that are not sent
+
+    /// The processor time that the container's server takes for `GET /`. The server sets it.
+    package var requestCost: Duration {
+        get { state.value.requestCost }
+        set { state.value.requestCost = newValue }
+    }
+
+    /// From now on, counts `duration` more of processor time in each second. A negative one takes that back.
+    package func addLoad(perSecond duration: Duration) {
+        state.value.unsent += duration
+        processors.reshare(for: self)
     }
 
     // MARK: - For `Work`
@@ -126,13 +146,18 @@ package final class CPUGroup: Sendable {
         state.value.throttlingRate = Throttling(
             busy: hasLimit && share > 0 ? 1 : 0, atLimit: isAtLimit ? 1 : 0,
             waited: isAtLimit ? wanted - limit : 0)
-        state.value.spinRate = share > 0 ? share * Double(state.value.spinning) / threads : 0
+        let spinRate = share > 0 ? share * Double(state.value.spinning) / threads : 0
+        // Unsent requests slow no computed work, so they get only what is left of the share.
+        let left = max(0, share - spinRate - state.value.computedRate)
+        state.value.countedRate = spinRate + min(state.value.unsent.inSeconds, left)
         state.value.shareOfThread = share > 0 ? share / threads : 0
     }
 
     // MARK: - Computed work
 
-    private var threads: Double { Double(state.value.spinning) + state.value.computing }
+    private var threads: Double {
+        Double(state.value.spinning) + state.value.computing + state.value.unsent.inSeconds
+    }
 
     /// Unit: CPUs.
     private var limit: Double {
@@ -172,8 +197,8 @@ package final class CPUGroup: Sendable {
             let cpus = state.value.recent.inSeconds
             // Work that waits for its share would use a whole CPU.
             let isHeldBack = state.value.busyUntil >= simulation.now
-            state.value.computing =
-                isHeldBack ? max(1, cpus) : cpus < Defaults.noticedCPUs ? 0 : cpus
+            state.value.computedRate = cpus < Defaults.noticedCPUs ? 0 : cpus
+            state.value.computing = isHeldBack ? max(1, cpus) : state.value.computedRate
             processors.reshare(for: self)
         } while state.value.computing > 0 && !Task.isCancelled
         state.value.isMeasured = false

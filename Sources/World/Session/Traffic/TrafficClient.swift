@@ -2,6 +2,7 @@ import API
 import Cluster
 import Diagnosis
 import Encoding
+import Machine
 import PodNetwork
 import Simulation
 
@@ -29,6 +30,9 @@ struct TrafficClient {
     private var address: IPv4Address
     /// A rule may lead to an address whose pod is gone, and the API server may be down.
     private var backends: [IPv4Address: TrafficOutcome.Backend] = [:]
+    private var containers: [IPv4Address: CPUGroup] = [:]
+    /// The container whose server has received the last request, even if it has not answered in time.
+    private(set) var reached: CPUGroup?
 
     init(
         _ target: TrafficTarget, at address: IPv4Address, from source: NetworkNamespace,
@@ -42,6 +46,7 @@ struct TrafficClient {
 
     /// Sends `GET /` over a new connection.
     mutating func send() async -> TrafficOutcome {
+        reached = nil
         let service = reader.item(.service, target.service, in: target.namespace)
         address = service.flatMap { IPv4Address($0.spec.text("clusterIP")) } ?? address
         let (journey, connection) = await source.network.attemptConnection(
@@ -54,6 +59,7 @@ struct TrafficClient {
         guard let connection else { return .failed(cause(of: journey, to: backend)) }
         defer { connection.close() }
         guard target.speaksHTTP else { return .answered(by: backend) }
+        reached = containers[journey.target.address]
         guard let status = await status(over: connection) else { return .failed(.noResponse) }
         return status < 400 ? .answered(by: backend) : .failed(.httpError)
     }
@@ -80,9 +86,11 @@ struct TrafficClient {
         let text = endpoint.address.description
         let found = knownPod(at: endpoint.address) ?? service.flatMap { pod(at: text, of: $0) }
         if let pod = found {
+            let container = Self.container(at: endpoint.port, of: pod)
             backends[endpoint.address] = TrafficOutcome.Backend(
-                pod: pod.name,
-                version: Self.container(at: endpoint.port, of: pod)?.text("image") ?? "")
+                pod: pod.name, version: container?.text("image") ?? "")
+            containers[endpoint.address] =
+                reader.process(of: container?.text("name") ?? "", in: pod)?.machine.cpu
         }
         return backends[endpoint.address] ?? TrafficOutcome.Backend(pod: text, version: "unknown")
     }

@@ -1,6 +1,7 @@
 package import Cluster
 import Diagnosis
 package import Encoding
+import Machine
 import PodNetwork
 import Simulation
 
@@ -12,10 +13,10 @@ import Simulation
 ///                                          ▴ ▴   ▴       ▴               ▴  single checks
 /// ```
 /// A check that has a new kind of outcome counts as a change. The pauses between checks double, and begin
-/// again after each typed command.
+/// again after each typed command. `TrafficLoad` charges the pods' CPU for the requests that are not sent.
 ///
-/// Differs: in a steady stretch, `traffic` counts requests without sending them, so pods neither log them nor
-/// use CPU for them.
+/// Differs: in a steady stretch, `traffic` counts requests without sending them, so pods do not log them, and
+/// their own metrics do not count them.
 package final class TrafficGenerator: Sendable {
     /// How many requests are sent after a change, and then stand for the steady stretch.
     private static let patternLength = 5 * TrafficRecord.requestsPerSecond
@@ -26,6 +27,7 @@ package final class TrafficGenerator: Sendable {
         var record: TrafficRecord
         /// The outcomes since the last change.
         var pattern: [TrafficOutcome] = []
+        var load = TrafficLoad()
         var pause = TrafficGenerator.shortestPause
         /// Nil once it is stopped.
         var task: Task<Void, Never>?
@@ -69,6 +71,7 @@ package final class TrafficGenerator: Sendable {
         guard isRunning else { return }
         state.value.record = record
         state.value.task.take()?.cancel()
+        spreadLoad(rate: 0)
     }
 
     /// Makes the next check soon. A command may have changed what a server answers.
@@ -91,7 +94,7 @@ package final class TrafficGenerator: Sendable {
         while let request = try? await waitForNextRequest() {
             let outcome = await client.send()
             if Task.isCancelled { return }
-            take(outcome, of: request)
+            take(outcome, of: request, in: client.reached)
         }
     }
 
@@ -110,15 +113,23 @@ package final class TrafficGenerator: Sendable {
         return request
     }
 
-    private func take(_ outcome: TrafficOutcome, of request: Int) {
+    private func take(_ outcome: TrafficOutcome, of request: Int, in container: CPUGroup?) {
         if isSteady {
             if state.value.pattern.contains(where: { $0.cause == outcome.cause }) { return }
             state.value.pattern = []
         }
+        if state.value.pattern.isEmpty { state.value.load.sample = [] }
+        state.value.load.sample.append(container)
         state.value.pattern.append(outcome)
         // The stretch begins with this request, so its outcome comes first.
         let pattern = isSteady ? [outcome] + state.value.pattern.dropLast() : [outcome]
         state.value.record.begin(pattern, at: request)
         state.value.pause = Self.shortestPause
+        // The requests that were due while a slow server was answering this one are not sent, either.
+        let due = max(1, state.value.record.request(dueFrom: simulation.now) - request)
+        let unsent = isSteady ? 1 : Double(due - 1) / Double(due)
+        spreadLoad(rate: unsent * Double(TrafficRecord.requestsPerSecond))
     }
+
+    private func spreadLoad(rate: Double) { state.value.load.spread(rate: rate) }
 }

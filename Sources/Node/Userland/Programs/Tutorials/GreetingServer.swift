@@ -35,6 +35,7 @@ struct GreetingServer: Program {
         let server = AgnhostServer(process)
         let first = start(port)
         if !first.isEmpty { await server.log(first) }
+        if let cost { process.machine.cpu?.requestCost = cost }
         return await server.serve(on: port) { request, connection in
             await server.log("Serving request: \(request.path)")
             if let cost { try? await process.work.compute(cost) }
