@@ -332,7 +332,7 @@ package final class Cluster: Sendable {
         if !topology.isStacked { try etcdGroup?.start() }
         let boot = simulation.now
         let hasPods = reboot.recallPods(try reboot.keptPods())
-        disks?.restoreLogs()
+        try disks?.restorePods()
         // Kept files may stop the control plane, even if no pod of it is recorded any more.
         let isReboot = hasPods || disks?.hasChangedFiles == true
         try outside.start()

@@ -2,6 +2,7 @@ import API
 import APIServer
 import ContainerRuntime
 import Etcd
+import Kubelet
 import PKI
 package import Simulation
 import UserFiles
@@ -24,8 +25,8 @@ struct Reboot {
     func recallPods(_ payloads: [any StoredPayload]) -> Bool {
         let objects = payloads.compactMap { APIServerProcess.object(storedAs: $0) }
         for pod in objects.map({ Pod($0) }) {
-            guard let runtime = cluster.node(pod.spec.nodeName ?? "")?.runtime else { continue }
-            recall(pod, in: runtime)
+            guard let node = cluster.node(pod.spec.nodeName ?? "") else { continue }
+            recall(pod, on: node)
         }
         return !objects.isEmpty
     }
@@ -45,7 +46,7 @@ struct Reboot {
         } catch { throw ClusterError("cannot read the pods from etcd: \(error)") }
     }
 
-    private func recall(_ pod: Pod, in runtime: NodeRuntime) {
+    private func recall(_ pod: Pod, on node: ClusterNode) {
         let status = pod.status
         let containers = pod.spec.initContainers + pod.spec.containers
         let recalled = (status.initContainerStatuses + status.containerStatuses).flatMap { entry in
@@ -58,7 +59,8 @@ struct Reboot {
             name: pod.metadata.name, namespace: pod.metadata.namespace, uid: uid,
             hostname: pod.spec.hostNetwork ? pod.spec.nodeName ?? "" : pod.metadata.name)
         config.usesHostNetwork = pod.spec.hostNetwork
-        runtime.recall(config, containers: recalled)
+        node.runtime.recall(config, containers: recalled)
+        node.podDirectories.recall(pod, uid: uid)
     }
 
     /// The runs of one container that its status still knows: the last, and the one before.

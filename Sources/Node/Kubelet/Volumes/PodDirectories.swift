@@ -1,4 +1,4 @@
-import API
+package import API
 package import Machine
 package import Simulation
 
@@ -48,6 +48,36 @@ package final class PodDirectories: Sendable {
         let made = PodVolumes(simulation, host: host)
         pods.value[pod.metadata.uid] = (pod.spec, made)
         return made
+    }
+
+    /// A pod that has `emptyDir` volumes on the node's disk.
+    package struct EmptyDirs: Sendable {
+        package let uid: String
+        /// All that the kubelet makes for the pod.
+        package let files: FileSystem
+        /// The paths in `files` that are no such volumes. The kubelet makes them again after a reboot.
+        package let otherPaths: Set<String>
+    }
+
+    /// Order: by uid. O(pods of the node).
+    package var emptyDirs: [EmptyDirs] {
+        pods.value.filter { $0.value.spec.volumes.contains(where: Self.outlivesReboot) }
+            .sorted { $0.key < $1.key }.map { uid, pod in
+                let others = pod.spec.volumes.filter { !Self.outlivesReboot($0) }
+                return EmptyDirs(
+                    uid: uid, files: pod.volumes.files,
+                    otherPaths: Set(
+                        ["/etc-hosts", "/termination"] + others.map { "/volumes/" + $0.name }))
+            }
+    }
+
+    private static func outlivesReboot(_ volume: Volume) -> Bool {
+        volume.emptyDir != nil && volume.emptyDir?.medium != "Memory"
+    }
+
+    /// Makes the directory of a pod that has run on the node before a reboot.
+    package func recall(_ pod: Pod, uid: String) {
+        pods.value[uid] = (pod.spec, PodVolumes(simulation, host: host))
     }
 
     /// The disk space that the pod's volumes take. Unit: bytes.

@@ -13,6 +13,7 @@ import UserFiles
 ///   "images of the registry"    shop:v1        0      configuration, base image, number of its layer
 ///   "layer 1"                   /app/run.sh    0...   as a machine's files
 ///   "logs of server4-master"    3fa4...        0...   lines of the container with this id
+///   "emptyDir volumes on NODE of UID"   /volumes/cache/a   0...   as a machine's files
 /// ```
 /// etcd's lock on the folder keeps other processes out.
 ///

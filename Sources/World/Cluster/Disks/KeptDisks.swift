@@ -3,7 +3,8 @@ import Docker
 import Machine
 import Simulation
 
-/// Keeps the machines' files, the images and the containers' logs in a data folder; volumes are files of machines.
+/// Keeps the machines' files, the images, `emptyDir` volumes and the containers' logs in a data folder; other
+/// volumes are files of machines.
 ///
 /// ```
 ///   start:   what a fresh cluster lays out  +  the rows of machines.db  ──▶  the machines
@@ -16,7 +17,7 @@ import Simulation
 /// 1. A save is one moment of the whole cluster: it runs between two jobs, and is one commit.
 /// 2. A save takes no simulated time, draws no random number, and counts as no read of a file.
 ///
-/// Differs: a restart on `--data-dir` loses `emptyDir` volumes, the journal of services,
+/// Differs: a restart on `--data-dir` loses the journal of services
 /// and the containers of `docker`; a real reboot keeps them.
 final class KeptDisks: Sendable {
     private struct State {
@@ -24,6 +25,7 @@ final class KeptDisks: Sendable {
         var overlays: [FileOverlay] = []
         var images: KeptImages?
         var logs: [KeptLogs] = []
+        var emptyDirs: [KeptEmptyDirs] = []
         var hasChangedFiles = false
         /// `changeCount` at the last checkpoint.
         var seenChanges: Int?
@@ -63,6 +65,7 @@ final class KeptDisks: Sendable {
                 try cluster.keyReplacement?.apply(to: node.files, restored: records)
                 state.value.overlays.append(overlay)
                 state.value.logs.append(KeptLogs(of: node, rows))
+                state.value.emptyDirs.append(try KeptEmptyDirs(of: node, rows, cluster.simulation))
                 if images.hasImages(of: Self.dockerName(on: node)) { _ = node.docker }
             }
             for (owner, store) in imageStores { try images.restore(store, of: owner, from: rows) }
@@ -74,11 +77,16 @@ final class KeptDisks: Sendable {
     /// Whether a machine has started with other files than those of a fresh cluster.
     var hasChangedFiles: Bool { state.value.hasChangedFiles }
 
-    /// Gives the containers from before the reboot their logs. Order: After `Reboot.recallPods`.
-    func restoreLogs() {
-        var logs = state.value.logs
-        for index in logs.indices { logs[index].restore() }
-        state.value.logs = logs
+    /// Gives the pods from before the reboot their logs and volumes. Order: After `Reboot.recallPods`.
+    func restorePods() throws(ClusterError) {
+        var next = state.value
+        for index in machines.indices {
+            next.logs[index].restore()
+            do { try next.emptyDirs[index].restore() } catch {
+                throw ClusterError("cannot restore an emptyDir volume: \(error.text)")
+            }
+        }
+        state.value = next
     }
 
     /// Writes what has changed since the last save.
@@ -98,6 +106,7 @@ final class KeptDisks: Sendable {
             edits += next.images?.update(to: store, of: owner) ?? []
         }
         for index in next.logs.indices { edits += next.logs[index].update() }
+        for index in next.emptyDirs.indices { edits += next.emptyDirs[index].update() }
         try file.commit(edits)
         next.hasFailed = false
         state.value = next
@@ -106,7 +115,10 @@ final class KeptDisks: Sendable {
     /// Saves if something has changed since the last call, and reports the first of several failures.
     func checkpoint() {
         let count = changeCount
-        guard exchange(&state.value.seenChanges, with: count) != count else { return }
+        guard
+            exchange(&state.value.seenChanges, with: count) != count
+                || !state.value.emptyDirs.allSatisfy(\.isCurrent)
+        else { return }
         do { try save() } catch {
             guard !exchange(&state.value.hasFailed, with: true) else { return }
             let report = state.value.onFailure
