@@ -34,6 +34,9 @@ enum Defaults {
     /// How often containers are listed although no event came. Upstream: the evented PLEG's 300 s
     /// and the generic one's 1 s; events suffice here.
     static let relistPeriod: Duration = .seconds(10)
+    /// The time between the removal of all containers of a pod and their next start; no back-off
+    /// applies. Upstream: the period of the generic PLEG, which reports the removal.
+    static let restartAllPause: Duration = .seconds(1)
     /// How often `/etc/kubernetes/manifests` is read. Upstream: `fileCheckFrequency`.
     static let fileCheckFrequency: Duration = .seconds(20)
     /// Unit: bytes of unread input, or of unsent output, that a remote terminal may buffer.

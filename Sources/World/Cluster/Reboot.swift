@@ -70,7 +70,8 @@ struct Reboot {
         var lives: [RecalledContainer] = []
         // A container that waits for its next start has its last run in `lastState`.
         let waits = entry.state.running == nil && entry.state.terminated == nil
-        if let last = entry.lastState.terminated {
+        // A run that `RestartAllContainers` has removed has no ID, and is not on the disk.
+        if let last = entry.lastState.terminated, last.value["containerID"] != nil {
             lives.append(
                 ended(last, container, attempt: entry.restartCount - (waits ? 0 : 1)))
         }

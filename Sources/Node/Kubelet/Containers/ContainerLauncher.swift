@@ -140,7 +140,7 @@ final class ContainerLauncher: Sendable {
         let expand = { (text: String) in VariableExpansion.expand(text) { environment[$0] } }
 
         var config = CRI.ContainerConfig(name: container.name, image: container.image)
-        config.attempt = (context.state(of: pod).latest(container.name)?.attempt ?? -1) + 1
+        config.attempt = nextAttempt(of: container, pod)
         config.command = container.command.map(expand)
         config.arguments = container.args.map(expand)
         config.workingDirectory = container.workingDir ?? ""
@@ -182,6 +182,14 @@ final class ContainerLauncher: Sendable {
             try checkNonRoot(config, pod)
         }
         return config
+    }
+
+    /// The container's next `restartCount`. After `RestartAllContainers`, only the status has it.
+    private func nextAttempt(of container: Container, _ pod: Pod) -> Int {
+        if let latest = context.state(of: pod).latest(container.name) { return latest.attempt + 1 }
+        let status = context.statuses.status(pod.metadata.uid)?.containerStatus(
+            named: container.name)
+        return status.flatMap { $0.wasRemoved ? $0.restartCount : nil } ?? 0
     }
 
     /// Refuses a container that would run as root although it must not.

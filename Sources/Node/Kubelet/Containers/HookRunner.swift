@@ -48,7 +48,7 @@ struct HookRunner: Sendable {
     func preStop(
         _ container: Container, _ id: String, of pod: Pod, podIP: String?, limit: Duration
     ) async -> Duration {
-        guard let hook = container.lifecycle?.preStop else { return .zero }
+        guard let hook = container.lifecycle?.preStop, limit > .zero else { return .zero }
         let start = context.simulation.now
         let run = context.simulation.spawn("preStop", returning: String?.self) {
             await self.run(hook, container, id, podIP: podIP)

@@ -11,6 +11,8 @@ struct PodConditions {
     let hasSandbox: Bool
     let isInitialized: Bool
     let phase: String
+    /// Whether a rule has asked for `RestartAllContainers`, and the containers are not removed yet.
+    let isRestartingAll: Bool
     /// Why a change of resources waits.
     var resize: PodVerdict?
 
@@ -23,8 +25,9 @@ struct PodConditions {
     /// The types that only the kubelet writes.
     static let own = [
         "PodResizePending", "PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady",
-        "PodScheduled",
+        "PodScheduled", restartingAll,
     ]
+    static let restartingAll = "AllContainersRestarting"
 
     func make(initStatuses: [ContainerStatus], statuses: [ContainerStatus]) -> [PodCondition] {
         let sidecars = pod.spec.initContainers.filter { $0.isSidecar }.map(\.name)
@@ -35,20 +38,31 @@ struct PodConditions {
                 "PodResizePending",
                 Outcome(isTrue: true, reason: $0.reason, message: $0.message))
         }
-        let written = [
+        var written = [
             condition("PodReadyToStartContainers", Outcome(isTrue: hasSandbox)),
             condition("Initialized", initialized(initStatuses)),
             condition("Ready", ready(containersReady)),
             condition("ContainersReady", containersReady),
             condition("PodScheduled", Outcome(isTrue: true)),
         ]
+        if pod.mayRestartAll { written.append(condition(Self.restartingAll, allRestarting)) }
         // Others write conditions too; theirs stay, as the API server has them now.
         return pod.status.conditions.filter { !Self.own.contains($0.type) }
             + (waiting.map { [$0] } ?? []) + written
     }
 
+    private var allRestarting: Outcome {
+        if phase == "Succeeded" { return Outcome(isTrue: false, reason: "PodCompleted") }
+        if phase == "Failed" { return Outcome(isTrue: false, reason: "PodFailed") }
+        guard isRestartingAll else { return Outcome(isTrue: false) }
+        return Outcome(
+            isTrue: true, reason: "RestartAllContainersStarted",
+            message: "container exited with restart policy rule")
+    }
+
     private func initialized(_ statuses: [ContainerStatus]) -> Outcome {
-        if isInitialized {
+        // The condition stays true while `RestartAllContainers` runs the init containers again.
+        if isInitialized || pod.mayRestartAll && old[condition: "Initialized"]?.isTrue == true {
             let reason = phase == "Succeeded" ? "PodCompleted" : ""
             return Outcome(isTrue: true, reason: reason)
         }

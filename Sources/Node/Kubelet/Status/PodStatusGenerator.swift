@@ -48,7 +48,8 @@ struct PodStatusGenerator {
         members["phase"] = .string(phase)
         let conditions = PodConditions(
             pod: pod, old: old, now: now, hasSandbox: state.readySandbox != nil,
-            isInitialized: isInitialized, phase: phase, resize: resize)
+            isInitialized: isInitialized, phase: phase,
+            isRestartingAll: pod.mustRestartAll(state), resize: resize)
         members["conditions"] = .array(
             conditions.make(initStatuses: initStatuses, statuses: statuses).map(\.value))
         for name in ["message", "reason", "nominatedNodeName"] { members[name] = old.value[name] }
@@ -121,6 +122,25 @@ struct PodStatusGenerator {
         case .exited: current = latest.map { ["terminated": terminated($0)] } ?? .object(Object())
         case .created, nil: current = ["waiting": ["reason": .string(defaultReason)]]
         }
+        var restartCount = latest?.attempt ?? 0
+        if let before = old.containerStatus(named: container.name) {
+            if latest == nil, before.value["containerID"] != nil,
+                old[condition: PodConditions.restartingAll]?.isTrue == true
+            {
+                var removal: Value = [
+                    "reason": .string(RestartRules.removedReason),
+                    "message": "The container is removed because RestartAllContainers in place",
+                ]
+                current = ["waiting": removal]
+                removal["exitCode"] = 137
+                last = ["terminated": removal]
+                restartCount = before.restartCount + 1
+            } else if before.wasRemoved, state.previous(container.name) == nil {
+                // The runtime no longer has the previous run, so the status keeps it.
+                last = before.lastState.value
+                restartCount = before.restartCount
+            }
+        }
         if let failure = failures[container.name], latest?.state != .running, !isTerminated {
             let isSuccess = isInit && latest?.state == .exited && latest?.exitCode == 0
             if !isSuccess || container.isSidecar {
@@ -145,7 +165,7 @@ struct PodStatusGenerator {
         members["state"] = current
         members["lastState"] = last
         members["ready"] = .bool(isReady ?? false)
-        members["restartCount"] = .int(Int64(latest?.attempt ?? 0))
+        members["restartCount"] = .int(Int64(restartCount))
         members["image"] = .string(latest?.image ?? container.image)
         members["imageID"] = .string(latest?.imageID ?? "")
         if let latest { members["containerID"] = .string(latest.qualifiedID) }
@@ -220,7 +240,8 @@ struct PodStatusGenerator {
             for (container, status) in zip(pod.spec.initContainers, initStatuses)
             where !container.isSidecar {
                 guard let end = status.state.terminated else { continue }
-                if end.exitCode != 0, pod.spec.restartPolicy == "Never" { return "Failed" }
+                let rules = RestartRules(container, of: pod)
+                if end.exitCode != 0, !rules.restarts(after: end.exitCode) { return "Failed" }
             }
         }
         var running = 0
@@ -244,8 +265,14 @@ struct PodStatusGenerator {
         if waiting > 0 || (!pod.spec.initContainers.isEmpty && !isInitialized) { return "Pending" }
         if running > 0 { return "Running" }
         guard stopped > 0 else { return "Pending" }
-        if pod.spec.restartPolicy == "Always" { return "Running" }
-        if stopped == succeeded { return "Succeeded" }
-        return pod.spec.restartPolicy == "Never" ? "Failed" : "Running"
+        if zip(pod.spec.containers, statuses).contains(where: willRestart) { return "Running" }
+        return stopped == succeeded ? "Succeeded" : "Failed"
+    }
+
+    /// Whether a container that has run, and does not run now, will start again.
+    private func willRestart(_ container: Container, _ status: ContainerStatus) -> Bool {
+        let rules = RestartRules(container, of: pod)
+        if let end = status.state.terminated { return rules.restarts(after: end.exitCode) }
+        return rules.mayRestart || status.wasRemoved
     }
 }
