@@ -232,7 +232,14 @@ extension Examiner {
         let spec = pod.containers.first { $0.text("name") == name } ?? [:]
         let code = end["exitCode"].int ?? 0
         if end.text("reason") == "OOMKilled" {
-            let limit = spec["resources"]["limits"]["memory"].string ?? "none"
+            let own = spec["resources"]["limits"]["memory"].string
+            if own == nil, let shared = pod.value["spec"]["resources"]["limits"]["memory"].string {
+                return Conclusion(
+                    Phrase(
+                        "The container \(name) was killed for its use of memory (OOMKilled, limit \(shared) for the whole pod).",
+                        "容器 \(name) 因占用内存过多被终止（OOMKilled，整个 Pod 的上限 \(shared)）。"))
+            }
+            let limit = own ?? "none"
             return Conclusion(
                 Phrase(
                     "The container \(name) was killed for its use of memory (OOMKilled, limit \(limit)).",

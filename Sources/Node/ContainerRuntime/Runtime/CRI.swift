@@ -148,6 +148,17 @@ package enum CRI {
         package var memoryLimit = 0
         /// How soon the kernel ends it when memory runs out, from -1000 to 1000.
         package var outOfMemoryScore = 0
+        /// Nil if the pod has no `spec.resources`.
+        package var pod: PodResources?
+
+        package init() {}
+    }
+
+    /// The settings of a pod's cgroup, which its containers share. The units are those of `Resources`.
+    package struct PodResources: Hashable, Sendable {
+        package var cpuRequestMilli = 0
+        package var cpuLimitMilli = 0
+        package var memoryLimit = 0
 
         package init() {}
     }

@@ -16,7 +16,9 @@ extension NodeRuntime {
         }
         let files = FileSystem(copying: container.image.files)
         let proc = FileSystem(copying: deviceFiles.proc)
-        let cpu = CPUGroup(simulation, on: processors, container.status.resources.cpu)
+        let cpu = CPUGroup(
+            simulation, on: processors, container.status.resources.cpu, pod: container.status.podCPU
+        )
         do {
             if config.isRootReadOnly { try mountVolumes(of: container.image, config, in: files) }
             try mount(config, of: sandbox, in: files, proc, cpu: cpu, id: container.status.id)
@@ -77,6 +79,8 @@ extension NodeRuntime {
         let memory = MemoryGroup(simulation, container: config.name) { [self] in
             let limit = containerStatus(id)?.resources.memoryLimit ?? 0
             return limit == 0 ? hardware.memoryBytes : limit
+        } pod: { [self] in
+            podMemory(of: id)
         }
 
         container.standIn = standIn(for: container)
@@ -91,6 +95,20 @@ extension NodeRuntime {
             container: RunPlace.Container(
                 config.name, ofPod: sandbox.status.config.name, in: sandbox.status.config.namespace)
         )
+    }
+
+    /// Nil if the pod of the container `id` has no memory limit of its own.
+    private func podMemory(of id: String) -> MemoryGroup.Pod? {
+        guard let status = containerStatus(id), let limit = status.resources.pod?.memoryLimit,
+            limit > 0
+        else { return nil }
+        // Only a container's newest run counts: it also has the tmpfs files of the earlier ones.
+        var names: Set<String> = []
+        let newest = containers(ofPod: status.podUID).reversed().filter {
+            names.insert($0.name).inserted
+        }
+        return MemoryGroup.Pod(
+            limit: limit, containers: newest.compactMap { container($0.id)?.machine })
     }
 
     /// Source: containerd's `enable_unprivileged_ports`, which is on from 2.0 and does not apply to the host's network.
@@ -273,4 +291,10 @@ struct DeviceFiles: Sendable {
 
 extension CRI.Resources {
     var cpu: CPUGroup.Resources { (cpuRequestMilli, cpuLimitMilli) }
+}
+
+extension CRI.ContainerStatus {
+    var podCPU: CPUGroup.Pod? {
+        resources.pod.map { .init(uid: podUID, resources: ($0.cpuRequestMilli, $0.cpuLimitMilli)) }
+    }
 }

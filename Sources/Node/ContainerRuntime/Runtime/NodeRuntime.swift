@@ -412,8 +412,9 @@ package final class NodeRuntime: RuntimeService, ImageStore {
     }
 
     package func updateContainerResources(_ id: String, _ resources: CRI.Resources) {
-        state.value.containers[id]?.status.resources = resources
-        state.value.containers[id]?.machine?.cpu?.resize(resources.cpu)
+        guard let container = state.value.containers[id] else { return }
+        container.status.resources = resources
+        container.machine?.cpu?.resize(resources.cpu, pod: container.status.podCPU)
     }
 
     package func containers(ofPod uid: String?) -> [CRI.ContainerStatus] {

@@ -23,7 +23,18 @@ enum MemoryPriority {
             // A sidecar must not be killed before the pod's regular containers.
             requested = max(requested, pod.spec.containers.map(request).min() ?? 0)
         }
+        requested = requested.addingOrClamped(shareOfPodRequest(pod))
         return min(max(1000 - requested.multipliedOrClamped(by: 1000) / max(1, memory), 3), 999)
+    }
+
+    /// The part of the pod's own request that no container asks for, divided among the containers.
+    private static func shareOfPodRequest(_ pod: Pod) -> Int {
+        guard let whole = pod.spec.resources?.requests["memory"]?.value else { return 0 }
+        var spec = pod.spec.value
+        spec["resources"] = nil
+        spec["overhead"] = nil
+        let rest = max(whole - (PodResources.requests(spec)["memory"]?.value ?? 0), 0)
+        return rest / max(pod.spec.initContainers.count + pod.spec.containers.count, 1)
     }
 
     private static func request(_ container: Container) -> Int {

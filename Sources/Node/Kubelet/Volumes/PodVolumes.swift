@@ -189,7 +189,9 @@ final class PodVolumes: Sendable {
     /// Differs: a file in a tmpfs counts against the memory limit of the container that wrote it last. This stays so
     /// after the container restarts; Linux then counts the file against the pod's limit. `kubectl top` omits such files.
     private static func tmpfsBytes(limit: Quantity?, in pod: Pod) -> Int {
-        let isLimited = pod.spec.containers.allSatisfy { $0.resources.limits["memory"] != nil }
+        let isLimited =
+            pod.spec.resources?.limits["memory"] != nil
+            || pod.spec.containers.allSatisfy { $0.resources.limits["memory"] != nil }
         let memory = isLimited ? PodResources.limits(pod.spec.value)["memory"] : nil
         return [limit, memory].compactMap { $0?.value }.filter { $0 > 0 }
             .reduce(SimulatedMachine.Hardware().memoryBytes, min)

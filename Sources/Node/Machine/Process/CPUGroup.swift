@@ -9,6 +9,17 @@ package final class CPUGroup: Sendable {
     /// Unit: thousandths of a CPU; a limit of 0 is none.
     package typealias Resources = (request: Int, limit: Int)
 
+    /// The request and the limit of a pod's cgroup, which the pod's containers share.
+    package struct Pod: Sendable {
+        let uid: String
+        let resources: Resources
+
+        package init(uid: String, resources: Resources) {
+            self.uid = uid
+            self.resources = resources
+        }
+    }
+
     /// What a limit has done. Unit: seconds.
     package struct Throttling: Sendable {
         /// How long the container was busy while it had a limit.
@@ -21,6 +32,7 @@ package final class CPUGroup: Sendable {
 
     private struct State {
         var resources: Resources
+        var pod: Pod?
         /// Unit: seconds, up to `since`.
         var used = 0.0
         var since: SimulatedInstant
@@ -53,10 +65,13 @@ package final class CPUGroup: Sendable {
     private let processors: Processors
     private let state: Confined<State>
 
-    package init(_ simulation: Simulation, on processors: Processors, _ resources: Resources) {
+    /// `pod` is nil if the pod has no resources of its own.
+    package init(
+        _ simulation: Simulation, on processors: Processors, _ resources: Resources, pod: Pod? = nil
+    ) {
         self.simulation = simulation
         self.processors = processors
-        state = Confined(simulation, State(resources: resources, since: simulation.now))
+        state = Confined(simulation, State(resources: resources, pod: pod, since: simulation.now))
     }
 
     /// How long the present rates have held. Unit: seconds.
@@ -78,7 +93,8 @@ package final class CPUGroup: Sendable {
             waited: sum.waited + rate.waited * seconds)
     }
 
-    package func resize(_ resources: Resources) {
+    package func resize(_ resources: Resources, pod: Pod? = nil) {
+        state.value.pod = pod
         state.value.resources = resources
         processors.reshare(for: self)
     }
@@ -128,11 +144,9 @@ package final class CPUGroup: Sendable {
 
     // MARK: - For `Processors`
 
-    var claim: Processors.Claim {
-        // Upstream: kubernetes pkg/kubelet/cm/helpers_linux.go MilliCPUToShares.
-        let shares = min(max(Double(state.value.resources.request) * 1.024, 2), 262_144)
-        return (min(threads, limit), shares)
-    }
+    var claim: Processors.Claim { processors.claim(of: threads, with: state.value.resources) }
+
+    var pod: Pod? { state.value.pod }
 
     /// Gives the container `share` CPUs from now on.
     func grant(_ share: Double) {
@@ -160,10 +174,7 @@ package final class CPUGroup: Sendable {
     }
 
     /// Unit: CPUs.
-    private var limit: Double {
-        let milli = state.value.resources.limit
-        return milli > 0 ? min(Double(milli) / 1000, processors.count) : processors.count
-    }
+    private var limit: Double { processors.limit(of: state.value.resources) }
 
     private var allowance: Double {
         if state.value.allowance.generation != processors.generation {

@@ -5,7 +5,27 @@ package import Simulation
 /// Actual memory use is not measured. Programs that are meant to use a lot declare it with
 /// `Process.allocate`. The files that the container has written to a tmpfs count, too, also those
 /// from before a restart.
+///
+/// If the pod has a limit of its own, its containers share that. When it is reached, the container
+/// whose processes hold most is killed, which need not be the one that asks for more.
 package final class MemoryGroup: Sendable {
+    /// The limit of a pod's cgroup, and the containers that count against it.
+    package struct Pod: Sendable {
+        /// Unit: bytes.
+        let limit: Int
+        let containers: [SimulatedMachine]
+
+        package init(limit: Int, containers: [SimulatedMachine]) {
+            self.limit = limit
+            self.containers = containers
+        }
+
+        /// The memory that is left below the limit. Unit: bytes.
+        fileprivate var room: Int {
+            containers.reduce(limit) { $0 - ($1.memory?.used(in: $1.files) ?? 0) }
+        }
+    }
+
     private struct State {
         /// By the numbers of processes. Unit: bytes.
         var held: [Int: Int] = [:]
@@ -15,11 +35,16 @@ package final class MemoryGroup: Sendable {
     let container: String
     /// Unit: bytes.
     private let limit: @Sendable () -> Int
+    private let pod: @Sendable () -> Pod?
     private let state: Confined<State>
 
-    /// `limit` is asked each time: a container can be resized.
-    package init(_ simulation: Simulation, container: String, limit: @escaping @Sendable () -> Int)
-    {
+    /// `limit` and `pod` are asked each time, because a resize changes them. `pod` returns nil for
+    /// a pod without a limit of its own.
+    package init(
+        _ simulation: Simulation, container: String, limit: @escaping @Sendable () -> Int,
+        pod: @escaping @Sendable () -> Pod? = { nil }
+    ) {
+        self.pod = pod
         self.container = container
         self.limit = limit
         state = Confined(simulation, State())
@@ -33,25 +58,37 @@ package final class MemoryGroup: Sendable {
 
     /// False if the limit does not allow it.
     fileprivate func hold(_ bytes: Int, for process: Int, in root: FileSystem) -> Bool {
-        if bytes > room(in: root) {
-            state.value.hasRunOut = true
-            return false
-        }
+        guard makeRoom(for: bytes, in: root) else { return false }
         state.value.held[process, default: 0] += bytes
         return true
     }
 
     /// False if the container's tmpfs files in `root` leave no memory for the processes.
-    func holdFiles(in root: FileSystem) -> Bool {
-        if room(in: root) > 0 { return true }
+    func holdFiles(in root: FileSystem) -> Bool { makeRoom(for: 1, in: root) }
+
+    /// False if this container has to be killed.
+    private func makeRoom(for bytes: Int, in root: FileSystem) -> Bool {
+        if bytes <= limit() - used(in: root), makeRoomInPod(for: bytes) { return true }
         state.value.hasRunOut = true
         return false
     }
 
-    /// The memory that is left below the limit. Unit: bytes.
-    private func room(in root: FileSystem) -> Int {
-        limit() - held - root.chargedBytes(of: container)
+    /// Kills larger containers of the pod until `bytes` fit; false if this one is the largest.
+    private func makeRoomInPod(for bytes: Int) -> Bool {
+        guard bytes > 0, let pod = pod() else { return true }
+        while bytes > pod.room {
+            let largest = pod.containers.max { $0.memory?.held ?? 0 < $1.memory?.held ?? 0 }
+            // When the limit is reached, this container has taken all the room that was left.
+            guard let largest, let victim = largest.memory, victim.held > held + max(pod.room, 0)
+            else { return false }
+            victim.state.value = State(hasRunOut: true)
+            largest.processes.killAll(in: victim)
+        }
+        return true
     }
+
+    /// Unit: bytes.
+    private func used(in root: FileSystem) -> Int { held + root.chargedBytes(of: container) }
 
     fileprivate func release(_ process: Int) { state.value.held[process] = nil }
 }

@@ -2,6 +2,8 @@ package import Simulation
 
 /// The processors of a node, which its busy containers share by their requests.
 ///
+/// A pod with resources of its own competes as a whole, and its containers divide its share.
+///
 /// Differs: all containers of a node compete on one level, whatever their pod's QoS class. Components of the
 /// cluster, and processes of the host, take no share.
 package final class Processors: Sendable {
@@ -19,10 +21,22 @@ package final class Processors: Sendable {
     /// Changes whenever the shares do.
     var generation: Int { state.value.generation }
 
+    /// The most that a cgroup with `resources` can use. Unit: CPUs.
+    func limit(of resources: CPUGroup.Resources) -> Double {
+        resources.limit > 0 ? min(Double(resources.limit) / 1000, count) : count
+    }
+
+    /// The claim of a cgroup with `resources` whose threads want `demand` CPUs.
+    ///
+    /// Upstream: kubernetes pkg/kubelet/cm/helpers_linux.go MilliCPUToShares.
+    func claim(of demand: Double, with resources: CPUGroup.Resources) -> Claim {
+        (min(demand, limit(of: resources)), min(max(Double(resources.request) * 1.024, 2), 262_144))
+    }
+
     /// Shares the processors anew, because the claim of `group` has changed.
     func reshare(for group: CPUGroup) {
         let busy = state.value.busy.filter { $0 !== group } + [group]
-        for (member, share) in zip(busy, Self.shares(of: count, among: busy.map(\.claim))) {
+        for (member, share) in zip(busy, shares(among: busy, claims: busy.map(\.claim))) {
             member.grant(share)
         }
         state.value = (busy.filter { $0.claim.demand > 0 }, generation + 1)
@@ -30,8 +44,35 @@ package final class Processors: Sendable {
 
     /// What `group` would get if it claimed `claim`. Unit: CPUs.
     func share(of group: CPUGroup, claiming claim: Claim) -> Double {
-        Self.shares(
-            of: count, among: [claim] + state.value.busy.filter { $0 !== group }.map(\.claim))[0]
+        let others = state.value.busy.filter { $0 !== group }
+        return shares(among: [group] + others, claims: [claim] + others.map(\.claim))[0]
+    }
+
+    /// What each of `groups` gets for its claim. Unit: CPUs.
+    private func shares(among groups: [CPUGroup], claims: [Claim]) -> [Double] {
+        // The indices of the groups that compete together: those of one pod, or a single one.
+        var competitors: [(pod: CPUGroup.Pod?, members: [Int])] = []
+        for (index, group) in groups.enumerated() {
+            if let pod = group.pod,
+                let known = competitors.firstIndex(where: { $0.pod?.uid == pod.uid })
+            {
+                competitors[known].members.append(index)
+            } else {
+                competitors.append((group.pod, [index]))
+            }
+        }
+        let jointClaims = competitors.map { pod, members -> Claim in
+            guard let pod else { return claims[members[0]] }
+            return claim(of: members.reduce(0) { $0 + claims[$1].demand }, with: pod.resources)
+        }
+        var result = claims.map(\.demand)
+        for ((pod, members), share) in zip(competitors, Self.shares(of: count, among: jointClaims))
+        {
+            let parts =
+                pod == nil ? [share] : Self.shares(of: share, among: members.map { claims[$0] })
+            for (member, part) in zip(members, parts) { result[member] = part }
+        }
+        return result
     }
 
     /// Nobody gets more than the demand, and what is left over goes to the others by weight.
