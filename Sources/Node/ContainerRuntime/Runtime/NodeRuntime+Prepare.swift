@@ -48,7 +48,7 @@ extension NodeRuntime {
         let hardware = configuration.hardware
         var privileges = config.privileges
         privileges.firstUnprivilegedPort = firstUnprivilegedPort(in: sandbox)
-        let usersBegin = usersBegin(in: sandbox)
+        privileges.userNamespace = userNamespace(of: sandbox)
         container.workingDirectory = directory(config, container.image.config)
         container.environment = environment(
             config, container.image.config, hostname: sandbox.status.config.hostname,
@@ -63,7 +63,7 @@ extension NodeRuntime {
         do {
             try proc.beforeUse { [self, user, privileges, weak files] proc throws(FileError) in
                 try ProcessFiles.add(
-                    to: proc, user: user, privileges, usersBegin: usersBegin, cpus: hardware.cpus
+                    to: proc, user: user, privileges, cpus: hardware.cpus
                 ) { self.containerStatus(id)?.resources.outOfMemoryScore ?? 0 }
                 try ProcessFiles.add(ownVariables, of: "self", to: proc)
                 if !sharesProcesses {
@@ -145,13 +145,13 @@ extension NodeRuntime {
 
     package func isStandInUp(_ id: String) -> Bool? { container(id)?.standIn?.isUp }
 
-    /// The host UID of the pod's root user; each user namespace has 65,536 IDs.
-    private func usersBegin(in sandbox: Sandbox) -> Int {
+    /// The pod's address chooses its range of IDs, so that the pods of a node have different ones.
+    private func userNamespace(of sandbox: Sandbox) -> UserNamespace {
         guard !sandbox.status.config.sharesUsers, let address = sandbox.status.addresses.first
         else {
-            return 0
+            return .host
         }
-        return (Int(address.bits & 0xFF) + 1) << 16
+        return UserNamespace(number: Int(address.bits & 0xFF) + 1)
     }
 
     private func directory(_ config: CRI.ContainerConfig, _ image: Image.Config) -> String {

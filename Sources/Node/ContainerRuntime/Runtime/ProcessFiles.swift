@@ -6,12 +6,11 @@ import Userland
 ///
 /// Upstream: Linux proc_pid_status(5), user_namespaces(7).
 /// Differs: `/proc/self` shows only the values that all processes of the container share. A host's
-/// `/proc/PID`, and that of another container, has only `cmdline`, `comm`, `environ` and `root`.
+/// `/proc/PID`, and that of another container, has only `cmdline`, `comm`, `environ`, `root`,
+/// `uid_map`, `gid_map` and `ns/user`.
 enum ProcessFiles {
-    /// `usersBegin` is the number that the pod's root has on the host.
     static func add(
         to proc: FileSystem, user: SimulatedMachine.User, _ privileges: SimulatedMachine.Privileges,
-        usersBegin: Int,
         cpus: Int, outOfMemoryScore: @escaping @Sendable () -> Int
     ) throws(FileError) {
         func four(_ id: Int) -> String {
@@ -26,12 +25,12 @@ enum ProcessFiles {
             ("Seccomp", "\(2 * filter)"), ("Seccomp_filters", "\(filter)"),
         ]
         status.insert(contentsOf: capabilityLines(of: user, privileges), at: 4)
-        let count = usersBegin == 0 ? 4_294_967_295 : 65_536
-        let map = [0, usersBegin, count].map { "\($0)".rightAligned(10) }.joined(separator: " ")
-        try proc.makeDirectory("/self")
+        let users = privileges.userNamespace
+        try proc.makeDirectory("/self/ns", withParents: true)
+        try proc.link("/self/ns/user", to: users.link)
         try proc.write("/self/status", status.map { "\($0.0):\t\($0.1)\n" }.joined().bytes)
         try proc.addGenerated("/self/oom_score_adj") { "\(outOfMemoryScore())\n".bytes }
-        for name in ["uid_map", "gid_map"] { try proc.write("/self/" + name, (map + "\n").bytes) }
+        for name in ["uid_map", "gid_map"] { try proc.write("/self/" + name, users.map.bytes) }
     }
 
     private static func capabilityLines(
@@ -52,7 +51,7 @@ enum ProcessFiles {
         arguments: [String], environment: Environment, root: FileSystem?, to proc: FileSystem
     ) throws(FileError) {
         try proc.makeDirectory("/1")
-        for name in ["status", "oom_score_adj", "uid_map", "gid_map", "mounts"] {
+        for name in ["status", "oom_score_adj", "uid_map", "gid_map", "ns", "mounts"] {
             try proc.link("/1/" + name, to: "../self/" + name)
         }
         try proc.write("/1/cmdline", arguments.map { $0 + "\0" }.joined().bytes)

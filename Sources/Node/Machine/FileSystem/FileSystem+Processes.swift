@@ -27,18 +27,44 @@ extension FileSystem {
         }
         for entry in table.visible where entries[String(entry.id)] == nil {
             let environment = view.inspectable(entry.id)?.environment
+            let users = table[entry.id]?.process.machine.privileges.userNamespace ?? .host
             entries[String(entry.id)] = FileNode(
-                .view { Self.directory(of: entry, environment) }, mode: 0o555, number: 1,
+                .view { Self.directory(of: entry, environment, users) }, mode: 0o555, number: 1,
                 modified: entry.started)
+        }
+        // The runtime has written a container's `self`.
+        if entries["self"] == nil {
+            let made = proc.modified
+            entries["self"] = FileNode(
+                .view {
+                    FileNode(
+                        .directory(Self.entries(for: .host, at: made)), mode: 0o555, number: 1,
+                        modified: made)
+                }, mode: 0o555, number: 1, modified: made)
         }
         var result = proc
         result.kind = .directory(entries)
         return result
     }
 
-    private static func directory(of entry: ProcessTable.Entry, _ environment: Environment?)
-        -> FileNode
+    /// The files of a process that describe its user namespace.
+    private static func entries(for users: UserNamespace, at instant: SimulatedInstant)
+        -> NameTable<FileNode>
     {
+        var links = NameTable<FileNode>()
+        links["user"] = FileNode(.link(users.link), mode: 0o777, number: 1, modified: instant)
+        var entries = NameTable<FileNode>()
+        entries["ns"] = FileNode(.directory(links), mode: 0o555, number: 1, modified: instant)
+        for name in ["uid_map", "gid_map"] {
+            entries[name] = FileNode(
+                .generated { Array(users.map.utf8) }, mode: 0o444, number: 1, modified: instant)
+        }
+        return entries
+    }
+
+    private static func directory(
+        of entry: ProcessTable.Entry, _ environment: Environment?, _ users: UserNamespace
+    ) -> FileNode {
         func node(_ kind: FileNode.Kind, mode: UInt16 = 0o444) -> FileNode {
             FileNode(kind, mode: mode, number: 1, modified: entry.started)
         }
@@ -46,7 +72,7 @@ extension FileSystem {
             node(.generated { words.flatMap { Array($0.utf8) + [0] } })
         }
         let name = Path.name(entry.arguments.first ?? "").prefix(15) + "\n"
-        var entries = NameTable<FileNode>()
+        var entries = Self.entries(for: users, at: entry.started)
         entries["cmdline"] = list(entry.arguments)
         entries["comm"] = node(.generated { Array(name.utf8) })
         if let environment {

@@ -123,7 +123,7 @@ package final class Process: Sendable {
     /// Makes the process run as `user` from now on, as setuid(2) does.
     package func changeUser(to user: SimulatedMachine.User) {
         state.value.credentials = Credentials(user, machine.privileges)
-        machine.processes.show(user: user.name, of: id)
+        machine.processes.show(user: user, of: id)
     }
 
     /// Writes a file. The file, if it is new, and the directories that `withParents` creates belong to the process's user.

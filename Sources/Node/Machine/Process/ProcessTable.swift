@@ -87,11 +87,12 @@ package final class ProcessTable: Sendable {
         let running = RunningProcess(process, hostID: hostID)
         var entry = Entry(
             id: id, parent: parent, arguments: arguments,
-            user: machine.user.name.isEmpty ? String(machine.user.id) : machine.user.name,
+            user: machine.user.listedName,
             started: simulation.now)
         state.value.entries[id] = entry
         state.value.running[id] = running
         entry.id = hostID
+        entry.user = machine.privileges.userNamespace.nameOnHost(of: machine.user)
         entry.parent = state.value.running[parent]?.hostID ?? 1
         host?.state.value.guests[hostID] = (entry, running)
         running.begin(program) { [state, host] in
@@ -134,9 +135,11 @@ package final class ProcessTable: Sendable {
     }
 
     /// Makes `ps` list the process `id` under `user`, in the container and on the host.
-    func show(user: String, of id: Int) {
-        state.value.entries[id]?.user = user
-        if let hostID = self[id]?.hostID { host?.state.value.guests[hostID]?.entry.user = user }
+    func show(user: SimulatedMachine.User, of id: Int) {
+        state.value.entries[id]?.user = user.listedName
+        guard let running = self[id] else { return }
+        host?.state.value.guests[running.hostID]?.entry.user =
+            running.process.machine.privileges.userNamespace.nameOnHost(of: user)
     }
 
     /// Sends a signal. False if there is no such process.

@@ -43,6 +43,8 @@ package final class SimulatedMachine: Sendable {
         package var droppedCapabilities = [String]()
         /// A lower port needs NET_BIND_SERVICE: `net.ipv4.ip_unprivileged_port_start`.
         package var firstUnprivilegedPort = 0
+        /// Outside the host's namespace, even a privileged process has no rights on the host.
+        package var userNamespace = UserNamespace.host
 
         package init() {}
     }
@@ -63,6 +65,9 @@ package final class SimulatedMachine: Sendable {
             self.groupName = groupName
             self.home = home
         }
+
+        /// As `ps` lists the user: by number if there is no name.
+        var listedName: String { name.isEmpty ? String(id) : name }
 
         package static let root = User(
             name: "root", id: 0, groupID: 0, groupName: "root", home: "/root")

@@ -88,6 +88,12 @@ enum PathPrograms {
             "f,canonicalize e,canonicalize-existing m,canonicalize-missing n,no-newline q,s,quiet,silent"
         )
         try options.expectOperands(1...)
+        for path in options.operands.map(call.process.resolve)
+        where path.hasPrefix("/proc/") && Path.name(Path.parent(path)) == "ns"
+            && Path.name(path) != "user"
+        {
+            throw AppletFailure.unsupported("the link to the namespace \(Path.name(path))")
+        }
         let found = options.operands.compactMap { name in
             options.last(of: "f", "e", "m") == nil
                 ? try? call.files.readLink(call.process.resolve(name))

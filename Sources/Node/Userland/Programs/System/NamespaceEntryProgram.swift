@@ -25,7 +25,7 @@ struct NamespaceEntryProgram: Applet {
             let mount = call.files.mounts.last(where: { $0.path == root && $0.sourcePath == "/" })
         else { throw AppletFailure("can't open '\(file)': No such file or directory") }
         let outer = call.process.machine
-        guard outer.privileges.isPrivileged else {
+        guard outer.privileges.isPrivileged, outer.privileges.userNamespace == .host else {
             throw AppletFailure("setns: Operation not permitted")
         }
         let host = SimulatedMachine(
