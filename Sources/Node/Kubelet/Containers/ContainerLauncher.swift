@@ -162,7 +162,8 @@ final class ContainerLauncher: Sendable {
         config.privileges.isFiltered =
             !config.privileges.isPrivileged && profile["type"].string ?? fallback != "Unconfined"
         config.profileProblem = LocalProfiles.problem(
-            of: container, in: pod, host: context.configuration.hostFiles)
+            of: container, in: pod, host: context.configuration.hostFiles,
+            gaps: context.simulation.gaps)
         config.isRootReadOnly = security?.readOnlyRootFilesystem ?? false
         config.hasTerminal = container.tty
         config.hasInput = container.stdin

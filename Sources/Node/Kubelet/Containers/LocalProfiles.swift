@@ -1,16 +1,20 @@
 import API
 import Encoding
 import Machine
+import Simulation
 
 /// Checks the `Localhost` seccomp or AppArmor profile that a container names.
 ///
 /// Programs here make no system calls that a profile could deny. A container whose profile would
-/// restrict it therefore does not start, unless its image is a stand-in.
+/// restrict it therefore does not start, unless its image is a stand-in. A profile that only logs
+/// system calls cannot change what the container does, so it is announced as not simulated.
 enum LocalProfiles {
     private static let seccompDirectory = "/var/lib/kubelet/seccomp/"
 
     /// Why the container cannot be created; nil if it names no local profile, or one that denies nothing.
-    static func problem(of container: Container, in pod: Pod, host: FileSystem) -> String? {
+    static func problem(of container: Container, in pod: Pod, host: FileSystem, gaps: GapLog)
+        -> String?
+    {
         func localName(_ field: String) -> String? {
             let profile =
                 container.value["securityContext"][field] ?? pod.spec.securityContext.value[field]
@@ -33,7 +37,12 @@ enum LocalProfiles {
                 "decoding seccomp profile failed \(GoText.quoted(path)): it must be JSON with a defaultAction"
         }
         let actions = text.parts(between: "SCMP_ACT_").dropFirst()
-        if actions.allSatisfy({ $0.hasPrefix("ALLOW") || $0.hasPrefix("LOG") }) { return nil }
+        if actions.allSatisfy({ $0.hasPrefix("ALLOW") || $0.hasPrefix("LOG") }) {
+            if actions.contains(where: { $0.hasPrefix("LOG") }) {
+                gaps.note(.setting("SCMP_ACT_LOG in \(name)", owner: "seccomp"))
+            }
+            return nil
+        }
         return
             "the seccomp profile \(name) denies system calls, which is not supported by Kubarium; use the type RuntimeDefault"
     }
