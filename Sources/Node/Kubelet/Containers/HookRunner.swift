@@ -31,17 +31,14 @@ struct HookRunner: Sendable {
             try? await context.simulation.sleep(for: .seconds(min(max(sleep.seconds, 0), 86_400)))
             return nil
         }
+        // The API accepts `tcpSocket` in a hook, but no kubelet runs it.
+        guard let get = hook.httpGet else { return "cannot run handler: invalid handler" }
         let prober = Prober(
             simulation: context.simulation, runtime: context.runtime,
             network: context.configuration.hostNetwork)
-        if let get = hook.httpGet {
-            return await prober.get(get, container, podIP: podIP, timeout: .seconds(60)).problem
-        }
-        if let socket = hook.tcpSocket {
-            return await prober.connect(socket, container, podIP: podIP, timeout: .seconds(60))
-                .problem
-        }
-        return "Invalid handler: nothing to run"
+        let outcome = await prober.get(get, container, podIP: podIP, timeout: .seconds(60))
+        // Unlike a probe, a hook succeeds with any response.
+        return outcome.isBadStatus ? nil : outcome.problem
     }
 
     /// Runs `preStop` if there is one, at most for `limit`; returns how long it took.

@@ -15,7 +15,7 @@ extension Prober {
         _ get: HTTPGetAction, _ container: Container, podIP: String?, timeout: Duration
     ) async -> Outcome {
         guard let target = target(get.port, get.host, container, podIP) else {
-            return Outcome(problem: "invalid port or host")
+            return Self.noTarget(host: get.host)
         }
         let path = get.path.hasPrefix("/") ? get.path : "/" + get.path
         let url = "\(get.scheme.lowercased())://\(target)\(path)"
@@ -48,7 +48,9 @@ extension Prober {
                 let location = response.headers["Location"]
             else {
                 if (200..<400).contains(response.status) { return Outcome() }
-                return Outcome(problem: "HTTP probe failed with statuscode: \(response.status)")
+                return Outcome(
+                    problem: "HTTP probe failed with statuscode: \(response.status)",
+                    isBadStatus: true)
             }
             if let next = Self.localPath(location, of: target) {
                 request.target = next

@@ -22,6 +22,8 @@ struct Prober: Sendable {
         var problem: String?
         /// Set if the probe succeeded with a warning.
         var warning: String?
+        /// Whether the problem is only the status code of an HTTP response.
+        var isBadStatus = false
     }
 
     func isRunning(_ id: String) -> Bool { runtime.containerStatus(id)?.state == .running }
@@ -67,7 +69,7 @@ struct Prober: Sendable {
         _ socket: TCPSocketAction, _ container: Container, podIP: String?, timeout: Duration
     ) async -> Outcome {
         guard let target = target(socket.port, socket.host, container, podIP) else {
-            return Outcome(problem: "invalid port or host")
+            return Self.noTarget(host: socket.host)
         }
         return await limited(timeout) {
             do throws(SocketError) {
@@ -92,9 +94,24 @@ struct Prober: Sendable {
         case nil: number = nil
         }
         guard let number, (1...65_535).contains(number),
-            let address = IPv4Address(host ?? podIP ?? "")
+            let address = Self.address(host ?? podIP ?? "")
         else { return nil }
         return SocketAddress(address, number)
+    }
+
+    /// The outcome if `target` has returned nil.
+    static func noTarget(host: String?) -> Outcome {
+        guard let host, address(host) == nil else {
+            return Outcome(problem: "invalid port or host")
+        }
+        return Outcome(
+            problem:
+                "the host \(host) is not supported by Kubarium; use an IPv4 address or localhost, "
+                + "or remove the field to reach the pod")
+    }
+
+    private static func address(_ host: String) -> IPv4Address? {
+        host == "localhost" ? .loopback : IPv4Address(host)
     }
 
     func dialText(_ target: SocketAddress, _ error: SocketError) -> String {
