@@ -1,6 +1,7 @@
 import API
 import Client
 import Encoding
+import Machine
 
 /// Resolves a pod's PersistentVolumeClaims to directories on the node.
 ///
@@ -34,7 +35,20 @@ struct ClaimedVolumes: Sendable {
             throw VolumeFailure(volume: bound.metadata.name, message: problem)
         }
         if let path = spec["hostPath"] { return HostPathVolumeSource(path) }
-        if let path = spec["local"]["path"].string { return directory(path) }
+        if let path = spec["local"]["path"].string {
+            if let group = pod.spec.securityContext.fsGroup,
+                volume.persistentVolumeClaim?.readOnly != true
+            {
+                do {
+                    try remote.configuration.hostFiles.setGroupOfAll(
+                        path, group: group, isWritable: true)
+                } catch {
+                    throw VolumeFailure(
+                        volume: bound.metadata.name, message: "\(path): \(error.text)")
+                }
+            }
+            return directory(path)
+        }
         if let nfs = spec["nfs"] {
             let options = Self.mountOptions(of: spec ?? [:])
             return directory(

@@ -99,6 +99,13 @@ final class PodVolumes: Sendable {
 
     /// Refuses what cannot be mounted, by name.
     private func check(_ volume: Volume) throws(VolumeFailure) {
+        if let medium = volume.emptyDir?.medium, !["", "Memory"].contains(medium) {
+            throw VolumeFailure(
+                volume: volume.name,
+                message: medium.hasPrefix("HugePages")
+                    ? "the node has no huge pages for the medium \(medium)"
+                    : "unknown storage medium \"\(medium)\"")
+        }
         // An image is mounted from where the runtime has it.
         if volume.emptyDir != nil || volume.image != nil { return }
         guard let path = path(of: volume) else {

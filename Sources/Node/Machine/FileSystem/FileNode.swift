@@ -93,14 +93,15 @@ struct FileNode: Sendable {
     }
 
     /// Makes the whole tree owned and readable by `newGroup`; new files in it inherit that group.
-    mutating func giveAll(to newGroup: Int32) {
+    mutating func giveAll(to newGroup: Int32, isWritable: Bool) {
         group = newGroup
+        if isWritable { mode |= 0o220 }
         guard case .directory(var entries) = kind else {
             mode |= 0o440
             return
         }
         mode |= 0o2550
-        for name in entries.names { entries[name]?.giveAll(to: newGroup) }
+        for name in entries.names { entries[name]?.giveAll(to: newGroup, isWritable: isWritable) }
         kind = .directory(entries)
     }
 

@@ -411,9 +411,11 @@ package final class FileSystem: Sendable {
     }
 
     /// Gives a path and all that is under it to a group, as `fsGroup` wants.
-    package func setGroupOfAll(_ path: String, group: Int) throws(FileError) {
+    package func setGroupOfAll(_ path: String, group: Int, isWritable: Bool = false)
+        throws(FileError)
+    {
         try change(Target(walk(path))) {
-            $0.giveAll(to: Int32(truncatingIfNeeded: group))
+            $0.giveAll(to: Int32(truncatingIfNeeded: group), isWritable: isWritable)
         }
     }
 

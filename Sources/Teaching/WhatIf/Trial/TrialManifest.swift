@@ -190,6 +190,8 @@ struct TrialManifest {
     /// Replaces `volume` with an `emptyDir`. Two kinds of volume are kept: those that the kubelet
     /// creates itself, such as a ConfigMap, and claims that tie the pod to a node.
     private func provide(_ volume: inout Value, for workload: Workload) {
+        // The trial's nodes have no huge pages.
+        volume.edit(["emptyDir"]) { $0.remove("medium") }
         if KeptData.kubeletKinds.contains(where: { volume[$0] != nil }) { return }
         if let claim = volume["persistentVolumeClaim"]["claimName"].string,
             workload.data.volumes.contains(where: { $0.claim == claim && $0.storage != .shared })
