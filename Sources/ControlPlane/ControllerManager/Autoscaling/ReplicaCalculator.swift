@@ -67,6 +67,9 @@ struct ReplicaCalculator {
 
     /// Unit: thousandths.
     private func request(of pod: Pod, for resource: String) -> Int? {
+        if container == nil, let shared = pod.spec.resources?.requests[resource] {
+            return shared.milliValue
+        }
         var sum = 0
         let measured = pod.spec.containers.filter { container == nil || container == $0.name }
         for container in measured {
