@@ -51,17 +51,12 @@ package struct UnsimulatedFields: Sendable {
         UnsimulatedFields(
             "Pod", "pods",
             [
-                "imagePullSecrets",
+                "imagePullSecrets", "schedulingGroup",
                 "securityContext.fsGroupChangePolicy=Always", "securityContext.seLinuxChangePolicy",
             ] + security
                 + ["containers[].", "initContainers[]."].flatMap { list in
-                    (security + [
-                        "securityContext.procMount=Default", "ports[].protocol!SCTP",
-                        "volumeDevices",
-                        "volumeMounts[].mountPropagation=None",
-                        "volumeMounts[].recursiveReadOnly=Disabled",
-                    ]).map { list + $0 }
-                }),
+                    (anyContainer + ["ports[].protocol!SCTP", "resources.claims"]).map { list + $0 }
+                } + anyContainer.map { "ephemeralContainers[]." + $0 }),
         UnsimulatedFields("Service", "services", ["ports[].protocol!SCTP"]),
         UnsimulatedFields("PersistentVolume", "persistentvolumes", ["mountOptions"]),
         UnsimulatedFields(
@@ -71,6 +66,12 @@ package struct UnsimulatedFields: Sendable {
     private static let security = [
         "appArmorProfile.type!RuntimeDefault", "seLinuxOptions", "windowsOptions",
     ].map { "securityContext." + $0 }
+
+    private static let anyContainer =
+        security + [
+            "securityContext.procMount=Default", "volumeDevices",
+            "volumeMounts[].mountPropagation=None", "volumeMounts[].recursiveReadOnly=Disabled",
+        ]
 
     /// The fields as the prompt names them.
     package var names: [String] { rules.map(\.name) }

@@ -63,7 +63,7 @@ struct ClaimedVolumes: Sendable {
         }
         throw VolumeFailure(
             volume: bound.metadata.name,
-            message: "volume source \"\(kind ?? "")\" is not supported")
+            message: "volume source \"\(kind ?? "")\" is not supported by Kubarium")
     }
 
     /// Why a PersistentVolume with this `spec` is not mounted, whatever its source is.

@@ -111,7 +111,8 @@ final class PodVolumes: Sendable {
         guard let path = path(of: volume) else {
             throw VolumeFailure(
                 volume: volume.name,
-                message: "volume source \"\(volume.sourceName ?? "")\" is not supported")
+                message: "volume source \"\(volume.sourceName ?? "")\" is not supported by Kubarium"
+            )
         }
         let kind = (try? host.stat(path.path))?.kind
         let fits: Bool

@@ -68,7 +68,7 @@ struct VolumePayload: Sendable {
                 files = try await self.token(token, mode: mode)
             } else {
                 let name = part.value.object?.names.first ?? ""
-                throw .config("projected volume source \"\(name)\" is not supported")
+                throw .config("projected volume source \"\(name)\" is not supported by Kubarium")
             }
             payload.merge(files) { _, later in later }
         }
