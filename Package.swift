@@ -350,7 +350,7 @@ let world: [Target] = [
         "World/Races",
         imports: [
             "API", "APIServer", "Client", "Cluster", "ContainerRuntime", "ControllerManager",
-            "Diagnosis", "Encoding", "Forking", "JQ", "Machine", "Phrases", "Scheduler",
+            "Encoding", "Forking", "JQ", "Machine", "Phrases", "Scheduler",
             "Simulation",
         ]),
     module(

@@ -3,23 +3,8 @@ import Client
 import Cluster
 import ControllerManager
 import Encoding
-package import Phrases
+import Phrases
 import Simulation
-
-/// How a sync by a learner's program has ended. The program's controller attaches it to the history.
-package struct ProgramReport: History.Report {
-    let problem: Phrase?
-    let writeError: String?
-
-    /// `problem` says why the program's answer was not used, and `writeError` why one of its writes failed.
-    package init(problem: Phrase?, writeError: String? = nil) {
-        self.problem = problem
-        self.writeError = writeError
-    }
-
-    /// None: the history has the program's error output and its failure as findings.
-    package func lines() -> [String] { [] }
-}
 
 /// Controllers that do not do their work: those that are switched off, and a learner's programs.
 extension Examiner {

@@ -1,6 +1,6 @@
 package import API
 package import Client
-import Diagnosis
+import Cluster
 import Encoding
 package import Phrases
 import Simulation

@@ -1,0 +1,18 @@
+package import Phrases
+import Simulation
+
+/// How a sync by a learner's program has ended. The program's controller attaches it to the history,
+/// where `why` finds it.
+package struct ProgramReport: History.Report {
+    package let problem: Phrase?
+    package let writeError: String?
+
+    /// `problem` says why the program's answer was not used, and `writeError` why one of its writes failed.
+    package init(problem: Phrase?, writeError: String? = nil) {
+        self.problem = problem
+        self.writeError = writeError
+    }
+
+    /// None: the history has the program's error output and its failure as findings.
+    package func lines() -> [String] { [] }
+}
