@@ -21,15 +21,15 @@ func runExampleApp(_ container: AddOnContainer) async throws {
             labels: labels, help: "How long answers took."))
     // A counter that starts with its first request would hide that request from `rate`.
     for code in ["200", "404"] { requests.value.set(0, [code, "get"]) }
-    let cost = Duration.milliseconds(1)
-    container.process.machine.cpu?.requestCost = cost
     try await container.serve(on: 8080) { request, _ in
         if request.path == "/metrics" {
             return .text(MetricFamily.page([requests.value, durations.value]))
         }
         let start = simulation.now
-        try? await container.process.work.compute(
-            request.path == "/hash" ? .milliseconds(100) : cost)
+        let cost = Duration.milliseconds(request.path == "/hash" ? 100 : 1)
+        container.process.machine.cpu?.noteCost(
+            cost, ofRequestFrom: request.headers[RequestCost.senderHeader])
+        try? await container.process.work.compute(cost)
         let response =
             request.path == "/err"
             ? HTTPResponse.notFound : .text("Hello from \(container.process.machine.hostname)\n")

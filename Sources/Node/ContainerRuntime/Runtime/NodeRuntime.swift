@@ -117,7 +117,7 @@ package final class NodeRuntime: RuntimeService, ImageStore {
     /// What it was made with.
     package let configuration: Configuration
     let deviceFiles: DeviceFiles
-    let processors: Processors
+    package let processors: Processors
     package let events: Mailbox<CRI.ContainerEvent>
     private let state: Confined<State>
     private let random: RandomStream

@@ -42,7 +42,6 @@ package final class CPUGroup: Sendable {
         /// What a second adds to `throttling`.
         var throttlingRate = Throttling()
         var spinning = 0
-        var requestCost = Duration.zero
         /// What unsent requests ask for in each second.
         var unsent = Duration.zero
         /// What the spinning threads and the unsent requests get. Unit: CPUs.
@@ -107,10 +106,12 @@ package final class CPUGroup: Sendable {
 
     // MARK: - Requests that are not sent
 
-    /// The processor time that the container's server takes for `GET /`. The server sets it.
-    package var requestCost: Duration {
-        get { state.value.requestCost }
-        set { state.value.requestCost = newValue }
+    /// Reports that a request takes `duration` of this container's processor time.
+    ///
+    /// - Parameter sender: The request's header `RequestCost.senderHeader`; nil unless `traffic` has sent it.
+    package func noteCost(_ duration: Duration, ofRequestFrom sender: String?) {
+        guard let sender else { return }
+        processors.note(RequestCost(cpu: self, duration: duration), from: sender)
     }
 
     /// From now on, counts `duration` more of processor time in each second. A negative one takes that back.

@@ -12,10 +12,20 @@ package final class Processors: Sendable {
 
     let count: Double
     private let state: Confined<(busy: [CPUGroup], generation: Int)>
+    /// The cost of each sender's last request, until the sender takes it.
+    private let requestCosts: Confined<[String: RequestCost]>
 
     package init(_ simulation: Simulation, count: Int) {
         self.count = Double(count)
         state = Confined(simulation, ([], 0))
+        requestCosts = Confined(simulation, [:])
+    }
+
+    func note(_ cost: RequestCost, from sender: String) { requestCosts.value[sender] = cost }
+
+    /// Removes and returns what the last request of `sender` has cost a container of this node.
+    package func takeRequestCost(of sender: String) -> RequestCost? {
+        requestCosts.value.removeValue(forKey: sender)
     }
 
     /// Changes whenever the shares do.

@@ -1,5 +1,6 @@
 import API
 import Cluster
+import ContainerRuntime
 import Diagnosis
 import Encoding
 import Machine
@@ -30,9 +31,6 @@ struct TrafficClient {
     private var address: IPv4Address
     /// A rule may lead to an address whose pod is gone, and the API server may be down.
     private var backends: [IPv4Address: TrafficOutcome.Backend] = [:]
-    private var containers: [IPv4Address: CPUGroup] = [:]
-    /// The container whose server has received the last request, even if it has not answered in time.
-    private(set) var reached: CPUGroup?
 
     init(
         _ target: TrafficTarget, at address: IPv4Address, from source: NetworkNamespace,
@@ -46,7 +44,6 @@ struct TrafficClient {
 
     /// Sends `GET /` over a new connection.
     mutating func send() async -> TrafficOutcome {
-        reached = nil
         let service = reader.item(.service, target.service, in: target.namespace)
         address = service.flatMap { IPv4Address($0.spec.text("clusterIP")) } ?? address
         let (journey, connection) = await source.network.attemptConnection(
@@ -59,15 +56,26 @@ struct TrafficClient {
         guard let connection else { return .failed(cause(of: journey, to: backend)) }
         defer { connection.close() }
         guard target.speaksHTTP else { return .answered(by: backend) }
-        reached = containers[journey.target.address]
         guard let status = await status(over: connection) else { return .failed(.noResponse) }
         return status < 400 ? .answered(by: backend) : .failed(.httpError)
     }
+
+    /// What the last request has cost the server that got it, also behind a proxy or without a timely answer.
+    ///
+    /// - Complexity: O(nodes).
+    func takeCost() -> RequestCost? {
+        reader.cluster.machines.compactMap {
+            $0.runtime.processors.takeRequestCost(of: sender)
+        }.first
+    }
+
+    private var sender: String { "\(target.namespace)/\(target.service):\(target.port)" }
 
     private func status(over connection: Connection) async -> Int? {
         let simulation = reader.cluster.simulation
         let headers = HTTPHeaders([
             ("Host", target.service), ("User-Agent", "kubarium-traffic"), ("Connection", "close"),
+            (RequestCost.senderHeader, sender),
         ])
         let alarm = simulation.spawn("traffic limit") {
             if (try? await simulation.sleep(for: Self.responseLimit)) != nil { connection.close() }
@@ -89,8 +97,6 @@ struct TrafficClient {
             let container = Self.container(at: endpoint.port, of: pod)
             backends[endpoint.address] = TrafficOutcome.Backend(
                 pod: pod.name, version: container?.text("image") ?? "")
-            containers[endpoint.address] =
-                reader.process(of: container?.text("name") ?? "", in: pod)?.machine.cpu
         }
         return backends[endpoint.address] ?? TrafficOutcome.Backend(pod: text, version: "unknown")
     }

@@ -71,7 +71,7 @@ package final class TrafficGenerator: Sendable {
         guard isRunning else { return }
         state.value.record = record
         state.value.task.take()?.cancel()
-        spreadLoad(rate: 0)
+        state.value.load.spread(rate: 0)
     }
 
     /// Makes the next check soon. A command may have changed what a server answers.
@@ -94,7 +94,7 @@ package final class TrafficGenerator: Sendable {
         while let request = try? await waitForNextRequest() {
             let outcome = await client.send()
             if Task.isCancelled { return }
-            take(outcome, of: request, in: client.reached)
+            take(outcome, of: request, cost: client.takeCost())
         }
     }
 
@@ -113,13 +113,13 @@ package final class TrafficGenerator: Sendable {
         return request
     }
 
-    private func take(_ outcome: TrafficOutcome, of request: Int, in container: CPUGroup?) {
+    private func take(_ outcome: TrafficOutcome, of request: Int, cost: RequestCost?) {
         if isSteady {
             if state.value.pattern.contains(where: { $0.cause == outcome.cause }) { return }
             state.value.pattern = []
         }
         if state.value.pattern.isEmpty { state.value.load.sample = [] }
-        state.value.load.sample.append(container)
+        state.value.load.sample.append(cost)
         state.value.pattern.append(outcome)
         // The stretch begins with this request, so its outcome comes first.
         let pattern = isSteady ? [outcome] + state.value.pattern.dropLast() : [outcome]
@@ -128,8 +128,6 @@ package final class TrafficGenerator: Sendable {
         // The requests that were due while a slow server was answering this one are not sent, either.
         let due = max(1, state.value.record.request(dueFrom: simulation.now) - request)
         let unsent = isSteady ? 1 : Double(due - 1) / Double(due)
-        spreadLoad(rate: unsent * Double(TrafficRecord.requestsPerSecond))
+        state.value.load.spread(rate: unsent * Double(TrafficRecord.requestsPerSecond))
     }
-
-    private func spreadLoad(rate: Double) { state.value.load.spread(rate: rate) }
 }

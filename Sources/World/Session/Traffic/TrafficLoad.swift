@@ -10,19 +10,19 @@ struct TrafficLoad {
         var perSecond: Duration
     }
 
-    /// The container that each request since the last change has reached; nil where none has.
-    var sample: [CPUGroup?] = []
+    /// What each request since the last change has cost; nil for one that has cost nothing.
+    var sample: [RequestCost?] = []
     private var charges: [Charge] = []
 
     /// Spreads `rate` unsent requests a second like the sample, in place of the earlier load.
     mutating func spread(rate: Double) {
         var next: [Charge] = []
-        for case let cpu? in sample where cpu.requestCost > .zero && rate > 0 {
-            let part = cpu.requestCost * (rate / Double(sample.count))
-            if let index = next.firstIndex(where: { $0.cpu === cpu }) {
+        for case let cost? in sample where rate > 0 {
+            let part = cost.duration * (rate / Double(sample.count))
+            if let index = next.firstIndex(where: { $0.cpu === cost.cpu }) {
                 next[index].perSecond += part
             } else {
-                next.append(Charge(cpu: cpu, perSecond: part))
+                next.append(Charge(cpu: cost.cpu, perSecond: part))
             }
         }
         for charge in charges { charge.cpu.addLoad(perSecond: .zero - charge.perSecond) }

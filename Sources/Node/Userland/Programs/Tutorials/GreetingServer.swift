@@ -35,10 +35,13 @@ struct GreetingServer: Program {
         let server = AgnhostServer(process)
         let first = start(port)
         if !first.isEmpty { await server.log(first) }
-        if let cost { process.machine.cpu?.requestCost = cost }
         return await server.serve(on: port) { request, connection in
             await server.log("Serving request: \(request.path)")
-            if let cost { try? await process.work.compute(cost) }
+            if let cost {
+                process.machine.cpu?.noteCost(
+                    cost, ofRequestFrom: request.headers[RequestCost.senderHeader])
+                try? await process.work.compute(cost)
+            }
             return .text(
                 answer(Visit(process: process, request: request, connection: connection)))
         }
