@@ -19,7 +19,8 @@ struct AutoscalerTests {
         }
         let known = usage.enumerated().map { ("p\($0.offset)", $0.element) }
         return ReplicaCalculator(
-            currentReplicas: count, usage: Dictionary(uniqueKeysWithValues: known), pods: pods)
+            currentReplicas: count, usage: Dictionary(uniqueKeysWithValues: known), pods: pods,
+            tolerated: 0.9...1.1)
     }
 
     @Test(
@@ -48,7 +49,8 @@ struct AutoscalerTests {
                 ["name": "main", "resources": ["requests": ["cpu": "500m"]]], ["name": "sidecar"],
             ]
         ]
-        var calculator = ReplicaCalculator(currentReplicas: 1, usage: ["p": 500], pods: [pod])
+        var calculator = ReplicaCalculator(
+            currentReplicas: 1, usage: ["p": 500], pods: [pod], tolerated: 0.9...1.1)
         #expect(calculator.proposal(resource: "cpu", utilization: 50) == nil)
         calculator.container = "main"
         #expect(calculator.proposal(resource: "cpu", utilization: 50)?.replicas == 2)

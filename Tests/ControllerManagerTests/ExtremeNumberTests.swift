@@ -81,7 +81,8 @@ struct ExtremeNumberTests {
             ])
         }
         let usage = ["p0": Int.max, "p1": Int.max, "p2": Int.max]
-        let calculator = ReplicaCalculator(currentReplicas: 3, usage: usage, pods: pods)
+        let calculator = ReplicaCalculator(
+            currentReplicas: 3, usage: usage, pods: pods, tolerated: 0.9...1.1)
         #expect(calculator.proposal(average: 1)?.replicas == .max)
         #expect(calculator.proposal(resource: "cpu", utilization: 1) != nil)
     }

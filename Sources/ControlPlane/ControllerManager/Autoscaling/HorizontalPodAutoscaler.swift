@@ -21,7 +21,7 @@ struct HorizontalPodAutoscaler: APIObject {
         return (kind, reference["name"].string ?? "")
     }
 
-    /// If so, the API server has filled in the rules of both directions.
+    /// Whether `spec.behavior` is set. The API server then fills in both directions.
     var hasBehavior: Bool { value["spec"]["behavior"].object != nil }
 
     /// What the rules of one direction say: `scaleUp` or `scaleDown`.

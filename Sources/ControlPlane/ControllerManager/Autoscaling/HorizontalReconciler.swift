@@ -164,7 +164,7 @@ struct HorizontalReconciler: Reconciler {
             proposed, current: current, autoscaler, now: client.simulation.now)
         guard let decision else { return current }
         // A later poll will scale, although nothing else changes.
-        if decision.stable != proposed { client.simulation.stir() }
+        if decision.stable != proposed || decision.isRateLimited { client.simulation.stir() }
         report.stabilize(proposed, to: decision.stable)
         report.limit(decision.stable, to: decision.replicas)
         return decision.replicas
@@ -289,7 +289,7 @@ struct HorizontalReconciler: Reconciler {
             $0.isActive && wanted?.matches($0.metadata.labels) ?? false
         }
         if let name = metric.container,
-            let pod = pods.first(where: { !$0.spec.containers.contains { $0.name == name } })
+            let pod = pods.first(where: { !$0.measuredContainers.contains { $0.name == name } })
         {
             throw Status(
                 code: 500, reason: .internalError,

@@ -19,7 +19,7 @@ struct ReplicaCalculator {
     /// The only container whose request counts; nil for all.
     var container: String?
     /// The ratios of usage to target that change nothing.
-    var tolerated = (1 - Defaults.autoscalerTolerance)...(1 + Defaults.autoscalerTolerance)
+    let tolerated: ClosedRange<Double>
 
     struct Proposal: Equatable {
         var replicas: Int
@@ -71,11 +71,18 @@ struct ReplicaCalculator {
             return shared.milliValue
         }
         var sum = 0
-        let measured = pod.spec.containers.filter { container == nil || container == $0.name }
+        let measured = pod.measuredContainers.filter { container == nil || container == $0.name }
         for container in measured {
             guard let request = container.resources.requests[resource] else { return nil }
             sum = sum.addingOrClamped(request.milliValue)
         }
         return sum
+    }
+}
+
+extension Pod {
+    /// The containers that count for an autoscaler: the regular ones and the sidecars.
+    var measuredContainers: [Container] {
+        spec.containers + spec.initContainers.filter(\.isSidecar)
     }
 }

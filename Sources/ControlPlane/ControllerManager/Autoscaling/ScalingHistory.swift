@@ -5,7 +5,7 @@ import Simulation
 ///
 /// | | without `behavior` | with `behavior` |
 /// | --- | --- | --- |
-/// | follows | the highest proposal of five minutes | the proposal of each direction's window that is nearest to the present size |
+/// | follows | the highest proposal of five minutes | the lowest proposal of the scale-up window, or the highest of the scale-down window |
 /// | grows to at most | twice the pods, or four pods | what the policies allow |
 ///
 /// The size that the workload has at first counts as a proposal. So a new autoscaler, or one whose
@@ -25,6 +25,8 @@ struct ScalingHistory: Sendable {
         var stable: Int
         /// After the rate limits and the autoscaler's bounds, too.
         var replicas: Int
+        /// Whether a rate limit has put off a part of the change until later.
+        var isRateLimited: Bool
     }
 
     /// For an autoscaler that has no `stabilizationWindowSeconds` for scaling down.
@@ -66,9 +68,14 @@ struct ScalingHistory: Sendable {
             let limit = limit(autoscaler.rules("scaleDown"), current: current, sign: -1, now: now)
             replicas = max(stable, min(current, limit))
         }
+        func bounded(_ size: Int) -> Int {
+            min(max(size, autoscaler.minReplicas), autoscaler.maxReplicas)
+        }
+        let rules = autoscaler.rules(stable > current ? "scaleUp" : "scaleDown")
+        let isDisabled = rules["selectPolicy"].string == "Disabled"
         return Decision(
-            stable: stable,
-            replicas: min(max(replicas, autoscaler.minReplicas), autoscaler.maxReplicas))
+            stable: stable, replicas: bounded(replicas),
+            isRateLimited: !isDisabled && bounded(replicas) != bounded(stable))
     }
 
     private func stabilized(
