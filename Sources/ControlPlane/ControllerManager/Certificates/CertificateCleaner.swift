@@ -4,14 +4,14 @@ import Simulation
 
 /// Deletes old CertificateSigningRequests. Their certificates stay valid.
 ///
-/// Upstream looks at all requests once an hour. This controller computes the look that would find
-/// a request too old, and waits for that one, so a cluster without requests has no timer.
+/// Upstream checks all requests every hour. This controller sleeps until the first such check at
+/// which a request has expired, so a cluster without requests has no timer.
 ///
 /// Upstream: kubernetes pkg/controller/certificates/cleaner/cleaner.go.
 struct CertificateCleaner: Reconciler {
     let requests: Informer<CertificateSigningRequest>
     let client: KubeClient
-    let firstLook: SimulatedInstant
+    let firstCheck: SimulatedInstant
 
     static func start(
         _ informers: Informers, client: KubeClient, in group: inout TaskGroup<Void>
@@ -20,7 +20,7 @@ struct CertificateCleaner: Reconciler {
         let controller = Controller(
             "certificate-cleaner", of: CertificateSigningRequest.kind,
             simulation: client.simulation,
-            reconciler: Self(requests: requests, client: client, firstLook: client.simulation.now))
+            reconciler: Self(requests: requests, client: client, firstCheck: client.simulation.now))
         let queue = controller.queue
         requests.onChange { queue.add($0.object.namespacedName) }
         controller.start(informers, in: &group)
@@ -31,8 +31,8 @@ struct CertificateCleaner: Reconciler {
             return .done
         }
         let period = Defaults.requestCleaningPeriod
-        let looks = Int((firstLook.duration(to: end) / period).rounded(.up))
-        let wait = client.simulation.now.duration(to: firstLook.advanced(by: period * looks))
+        let checks = Int((firstCheck.duration(to: end) / period).rounded(.up))
+        let wait = client.simulation.now.duration(to: firstCheck.advanced(by: period * checks))
         if wait > .zero { return .requeue(after: wait) }
         do {
             try await client.delete(CertificateSigningRequest.self, namespace: "", name: name.name)

@@ -239,8 +239,7 @@ final class GarbageCollector: Sendable {
 
     /// An object as the API server has just returned it.
     ///
-    /// Each write of the collector names `version`, so it fails if somebody has changed the object
-    /// since then.
+    /// A write that names `version` fails if the object has changed.
     private struct Latest {
         let node: OwnerGraph.Node
         let path: String
@@ -295,7 +294,8 @@ final class GarbageCollector: Sendable {
             guard error.reason == .conflict,
                 try await read(latest.node)?.node.owners == latest.node.owners
             else { throw error }
-            // The change has left the owners alone. An object that changes all the time must go, too.
+            // The owners are unchanged, so retry without the version. Otherwise an object that
+            // changes often would never be deleted.
             try await sendDelete(of: latest, at: nil, propagation)
         }
     }

@@ -55,7 +55,7 @@ package final class PodDirectories: Sendable {
         package let uid: String
         /// All that the kubelet makes for the pod.
         package let files: FileSystem
-        /// The paths in `files` that are no such volumes. The kubelet makes them again after a reboot.
+        /// The other paths in `files`. The kubelet makes them again after a reboot.
         package let otherPaths: Set<String>
     }
 

@@ -78,7 +78,8 @@ package final class MemoryGroup: Sendable {
         guard bytes > 0, let pod = pod() else { return true }
         while bytes > pod.room {
             let largest = pod.containers.max { $0.memory?.held ?? 0 < $1.memory?.held ?? 0 }
-            // When the limit is reached, this container has taken all the room that was left.
+            // Count the remaining room as this container's, because it would take that before the
+            // kernel kills anything.
             guard let largest, let victim = largest.memory, victim.held > held + max(pod.room, 0)
             else { return false }
             victim.state.value = State(hasRunOut: true)
