@@ -75,8 +75,8 @@ struct PodFieldTests {
         SleepAction acts: seconds
 
         PodSecurityContext acts: runAsUser runAsGroup runAsNonRoot supplementalGroups
-          supplementalGroupsPolicy fsGroup sysctls seccompProfile appArmorProfile
-          announced: seLinuxOptions windowsOptions fsGroupChangePolicy seLinuxChangePolicy
+          supplementalGroupsPolicy fsGroup fsGroupChangePolicy sysctls seccompProfile appArmorProfile
+          announced: seLinuxOptions windowsOptions seLinuxChangePolicy
         SecurityContext acts: capabilities privileged runAsUser runAsGroup runAsNonRoot
           readOnlyRootFilesystem allowPrivilegeEscalation seccompProfile appArmorProfile
           announced: seLinuxOptions windowsOptions procMount

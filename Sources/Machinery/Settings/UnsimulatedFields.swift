@@ -4,8 +4,8 @@ import Encoding
 /// The fields of one kind that the API server stores, but that nothing acts on.
 ///
 /// ```
-/// spec.securityContext.fsGroupChangePolicy=Always   any value but this one
-/// spec.ports[].protocol!SCTP                        only this value, in any item of the list
+/// spec.field=Default           any value but this one
+/// spec.ports[].protocol!SCTP   only this value, in any item of the list
 /// ```
 package struct UnsimulatedFields: Sendable {
     package let kind: String
@@ -52,7 +52,7 @@ package struct UnsimulatedFields: Sendable {
             "Pod", "pods",
             [
                 "imagePullSecrets", "schedulingGroup",
-                "securityContext.fsGroupChangePolicy=Always", "securityContext.seLinuxChangePolicy",
+                "securityContext.seLinuxChangePolicy",
             ] + security
                 + ["containers[].", "initContainers[]."].flatMap { list in
                     (anyContainer + ["ports[].protocol!SCTP", "resources.claims"]).map { list + $0 }

@@ -153,7 +153,7 @@ subjects:
 apiVersion: storage.k8s.io/v1
 kind: CSIDriver
 metadata: {name: hostpath.csi.k8s.io}
-spec: {attachRequired: true}
+spec: {attachRequired: true, fsGroupPolicy: File}
 ---
 apiVersion: storage.k8s.io/v1
 kind: StorageClass

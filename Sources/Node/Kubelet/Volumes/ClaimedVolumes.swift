@@ -36,17 +36,7 @@ struct ClaimedVolumes: Sendable {
         }
         if let path = spec["hostPath"] { return HostPathVolumeSource(path) }
         if let path = spec["local"]["path"].string {
-            if let group = pod.spec.securityContext.fsGroup,
-                volume.persistentVolumeClaim?.readOnly != true
-            {
-                do {
-                    try remote.configuration.hostFiles.setGroupOfAll(
-                        path, group: group, isWritable: true)
-                } catch {
-                    throw VolumeFailure(
-                        volume: bound.metadata.name, message: "\(path): \(error.text)")
-                }
-            }
+            try applyFSGroup(of: pod, to: path, volume, bound)
             return directory(path)
         }
         if let nfs = spec["nfs"] {
@@ -55,7 +45,11 @@ struct ClaimedVolumes: Sendable {
                 try await remote.mount(nfs: nfs, bound.metadata.name, for: pod, options: options))
         }
         if let csi = bound.csi {
-            return directory(try await remote.mount(csi, bound.metadata.name, for: pod))
+            let path = try await remote.mount(csi, bound.metadata.name, for: pod)
+            if pod.spec.securityContext.fsGroup != nil, await allowsFSGroup(csi, bound) {
+                try applyFSGroup(of: pod, to: path, volume, bound)
+            }
+            return directory(path)
         }
         let known = ["accessModes", "capacity", "claimRef", "mountOptions", "nodeAffinity"]
         let kind = (spec.object ?? Object()).names.first {
@@ -64,6 +58,40 @@ struct ClaimedVolumes: Sendable {
         throw VolumeFailure(
             volume: bound.metadata.name,
             message: "volume source \"\(kind ?? "")\" is not supported by Kubarium")
+    }
+
+    /// Lets the pod's `fsGroup` own and write the files at `path`, unless the claim is read-only.
+    ///
+    /// Upstream: kubernetes pkg/volume/volume_linux.go skipPermissionChange.
+    private func applyFSGroup(
+        of pod: Pod, to path: String, _ volume: Volume, _ bound: PersistentVolume
+    ) throws(VolumeFailure) {
+        let security = pod.spec.securityContext
+        guard let group = security.fsGroup, volume.persistentVolumeClaim?.readOnly != true else {
+            return
+        }
+        let files = remote.configuration.hostFiles
+        if security.fsGroupChangePolicy == "OnRootMismatch", let root = try? files.stat(path),
+            root.group == group, root.mode & 0o2770 == 0o2770
+        {
+            return
+        }
+        do { try files.setGroupOfAll(path, group: group, isWritable: true) } catch {
+            throw VolumeFailure(volume: bound.metadata.name, message: "\(path): \(error.text)")
+        }
+    }
+
+    /// Whether the `fsGroupPolicy` of the volume's driver lets the kubelet apply `fsGroup`.
+    ///
+    /// Upstream: kubernetes pkg/volume/csi/csi_mounter.go supportsFSGroup.
+    private func allowsFSGroup(_ source: CSISource, _ bound: PersistentVolume) async -> Bool {
+        let driver = try? await client.get(CSIDriver.self, name: source.driver)
+        let policy: String? = driver.flatMap { $0.value["spec"]["fsGroupPolicy"].string }
+        let spec: Value = bound.value["spec"] ?? [:]
+        if policy == "None" || spec["csi"]["readOnly"].bool == true { return false }
+        let fsType: String = spec["csi"]["fsType"].string ?? ""
+        let isForOneNode = spec.texts("accessModes").contains { $0.hasPrefix("ReadWriteOnce") }
+        return policy == "File" || !fsType.isEmpty && isForOneNode
     }
 
     /// Why a PersistentVolume with this `spec` is not mounted, whatever its source is.

@@ -8,8 +8,8 @@ import Userland
 /// Mounts NFS and CSI volumes on the node, so that containers get them like a `hostPath`.
 ///
 /// Upstream: kubernetes pkg/volume/nfs, pkg/volume/csi.
-/// Differs: the kubelet does not stage CSI volumes, does not give them to `fsGroup`, has no inline ones,
-/// and does not report `volumesInUse`.
+/// Differs: the kubelet does not stage CSI volumes, has no inline ones, and does not report
+/// `volumesInUse`.
 struct RemoteVolumes: Sendable {
     let client: KubeClient
     let configuration: KubeletConfiguration
