@@ -177,6 +177,11 @@ extension Examiner {
             || ["OOMKilled", "StartError"].contains(end.text("reason"))
     }
 
+    /// Whether the `restartPolicy` of `container`, or else that of its pod, is `Always`.
+    private static func alwaysRestarts(_ container: Value, in pod: Item) -> Bool {
+        (container["restartPolicy"].string ?? pod.spec.text("restartPolicy")) == "Always"
+    }
+
     private func containerFault(_ status: Value, in pod: Item) -> Conclusion? {
         let name = status.text("name")
         let state = status["state"]
@@ -185,13 +190,15 @@ extension Examiner {
         if let end = state["terminated"] {
             let isDone =
                 end["exitCode"] == 0
-                && (pod.spec.text("restartPolicy") != "Always"
+                && (!Self.alwaysRestarts(spec, in: pod)
                     || !pod.spec.list("containers").contains(spec))
             return isDone ? nil : self.end(end, of: name, in: pod)
         }
         guard let waiting = state["waiting"] else {
             guard status["ready"] != true else { return nil }
-            if pod.spec.list("initContainers").contains(spec), spec["restartPolicy"] == nil {
+            if pod.spec.list("initContainers").contains(spec),
+                spec.text("restartPolicy") != "Always"
+            {
                 return Conclusion(
                     Phrase(
                         "The init container \(name) still runs; the others start when it has ended.",
@@ -262,7 +269,7 @@ extension Examiner {
             of: reader.containers(of: pod).filter { $0.name == name },
             on: cluster.node(pod.spec.text("nodeName")))
         let logs = "kubectl logs \(pod.argument)" + (pod.containers.count > 1 ? " -c \(name)" : "")
-        if code == 0 {
+        if code == 0, Self.alwaysRestarts(spec, in: pod) {
             return Conclusion(
                 Phrase(
                     "The container \(name) ends with code 0, and restartPolicy Always starts it again. It needs a command that keeps running.",
