@@ -48,7 +48,7 @@ extension NodeRuntime {
         let hardware = configuration.hardware
         var privileges = config.privileges
         privileges.firstUnprivilegedPort = firstUnprivilegedPort(in: sandbox)
-        privileges.userNamespace = userNamespace(of: sandbox)
+        privileges.userNamespace = sandbox.userNamespace
         container.workingDirectory = directory(config, container.image.config)
         container.environment = environment(
             config, container.image.config, hostname: sandbox.status.config.hostname,
@@ -144,15 +144,6 @@ extension NodeRuntime {
     }
 
     package func isStandInUp(_ id: String) -> Bool? { container(id)?.standIn?.isUp }
-
-    /// The pod's address chooses its range of IDs, so that the pods of a node have different ones.
-    private func userNamespace(of sandbox: Sandbox) -> UserNamespace {
-        guard !sandbox.status.config.sharesUsers, let address = sandbox.status.addresses.first
-        else {
-            return .host
-        }
-        return UserNamespace(number: Int(address.bits & 0xFF) + 1)
-    }
 
     private func directory(_ config: CRI.ContainerConfig, _ image: Image.Config) -> String {
         if !config.workingDirectory.isEmpty { return config.workingDirectory }

@@ -50,6 +50,7 @@ package final class NodeRuntime: RuntimeService, ImageStore {
         var files: FileSystem
         /// The table that all containers share, which may be the host's; nil if each has its own.
         var processes: ProcessTable?
+        var userNamespace = UserNamespace.host
     }
 
     /// A class, because the kubelet reads the status often, and a struct would be copied whole.
@@ -179,19 +180,30 @@ package final class NodeRuntime: RuntimeService, ImageStore {
             try files.put("/hostname", hostname + "\n")
             try files.put("/resolv.conf", resolver)
         }
+        let users = config.sharesUsers ? UserNamespace.host : freeUserNamespace(forPod: config.uid)
         state.value.sandboxes[id] = Sandbox(
             status: CRI.PodSandboxStatus(
                 id: id, config: config, isReady: true, createdAt: simulation.now,
                 addresses: Array(network.addresses.prefix(1))),
             network: network, files: files,
             processes: config.sharesProcesses
-                ? ProcessTable(simulation, host: configuration.processes) : nil)
+                ? ProcessTable(simulation, host: configuration.processes) : nil,
+            userNamespace: users)
         state.value.sandboxes[id]?.processes?.addPause()
         if config.usesHostProcesses {
             state.value.sandboxes[id]?.processes = configuration.processes
         }
         state.value.pods[config.uid, default: PodIndex()].sandboxes.append(id)
         return id
+    }
+
+    /// The first range of the host's IDs that no other pod has.
+    private func freeUserNamespace(forPod uid: String) -> UserNamespace {
+        let others = state.value.sandboxes.values.filter { $0.status.config.uid != uid }
+        let taken = Set(others.map(\.userNamespace))
+        var number = 1
+        while taken.contains(UserNamespace(number: number)) { number += 1 }
+        return UserNamespace(number: number)
     }
 
     /// Takes a pod as it is into the tables.
