@@ -34,6 +34,7 @@ struct SQLColumn {
         }
         if sizes.count == 2 { return (Int(sizes[0]), Int(sizes[1])) }
         guard base == "decimal" || base == "numeric" else { return nil }
+        // A stored table or a dump may have `decimal unsigned` for a column whose size is lost.
         return sizes.first.map { (Int($0), 0) }
             ?? (dialect == .mySQL && type == base ? (10, 0) : nil)
     }
@@ -123,9 +124,9 @@ extension SQLSandbox {
                 "SELECT name, lower(type), pk OR instr(ifnull(dflt_value, ''), 'nextval') FROM pragma_table_info(\(literal))"
             ).cells(null: "").map { SQLColumn(name: $0[0], type: $0[1], counts: $0[2] == "1") }
             let written = try run(
-                "SELECT _rowid_, * FROM \(literal) WHERE _rowid_ BETWEEN \(rows.lowerBound) AND \(rows.upperBound)"
+                "SELECT _rowid_, * FROM \(literal) WHERE _rowid_ BETWEEN \(rows.min() ?? 0) AND \(rows.max() ?? 0)"
             )
-            for row in written.rows {
+            for row in written.rows where rows.contains(row[0].int ?? 0) {
                 for (title, value) in zip(written.columns, row).dropFirst() {
                     guard let column = columns.first(where: { $0.name == title }) else { continue }
                     let stored = column.rounded(value, dialect)

@@ -57,8 +57,8 @@ final class SQLSandbox {
     private var handle: OpaquePointer?
     private var boxes: [Box] = []
     private var hasLargestRowID = false
-    /// For each table, the range of the row ids that statements have inserted or updated.
-    private(set) var writtenRows: [String: ClosedRange<Int64>] = [:]
+    /// For each table, the row ids that statements have inserted or updated.
+    private(set) var writtenRows: [String: Set<Int>] = [:]
     /// What SQLite has reported while `tableUses` compiles a statement.
     private var reportedUses: [(use: TableUse, view: String?)] = []
     /// The last number that `nextval` gave, by table and column.
@@ -118,8 +118,7 @@ final class SQLSandbox {
 
     private func noteWrite(of rowID: Int64, in table: String) {
         if rowID == .max { hasLargestRowID = true }
-        let old = writtenRows[table] ?? rowID...rowID
-        writtenRows[table] = min(old.lowerBound, rowID)...max(old.upperBound, rowID)
+        writtenRows[table, default: []].insert(Int(rowID))
     }
 
     /// What a statement does to one table.

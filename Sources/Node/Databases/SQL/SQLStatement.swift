@@ -3,7 +3,8 @@ import Encoding
 /// One statement as words, strings and signs, and its translation for SQLite.
 ///
 /// Differs: MySQL and PostgreSQL run their statements on SQLite. A column rejects values of another type, size or range,
-/// and rounds a number to its scale. A cast does not round, and a number is shown without trailing zeros.
+/// and rounds a number to its scale. A cast and a `DECIMAL UNSIGNED` without a size do not round, a constraint
+/// sees a number before it is rounded, and a number is shown without trailing zeros.
 /// MySQL ignores case only for ASCII letters, and takes a collation only from a column or a table. A statement can use only one database, and there are no procedures, triggers or date arithmetic.
 struct SQLStatement {
     struct Token {

@@ -27,11 +27,13 @@ struct SQLTable {
     static func translated(definition: [Token]) -> [Token] {
         var tokens = definition
         // SQLite wants the size of a type last, so `DECIMAL(5,2) UNSIGNED` becomes `DECIMAL UNSIGNED(5,2)`.
-        if let end = tokens.firstIndex(where: { $0.keyword == "UNSIGNED" }), end >= 5,
-            tokens[end - 5].keyword == "(", tokens[end - 3].keyword == ","
+        if let end = tokens.firstIndex(where: { $0.keyword == "UNSIGNED" }),
+            let open = tokens[..<end].lastIndex(where: { $0.keyword == "(" }), open > 0,
+            tokens[end - 1].keyword == ")",
+            end - open == 5 || ["DECIMAL", "NUMERIC"].contains(tokens[open - 1].keyword)
         {
             tokens.remove(at: end)
-            tokens.insert(Token(text: "unsigned"), at: end - 5)
+            tokens.insert(Token(text: "unsigned"), at: open)
         }
         return tokens.applying(columnRules)
     }
