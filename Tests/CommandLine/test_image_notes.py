@@ -18,7 +18,7 @@ class ImageNoteTests(InFolder):
             f"k run a --image=nginx@{DIGEST}; k run b --image=busybox -- sleep 999; sleep 20",
             "k run c --image=$(k get pod b -o jsonpath={..imageID}) -- sleep 999; sleep 20",
         )
-        self.assertIn(f"not simulated: the check that nginx@{DIGEST} exists", unknown)
+        self.assertIn(f"nginx@{DIGEST} (Kubarium cannot check that this digest exists)", unknown)
         self.assertNotIn("exists", shown)
 
     def test_a_stand_in_says_that_it_lacks_the_files_of_the_real_image(self):

@@ -109,7 +109,9 @@ package final class ImageCatalog: ImageSource {
             // Only the real registry knows which digests exist, and real manifests pin them.
             if reference.digest != nil, made.value[reference] != nil {
                 gaps.note(
-                    .setting("the check that \(reference.familiar) exists", owner: "registry"))
+                    .setting(
+                        "\(reference.familiar) (Kubarium cannot check that this digest exists)",
+                        owner: "registry"))
             }
         }
         return made.value[reference]

@@ -19,7 +19,7 @@ enum KnownDatabases {
         "stack",
     ]
 
-    /// The proxies whose names do not end with "proxy", as those of HAProxy and cloud-sql-proxy do.
+    /// Known proxies. A name that ends with "proxy" needs no entry.
     private static let proxyWords: Set<Substring> = [
         "envoy", "maxscale", "mcrouter", "nginx", "pgbouncer", "pgcat", "pgpool", "proxysql",
         "router", "socat", "traefik",

@@ -21,7 +21,7 @@ extension Workload {
 
     /// Returns the reason why an outage during `event` must be accepted, or nil if a safe patch
     /// could prevent it.
-    func restriction(in event: TrialEvent) -> Restriction? {
+    func reasonToAcceptOutage(in event: TrialEvent) -> Restriction? {
         // A pod without a controller can always be improved by running it from a controller.
         guard item.kind != .pod else { return nil }
         // If old and new pods overlap on a volume, a readiness probe or a preStop hook would
@@ -38,11 +38,11 @@ extension Workload {
 extension Target {
     /// Returns the reason why an outage during `event` must be accepted, or nil if a safe patch of
     /// any of the workloads could prevent it.
-    func restriction(in event: TrialEvent) -> Restriction? {
+    func reasonToAcceptOutage(in event: TrialEvent) -> Restriction? {
         let restrictions = workloads.map { workload -> Restriction? in
             // No other member of a StatefulSet can take over from the one that a Service selects.
             let isForOneMember = item.kind == .service && !workload.servesWithAllPods(item)
-            return isForOneMember ? .data : workload.restriction(in: event)
+            return isForOneMember ? .data : workload.reasonToAcceptOutage(in: event)
         }
         return restrictions.contains(nil) ? nil : restrictions.first ?? nil
     }

@@ -154,7 +154,7 @@ struct WorkloadPatch {
             return Phrase("Let only one budget select them.", "请只让一个预算选中它们。")
         case .blockedDrain where workload.budgets.contains(where: protectsSinglePod):
             return Phrase(
-                "The budget protects a single pod that has data or the strategy Recreate. Exempt that pod, unless you want to approve each of its evictions by hand.",
+                "The budget protects a single pod that keeps data, or whose Deployment uses Recreate. Exempt that pod, unless you want to approve each of its evictions by hand.",
                 "这个预算保护着一个保存数据或使用 Recreate 策略的单个 Pod。请把它排除在预算之外，除非你想亲自批准它的每次驱逐。")
         case .noReadyPod where !workload.nodeNames.isEmpty:
             return Phrase("Let the pods run on more nodes.", "请允许这些 Pod 运行在更多节点上。")

@@ -69,7 +69,7 @@ extension Report {
         let cells = [titles.map(say)] + shownRows.map(cells)
         let widths = TextWidth.widths(of: cells)
         let legend = Phrase(
-            "OUTAGE and PATCHED are the time in which requests can fail, without and with the patches. A time in brackets is no finding, because no safe patch is sure to prevent that outage.",
+            "OUTAGE and PATCHED are the time in which requests can fail, without and with the patches. A time in brackets is not a finding, because the patches that would reliably prevent it are not safe.",
             "“中断”和“打补丁后”是打补丁前后请求可能失败的时间。括号中的时间不算问题，因为没有安全的补丁能确保避免这段中断。")
         return cells.map { row in
             String(zip(row, widths).map { $0.padding(to: $1 + 2) }.joined()[...].trimmedEnd)

@@ -19,7 +19,7 @@ struct Unjudged {
             target.workloads.contains { workload in
                 guard let port = target.podPort(of: workload) else { return false }
                 let isHookIrrelevant = TrialEvent.allCases.allSatisfy {
-                    workload.restriction(in: $0) != nil
+                    workload.reasonToAcceptOutage(in: $0) != nil
                 }
                 return PreStopHook(of: workload.server(at: port)) == .unknown && !isHookIrrelevant
             }
@@ -44,7 +44,7 @@ struct Unjudged {
     /// stand-in starts with any volume, so a trial does not show this.
     static func refusedVolumes(in application: Application) -> [Unjudged] {
         let reason = Phrase(
-            "From release 18 on, and so as latest, the image postgres does not start with a volume at /var/lib/postgresql/data, unless PGDATA is set. The table assumes that it starts. Name the release that wrote your data, such as postgres:17, or mount a new volume at /var/lib/postgresql.",
+            "The image postgres 18 and later, including latest, does not start with a volume at /var/lib/postgresql/data, unless PGDATA is set. The table assumes that it starts. Name the release that wrote your data, such as postgres:17, or mount a new volume at /var/lib/postgresql.",
             "从 18 版起（latest 也是如此），如果卷挂载在 /var/lib/postgresql/data 而又没有设置 PGDATA，postgres 镜像就无法启动。表格假定它能启动。请写明写入这些数据的版本（例如 postgres:17），或把新卷挂载到 /var/lib/postgresql。"
         )
         return application.workloads.filter {

@@ -65,7 +65,7 @@ struct Impact: Codable {
 
     var hasTrouble: Bool { obstacle != nil || !causes.isEmpty }
 
-    /// The restriction because of which an outage is no finding. Nil if there was no outage.
+    /// Why the outage is not a finding; nil without an outage or a restriction.
     var outageRestriction: Restriction? { hasTrouble ? restriction : nil }
 
     /// The value of `--open` that shows this impact, such as `web:rollout`.

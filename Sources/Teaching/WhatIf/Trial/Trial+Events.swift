@@ -59,7 +59,7 @@ extension Trial {
                 impact.moment = obstacle.moment
             }
             impact.isPacked = packed.contains { $0.name == target.name }
-            impact.restriction = target.restriction(in: event)
+            impact.restriction = target.reasonToAcceptOutage(in: event)
             impact.node = node
             return impact
         }
