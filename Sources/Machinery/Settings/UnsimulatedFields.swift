@@ -4,8 +4,8 @@ import Encoding
 /// The fields of one kind that the API server stores, but that nothing acts on.
 ///
 /// ```
-/// spec.field=Default           any value but this one
-/// spec.ports[].protocol!SCTP   only this value, in any item of the list
+/// spec.containers[].securityContext.procMount=Default   any value but this one
+/// spec.ports[].protocol!SCTP                            only this value, in any item of the list
 /// ```
 package struct UnsimulatedFields: Sendable {
     package let kind: String
