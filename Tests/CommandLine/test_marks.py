@@ -105,6 +105,34 @@ class MarkTests(InFolder):
         [row] = self.fill({"Ann": self.whole}, sheet, "--lab", "0", "--lab", "spring/1")
         self.assertEqual(row, ["Ann", "[Kubarium, 00-first-steps: x]", "9", "10", "19"])
 
+    def test_the_total_has_the_labs_and_exams_of_earlier_runs_and_no_other_column(self) -> None:
+        sheet = "name,Age,00-first-steps,exam-51c0,spring.01-prices,total\nAnn,20,9,30,,39\n"
+        for words in [[], ["--lab", "spring/1"]]:
+            self.assertEqual(self.fill({"Ann": self.whole}, sheet, *words), [["Ann", "20", "9", "30", "10", "49"]])
+
+    def test_late_files_among_the_earlier_ones_complete_a_grade_of_two_labs(self) -> None:
+        self.kubarium("run", 21, "--proof", "21", typed=["kubectl create configmap shop --from-literal=price=10"])
+        files = {"Ann/a": (self.folder / "21").read_text()}
+        labs = ["--lab", "21", "--lab", "spring/1"]
+        self.assertEqual(self.fill(files, "name,Grade,Maximum grade\nAnn,,60\n", *labs), [["Ann", "4", "60"]])
+        self.assertEqual(self.fill(files | {"Ann/b": self.whole}, self.copy, *labs), [["Ann", "24", "60"]])
+
+    def test_release_6s_reasons_in_a_shared_column_stay_if_they_may_explain_another_mark(self) -> None:
+        old = "step 7 (-1): not done"
+        sheet = f"name,ID,Lab 0,Lab 1,Feedback\nAnn,1,3,4,{old}\nBob,2,,4,{old}\n"
+        rows = self.fill({"Ann": self.whole, "Bob": self.whole}, sheet, "--column", "Lab 1")
+        self.assertEqual([row[3:] for row in rows], [["10", old], ["10", ""]])
+        self.assertIn("Ann: the feedback keeps earlier reasons", self.shown)
+        self.assertNotIn("Bob: the feedback", self.shown)
+
+        sheet = "name,00-first-steps,spring.01-prices,total,Feedback\n"
+        sheet += f"Ann,3,4,7,00-first-steps: {old}; spring.01-prices: {old}\nBob,3,,3,{old}\n"
+        files = {"Ann": self.whole, "Bob": self.whole.replace("price=12", "price=13")}
+        ann, bob = self.fill(files, sheet)
+        self.assertEqual(ann[4], f"[Kubarium: 00-first-steps: {old}]")
+        self.assertRegex(bob[4], r"^\[Kubarium: step 7.*\[Kubarium: Not marked yet")
+        self.assertEqual(self.fill(files, self.copy), [ann, bob])
+
     def test_filling_the_copy_of_a_worksheet_advises_a_new_download(self) -> None:
         self.fill({"Ann": self.part}, table(MOODLE, ["Participant 1", "Ann", "", "100.00", "-", ""]))
         self.assertNotIn("download it again", self.shown)

@@ -151,7 +151,7 @@ struct GradeCommand: ParsableCommand {
         options.hasClassWord = word != nil
         options.hasDistinctSeeds = list?.hasDistinctSeeds ?? false
         let report = grade(handIns, labs: labs, in: library, options)
-        try show(report, labs: labs, chosen: choice.labs, filling: worksheet)
+        try show(report, labs: labs, chosen: choice.labs, of: library, filling: worksheet)
         if !report.hasPassed { throw ExitCode(1) }
     }
 
@@ -289,14 +289,15 @@ struct GradeCommand: ParsableCommand {
     // MARK: - Output
 
     private func show(
-        _ report: GradeReport, labs: [Lab], chosen: [Lab], filling worksheet: Worksheet?
+        _ report: GradeReport, labs: [Lab], chosen: [Lab], of library: LabLibrary,
+        filling worksheet: Worksheet?
     ) throws(Failure) {
         let texts = language.texts
         if gradebook || worksheet != nil {
             let book = Gradebook(report, labs: labs, chosen: chosen, texts)
             print(book.text(format) ?? "", terminator: "")
             fflush(nil)
-            if let worksheet { try write(book, into: worksheet) }
+            if let worksheet { try write(book, of: library, into: worksheet) }
         } else {
             print(
                 format.text(report, labs: labs, texts, width: WindowSize.tableWidth),
@@ -310,8 +311,11 @@ struct GradeCommand: ParsableCommand {
         }
     }
 
-    private func write(_ book: Gradebook, into worksheet: Worksheet) throws(Failure) {
-        let (text, notes) = worksheet.table.filled(from: book, Migrator())
+    private func write(_ book: Gradebook, of library: LabLibrary, into worksheet: Worksheet)
+        throws(Failure)
+    {
+        let labs = library.allLabs().labs.map(\.name)
+        let (text, notes) = worksheet.table.filled(from: book, labs: labs, Migrator())
         let bytes = Array(((worksheet.needsMark ? "\u{FEFF}" : "") + text).utf8)
         let path = worksheet.copyPath
         var keeper = FileKeeper(cause: "kubarium grade --fill")

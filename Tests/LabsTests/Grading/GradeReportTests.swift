@@ -242,7 +242,7 @@ struct GradeFormatTests {
             "3\tCy\t=A1\t6,25\t",
         ]
         #expect(
-            table.filled(from: book, CurrentFormats()).text == heading
+            table.filled(from: book, labs: [], CurrentFormats()).text == heading
                 + filled.map { $0 + "\r\n" }.joined())
     }
 

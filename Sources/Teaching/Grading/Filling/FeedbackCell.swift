@@ -18,6 +18,13 @@ struct FeedbackCell {
         let isReasons: Bool
     }
 
+    /// A choice among the reasons that name no subject, such as those that release 6 has written.
+    enum Unnamed {
+        case all
+        /// The reasons that begin with the name of one of these labs.
+        case ofLabs([String])
+    }
+
     private let original: String
     private let originalParts: [Part]
     private var parts: [Part]
@@ -49,21 +56,28 @@ struct FeedbackCell {
         return escaped == originalParts ? original : escaped.map(\.text).joined(separator: " ")
     }
 
-    /// Puts `reasons` in the place of the earlier reasons about `subject`.
-    ///
-    /// - Parameter hadMark: Whether `subject` had a mark before. If so, reasons that name no subject
-    ///   are replaced too.
-    mutating func replace(with reasons: [String], about subject: String?, hadMark: Bool) {
-        let openings = [subject, hadMark ? nil : subject].map(Self.opening)
+    /// Whether the cell has reasons that name no subject.
+    var hasUnnamedReasons: Bool {
+        parts.contains { $0.isReasons && $0.text.hasPrefix(Self.opening(nil)) }
+    }
+
+    /// Puts `reasons` in the place of the earlier reasons about `subject`, and of those in `unnamed`.
+    mutating func replace(with reasons: [String], about subject: String?, unnamed: Unnamed) {
+        let joined = reasons.joined(separator: "; ")
+        let text = isHTML ? joined.replacing("&", with: "&amp;") : joined
+        let new = Part(text: Self.bracketed(text, about: subject), isReasons: true)
+        var openings: [String] = subject == nil ? [] : [Self.opening(subject)]
+        switch unnamed {
+        case .all: openings.append(Self.opening(nil))
+        case .ofLabs(let labs): openings += labs.map { Self.opening(nil) + $0 + ": " }
+        }
+        let outdated = openings
         func isOutdated(_ part: Part) -> Bool {
-            part.isReasons && openings.contains(where: part.text.hasPrefix)
+            part == new || part.isReasons && outdated.contains(where: part.text.hasPrefix)
         }
         let place = parts.firstIndex(where: isOutdated) ?? parts.count
         parts.removeAll(where: isOutdated)
-        if reasons.isEmpty { return }
-        let joined = reasons.joined(separator: "; ")
-        let text = isHTML ? joined.replacing("&", with: "&amp;") : joined
-        parts.insert(Part(text: Self.bracketed(text, about: subject), isReasons: true), at: place)
+        if !reasons.isEmpty { parts.insert(new, at: place) }
     }
 
     /// Removes "Not marked yet" with its reason, if it names `subject` or no subject.

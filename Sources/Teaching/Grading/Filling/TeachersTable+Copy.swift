@@ -11,6 +11,8 @@ extension TeachersTable {
         var destinations: [Destination] = []
         /// The column for the sum of the labs' columns. Nil if the labs have no columns of their own.
         var sum: Int?
+        /// The columns that `sum` adds up. They include the labs of earlier runs.
+        var summands: Set<Int> = []
     }
 
     /// A column of the copy that receives marks.
@@ -26,6 +28,8 @@ extension TeachersTable {
     private struct Entry {
         var cells: [String]
         var feedback: FeedbackCell
+        /// The columns in which the teacher's table has a number that may be a mark.
+        let earlierMarks: Set<Int>
         var notes: [String] = []
         /// Whether the row has taken a mark of this run.
         var isMarked = false
@@ -33,10 +37,12 @@ extension TeachersTable {
 
     /// Returns a copy of the table with the points and feedback from `book` filled in, and notes
     /// that tell the teacher what was written.
-    package func filled(from book: Gradebook, _ migrator: any WorkMigrator) -> (
+    ///
+    /// - Parameter labs: The names of all labs for which an earlier run may have added a column.
+    package func filled(from book: Gradebook, labs: [String], _ migrator: any WorkMigrator) -> (
         text: String, notes: [String]
     ) {
-        let layout = layout(for: book)
+        let layout = layout(for: book, labs: labs)
         var rows = rows(in: layout)
         var notes: [String] = []
         var hasReasons = false
@@ -44,7 +50,8 @@ extension TeachersTable {
             let cells = rows[member.row.line - 1]
             let comment = columns.feedback.map { cells[$0] } ?? ""
             var entry = Entry(
-                cells: cells, feedback: FeedbackCell(comment, isHTML: isFromMoodle, migrator))
+                cells: cells, feedback: FeedbackCell(comment, isHTML: isFromMoodle, migrator),
+                earlierMarks: earlierMarks(of: member, layout))
             if let result = book.rows.first(where: { $0.learner == member.label }) {
                 enter(result, of: book, into: &entry, layout)
                 hasReasons = hasReasons || entry.isMarked && !result.feedback.isEmpty
@@ -67,7 +74,7 @@ extension TeachersTable {
     // MARK: - Columns
 
     /// Finds the columns for the marks, and adds those that the table lacks.
-    private func layout(for book: Gradebook) -> Layout {
+    private func layout(for book: Gradebook, labs: [String]) -> Layout {
         var layout = Layout(titles: heading.cells)
         if let mark = columns.mark {
             layout.destinations = [Destination(index: mark, lab: nil, subject: subject)]
@@ -87,8 +94,15 @@ extension TeachersTable {
         let sum = column("total")
         layout.destinations = destinations
         layout.sum = sum
+        let titles = layout.titles
+        let ofLabs = labs.compactMap { MarkColumns.columns(called: $0, among: titles).first }
+        let ofExams = titles.indices.filter { titles[$0].wholeMatch(of: Self.examTitle) != nil }
+        layout.summands = Set(destinations.map(\.index) + ofLabs + ofExams)
         return layout
     }
+
+    /// Matches the heading that an exam's column gets, also with the number that Canvas appends.
+    private static var examTitle: Regex<Substring> { #/exam-[0-9a-f]+(?: \([0-9]+\))?/# }
 
     /// The name by which a shared feedback column refers to the column for the total.
     private var subject: String? { columns.sharesFeedback ? columns.mark.map { heading[$0] } : nil }
@@ -112,6 +126,15 @@ extension TeachersTable {
 
     // MARK: - A learner's row
 
+    private func earlierMarks(of member: Roster.Member, _ layout: Layout) -> Set<Int> {
+        let cells = member.row.cells
+        let ids = member.longNumbers.union(member.spellings)
+        let numbers = cells.indices.filter {
+            Self.number(cells[$0]) != nil && !ids.contains(cells[$0])
+        }
+        return Set(numbers.filter { $0 != layout.sum && $0 != columns.maximum })
+    }
+
     private func enter(
         _ result: Gradebook.Row, of book: Gradebook, into entry: inout Entry, _ layout: Layout
     ) {
@@ -129,7 +152,7 @@ extension TeachersTable {
         if let sum = layout.sum, entry.isMarked,
             Self.isBlank(before[sum]) || entry.cells != before && Self.number(before[sum]) != nil
         {
-            let marks = layout.destinations.compactMap { Self.number(entry.cells[$0.index]) }
+            let marks = layout.summands.sorted().compactMap { Self.number(entry.cells[$0]) }
             let mark = cell(marks.reduce(0, +), in: sum)
             set(mark, at: sum, of: result.learner, in: &entry, layout)
         }
@@ -137,7 +160,10 @@ extension TeachersTable {
         if hasMark {
             entry.feedback.removeNotMarkedYet(about: subject)
         } else if !result.feedback.isEmpty {
-            entry.feedback.replace(with: result.feedback, about: subject, hadMark: false)
+            let isShared = layout.sum != nil && !entry.earlierMarks.isEmpty
+            entry.feedback.replace(
+                with: result.feedback, about: subject,
+                unnamed: subject == nil && !isShared ? .all : .ofLabs([]))
         }
     }
 
@@ -156,7 +182,14 @@ extension TeachersTable {
         }
         set(mark, at: index, of: result.learner, in: &entry, layout)
         let reasons = destination.lab.map { result.reasons[$0.lab] ?? [] } ?? result.feedback
-        entry.feedback.replace(with: reasons, about: destination.subject, hadMark: hadMark)
+        // In a shared cell, reasons that name no assignment may explain another mark of the row.
+        let isOwn = destination.subject == nil || entry.earlierMarks.isSubset(of: [index])
+        let labs = destination.lab.map { [$0.lab] } ?? result.points.keys.sorted()
+        entry.feedback.replace(
+            with: reasons, about: destination.subject, unnamed: isOwn ? .all : .ofLabs(labs))
+        if hadMark, !isOwn, entry.cells[index] != earlier, entry.feedback.hasUnnamedReasons {
+            entry.notes.append(texts.keptReasons(of: result.learner, layout.titles[index]))
+        }
         entry.isMarked = true
     }
 

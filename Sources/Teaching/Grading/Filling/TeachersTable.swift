@@ -7,7 +7,7 @@ package import Labs
 /// **Invariants**
 /// 1. Only cells for points and feedback change.
 /// 2. A row gets no points if its learner has no hand-in that counts, or has one that needs a decision.
-/// 3. A mark is never lowered, and a text in its place, such as Canvas's `EX` for an excused learner, stays.
+/// 3. A mark is never lowered, and a text such as Canvas's `EX` for an excused learner is not overwritten.
 /// 4. The reasons in a row change only together with the mark that they explain.
 package struct TeachersTable {
     package let roster: Roster

@@ -19,7 +19,7 @@ extension Texts {
     }
     func maximumIsUnused(_ heading: String, for column: String) -> String {
         Phrase(
-            "the points are not scaled to \"\(heading)\"; if that is the maximum of \"\(column)\", move it directly behind that column",
+            "the points are not scaled to \"\(heading)\"; if that is the maximum of \"\(column)\", move it directly to the right of that column",
             "得分没有按“\(heading)”换算；如果它是“\(column)”的满分，请把它移到紧挨该列的右侧")[language]
     }
 
@@ -43,6 +43,11 @@ extension Texts {
         Phrase(
             "\(learner): \(column) stays \(old), although these files earn \(points); to replace it, empty that cell and grade again",
             "\(learner)：\(column) 仍为 \(old)，这些文件的得分是 \(points)；如需替换，请清空该单元格后重新评分")[language]
+    }
+    func keptReasons(of learner: String, _ column: String) -> String {
+        Phrase(
+            "\(learner): the feedback keeps earlier reasons that may belong to another assignment; remove those that were for \(column)",
+            "\(learner)：反馈中保留了以前的失分原因，它们可能属于其他作业；请删除其中属于 \(column) 的部分")[language]
     }
 
     // MARK: - What was written
