@@ -19,6 +19,11 @@ class SubstituteTests(InFolder):
             "printf '%s' '$REAL-f' | docker login -u ann --password-stdin",
             "docker login -u ann --password-stdin <<< REAL-g",
             "ssh server5-node1 'docker login -u ann -p REAL-h'",
+            *["docker login -u ann \\", "  --password-stdin <<EOF", "REAL-k", "EOF"],
+            *["cat <<'EOF' | docker login -u ann --password-stdin", "$REAL-l", "EOF"],
+            "docker --config x login -p REAL-m; echo --from-literal=password=REAL-m",
+            "crictl pull --creds ann:REAL-n nginx; podman pull --creds=ann:REAL-o nginx",
+            "ctr image pull --user ann:REAL-p docker.io/library/nginx:latest",
             *["docker login \\", "  -u ann -p \\", "  REAL-i"],
             *[f"{REGISTRY} hub \\", "  --docker-password=REAL-a \\", "  --docker-username=ann"],
             "kubectl get secret hub -o jsonpath='{.data.*}' | base64 -d",
@@ -44,6 +49,7 @@ class SubstituteTests(InFolder):
     def test_other_words_stay_as_they_are(self):
         typed = [
             "docker login -u ann -p tea",
+            "docker run --name login -p tea nginx",
             "mkdir -p tea; kubectl create configmap login --from-literal=a=tea",
             """kubectl patch configmap login -p '{"data": {"b": "tea"}}'""",
             'word=green; echo "$word" | docker login --password-stdin; docker login -p $word',
@@ -74,6 +80,25 @@ class SubstituteTests(InFolder):
         ]
         self.assertRegex(self.kubarium(typed=typed), r"(?s)\| +42 \|.*got in-a-secret")
 
-    def test_a_password_that_the_lab_names_stays(self):
+    def test_a_database_gets_its_password_although_a_registry_has_a_substitute_for_it(self):
+        typed = [
+            f"{REGISTRY} a --docker-username=ann --docker-password=123456",
+            "kubectl run db --image=mysql:8.0 --env MYSQL_ROOT_PASSWORD=$((123455 + 1)); sleep 60",
+            "kubectl exec db -- mysql -p123456 -e 'select 6 * 7'",
+            *["kubectl exec -it db -- mysql -p -e 'select 6 * 9'", "123456"],
+        ]
+        self.assertRegex(self.kubarium(typed=typed, code=None), r"(?s)password=substitute-1.*\b42\b.*\| +54 \|")
+
+    def test_a_continued_attempt_knows_a_registrys_password(self):
+        self.kubarium("run", 21, typed=[STEP, "docker login -u ann -p REAL-a"])
+        self.kubarium("run", 21, "--continue", typed=["kubectl create secret generic a --from-literal=password=REAL-a"])
+        for name, content in self.files("").items():
+            self.assertNotIn(b"REAL", content, name)
+
+    def test_a_registrys_password_that_the_session_has_shown_stays(self):
+        line = f"{REGISTRY} a --docker-username=ann --docker-password=given-42"
+        self.assertIn(line, self.kubarium(typed=["echo given-$((6 * 7)) > login.txt", "cat login.txt", line]))
+
+    def test_a_password_in_the_labs_text_stays(self):
         line = f"{REGISTRY} a --docker-username=ann --docker-password=sesame"
         self.assertIn(line, self.kubarium("run", 20, typed=[line]))

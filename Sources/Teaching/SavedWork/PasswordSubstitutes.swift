@@ -27,16 +27,14 @@ package struct PasswordSubstitutes: Codable, Sendable {
 
     /// Returns the substitute for `password`, which gets the next free number if it has no substitute yet.
     ///
-    /// - Parameter saves: Whether `store` remembers the substitute, so that an account with this password still
-    ///   works in a continued attempt.
-    package mutating func assign(to password: String, store: ProgressStore?, saves: Bool) -> String
-    {
+    /// `store` remembers the substitute, so that a continued attempt recognizes the password.
+    package mutating func assign(to password: String, store: ProgressStore?) -> String {
         let checksum = Self.checksum(of: password)
         var saved = Self.saved(in: store)
         let highest = max(numbers.values.max() ?? 0, saved.values.max() ?? 0)
         let number = numbers[checksum] ?? saved[checksum] ?? highest + 1
         numbers[checksum] = number
-        if saves, saved.updateValue(number, forKey: checksum) != number {
+        if saved.updateValue(number, forKey: checksum) != number {
             // Ignore a failure. The command's own save reports a state folder that cannot be written.
             try? store?.folder.write(Array(JSONEncoder().encode(saved)), to: Self.file)
         }

@@ -9,13 +9,17 @@ import Tutor
 /// Replaces passwords in typed lines before the session gets them. The cluster, the recording and everything that is
 /// made from the recording see only the substitute, so a replay shows what the live session has shown.
 ///
-/// | typed | replaced |
-/// | --- | --- |
-/// | a registry's password in a command | unless the lab names it |
-/// | a line at a prompt that hides input | unless the lab names it, or the session has it in plain text |
-/// | another password in a command, as in `--user ann:PW` | only if the session uses a substitute for it |
+/// The first row that fits decides:
 ///
-/// The exceptions keep accounts working. For example, MySQL gets its password from a manifest, and `mysql -p` must
+/// | the password | the session gets |
+/// | --- | --- |
+/// | is in plain text in the lab or the cluster | the password |
+/// | has a substitute in the session | that substitute |
+/// | is in plain text in the session's input or output | the password |
+/// | is a registry's, or is typed at a prompt that hides input | a new substitute |
+/// | is another argument, as in `--user ann:PW` | the password |
+///
+/// This order keeps accounts working. For example, MySQL gets its password from a manifest, and `mysql -p` must
 /// send the same text.
 extension LabSession {
     /// Returns `text` as the session gets it if it is typed at the terminal `name` now. A real cluster needs the real
@@ -23,13 +27,13 @@ extension LabSession {
     package func withSubstitutes(_ text: String, at name: String) -> String {
         guard !isOnRealCluster else { return text }
         if session.existingTerminal(name)?.isEchoOn == false { return substitute(forHidden: text) }
-        var command = continuedCommand(at: name)
-        return text.parts(between: "\n").map { typed in
+        var lines = unfinishedLines(at: name)
+        let start = lines.count
+        for typed in text.parts(between: "\n") {
             let end = typed.hasSuffix("\\") ? "\\" : ""
-            let line = withSubstitutes(in: typed.droppingSuffix(end), continuing: command) + end
-            command = end.isEmpty ? "" : command + line + "\n"
-            return line
-        }.joined(separator: "\n")
+            lines.append(withSubstitutes(in: typed.droppingSuffix(end), after: lines) + end)
+        }
+        return lines.dropFirst(start).joined(separator: "\n")
     }
 
     /// Tells the learner once about each new substitute, as soon as a shell reads the terminal again.
@@ -40,18 +44,25 @@ extension LabSession {
         say(lines: new.map(texts.passwordReplaced))
     }
 
-    /// Returns the last lines at the terminal that end with a backslash.
-    private func continuedCommand(at name: String) -> String {
-        var command = ""
+    /// Returns the last input at the terminal and the lines that it continues, if the shell waits for more lines.
+    private func unfinishedLines(at name: String) -> [String] {
+        guard session.existingTerminal(name)?.prompt == "> " else { return [] }
+        var lines: [String] = []
         for entry in session.inputLog.reversed() where entry.terminal == name {
             guard case .line(let line) = entry.input else { continue }
-            guard line.hasSuffix("\\") else { break }
-            command = line + "\n" + command
+            guard lines.isEmpty || line.hasSuffix("\\") else { break }
+            lines = line.parts(between: "\n") + lines
         }
-        return command
+        return lines
     }
 
-    private func withSubstitutes(in line: String, continuing start: String) -> String {
+    private func withSubstitutes(in line: String, after earlier: [String]) -> String {
+        let continued = earlier.dropLast().reversed().prefix { $0.hasSuffix("\\") }.count
+        let previous = earlier.suffix(continued + 1).joined(separator: "\n")
+        if let argument = PasswordArgument(hereDocumentLine: line, after: previous) {
+            return substitute(for: argument) ?? line
+        }
+        let start = previous.hasSuffix("\\") ? previous + "\n" : ""
         let typed = Array((start + line).utf8)
         var result: [UInt8] = []
         var position = start.utf8.count
@@ -66,38 +77,38 @@ extension LabSession {
     }
 
     private func substitute(for argument: PasswordArgument) -> String? {
-        let password = argument.password
-        if let used = usedSubstitute(for: password) { return used }
-        guard argument.isForRegistry, !PasswordSubstitutes.isSubstitute(password),
-            !PasswordSearch(password).isFound(in: progress.lab)
-        else { return nil }
-        return assignSubstitute(to: password, saves: false)
+        substitute(for: argument.password, mayAssign: argument.isForRegistry)
     }
 
     private func substitute(forHidden line: String) -> String {
-        // One character is a key for `read -s -n 1`. A cluster on disk has accounts from earlier sessions, and its
-        // session is not saved.
-        guard line.count > 1, !state.storage.isKept, !PasswordSubstitutes.isSubstitute(line)
-        else { return line }
-        let search = PasswordSearch(line)
-        let isPlain =
-            usedSubstitute(for: line) == nil
-            && (search.isFound(in: progress.lab) || search.isFound(in: core))
-        return isPlain ? line : assignSubstitute(to: line, saves: true)
+        // A single character is a key press for `read -s -n 1`, not a password. A cluster on disk has accounts from
+        // earlier sessions, and its session is not saved.
+        guard line.count > 1, !state.storage.isKept else { return line }
+        return substitute(for: line, mayAssign: true) ?? line
     }
 
-    /// Returns the substitute that the recording has in place of `password`, if it has one.
+    /// Returns nil if the session gets `password` itself.
+    private func substitute(for password: String, mayAssign: Bool) -> String? {
+        let used = usedSubstitute(for: password)
+        guard used != nil || mayAssign, !PasswordSubstitutes.isSubstitute(password) else {
+            return nil
+        }
+        let search = PasswordSearch(password)
+        if search.isFound(in: progress.lab) || search.isFound(in: session.cluster) { return nil }
+        if let used { return used }
+        if search.isFound(inInputOrOutputOf: core) { return nil }
+        let new = substitutes.assign(to: password, store: store)
+        newSubstitutes.append(new)
+        return new
+    }
+
+    /// Returns the substitute that the recording or the present input has in place of `password`, if there is one.
     private func usedSubstitute(for password: String) -> String? {
         guard let substitute = substitutes.substitute(for: password, store: store) else {
             return nil
         }
+        if newSubstitutes.contains(substitute) { return substitute }
         return PasswordSearch(substitute).isFound(in: session.neededInput) ? substitute : nil
-    }
-
-    private func assignSubstitute(to password: String, saves: Bool) -> String {
-        let substitute = substitutes.assign(to: password, store: store, saves: saves)
-        newSubstitutes.append(substitute)
-        return substitute
     }
 }
 

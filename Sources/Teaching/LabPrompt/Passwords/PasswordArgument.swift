@@ -26,7 +26,7 @@ struct PasswordArgument {
         let commands = Command.all(in: line)
         var found: [Self] = []
         for (index, command) in commands.enumerated() {
-            if command.isLogin, command.words.contains(where: { $0.text == "--password-stdin" }) {
+            if command.readsPasswordFromInput {
                 let piped = command.readsPipe ? commands[index - 1].printedWords : []
                 found += (command.hereStrings + piped).map(\.asRegistryPassword)
             }
@@ -63,6 +63,22 @@ struct PasswordArgument {
     }
 }
 
+extension PasswordArgument {
+    /// Takes `line` as a password if `previous` has begun a here-document for `docker login --password-stdin`.
+    init?(hereDocumentLine line: String, after previous: String) {
+        guard previous.hasPart("<<"), !previous.hasSuffix("\\") else { return nil }
+        let commands = Command.all(in: previous)
+        guard let index = commands.firstIndex(where: \.readsPasswordFromInput) else { return nil }
+        let source = commands[commands[index].readsPipe ? index - 1 : index]
+        guard let delimiter = source.delimiter else { return nil }
+        let password = line.trimmed
+        let isQuoted = delimiter.range.count > delimiter.text.utf8.count
+        let isExpanded = !isQuoted && (password.hasPrefix("$") || password.hasPrefix("`"))
+        guard !password.isEmpty, password != delimiter.text, !isExpanded else { return nil }
+        self.init(range: 0..<line.utf8.count, password: password, isForRegistry: true)
+    }
+}
+
 /// A word without its quotes, and its place in the line.
 private struct Word {
     let text: String
@@ -78,6 +94,8 @@ private struct Command {
     var words: [Word] = []
     /// The words after `<<<`.
     var hereStrings: [Word] = []
+    /// The word after `<<`, which ends a here-document.
+    var delimiter: Word?
     var readsPipe = false
 
     private static let engines: Set<Substring> = [
@@ -93,6 +111,7 @@ private struct Command {
             case .word(let text, let range):
                 let word = Word(text: text, range: range)
                 if redirection == "<<<" { command.hereStrings.append(word) }
+                if redirection == "<<" || redirection == "<<-" { command.delimiter = word }
                 if redirection == nil { command.words.append(word) }
                 redirection = nil
             case .redirection(let sign): redirection = sign
@@ -107,14 +126,27 @@ private struct Command {
 
     /// Whether the command is `docker login`, `helm registry login` or the like.
     var isLogin: Bool {
-        zip(words, words.dropFirst()).contains { program, verb in
-            let name = program.text.split(separator: "/").last ?? ""
-            return verb.text == "login"
-                && (Self.engines.contains(name) || name == "registry" && isHelm)
+        words.indices.contains { index in
+            let name = words[index].text.split(separator: "/").last ?? ""
+            return (Self.engines.contains(name) || name == "registry" && has("helm"))
+                && isLoginNext(after: index)
         }
     }
 
-    private var isHelm: Bool { words.contains { $0.text == "helm" } }
+    var readsPasswordFromInput: Bool { isLogin && has("--password-stdin") }
+
+    /// Whether `login` follows the word at `index`, with only options such as `--config DIR` in between.
+    private func isLoginNext(after index: Int) -> Bool {
+        var mayBeValue = false
+        for word in words.dropFirst(index + 1).map(\.text) {
+            if word == "login" { return true }
+            guard word.hasPrefix("-") || mayBeValue else { return false }
+            mayBeValue = word.hasPrefix("-") && !word.hasPart("=")
+        }
+        return false
+    }
+
+    private func has(_ word: String) -> Bool { words.contains { $0.text == word } }
 
     /// The text that the command prints, if it is `echo` or `printf`.
     var printedWords: [Word] {
@@ -129,11 +161,14 @@ private struct Command {
     /// Returns the password in `word`, which follows the word `previous`. Nil if the word holds no password.
     func password(in word: Word, after previous: String) -> PasswordArgument? {
         let registryFlags =
-            ["--docker-password"] + (isLogin ? ["--password", "-p"] : isHelm ? ["--password"] : [])
+            ["--docker-password"]
+            + (isLogin ? ["--password", "-p"] : has("helm") ? ["--password"] : [])
         if registryFlags.contains(previous) { return word.asRegistryPassword }
         let text = word.text
         let registryPrefixes = registryFlags.map { $0 + "=" } + (isLogin ? ["-p"] : [])
-        let registryPrefix = registryPrefixes.first { text.hasPrefix($0) }
+        let registryPrefix =
+            registryPrefixes.first { text.hasPrefix($0) }
+            ?? prefixOfCredentials(in: text, after: previous)
         // A word with a space before the password is a quoted command.
         guard
             let prefix = registryPrefix ?? Self.prefixOfAccountPassword(in: text, after: previous),
@@ -142,6 +177,16 @@ private struct Command {
         return PasswordArgument(
             range: word.range, prefix: prefix, password: String(text.dropFirst(prefix.count)),
             isForRegistry: registryPrefix != nil)
+    }
+
+    /// Returns the text before a registry's password in `--creds NAME:PW`, or in `--user NAME:PW` of `ctr image pull`.
+    private func prefixOfCredentials(in text: String, after previous: String) -> String? {
+        var flags = ["--creds", "--src-creds", "--dest-creds"]
+        if has("ctr"), has("pull") || has("push") { flags += ["--user", "-u"] }
+        guard flags.contains(where: { previous == $0 || text.hasPrefix($0 + "=") }),
+            let colon = text.firstIndex(of: ":")
+        else { return nil }
+        return String(text[...colon])
     }
 
     /// Returns the text before the password in `--password PW`, `--user NAME:PW`, `PGPASSWORD=PW` or `-pPW`.

@@ -1,4 +1,5 @@
 import API
+import Cluster
 import Diagnosis
 import Encoding
 import Labs
@@ -15,7 +16,7 @@ struct PasswordSearch {
     /// - Precondition: `password` is not empty.
     init(_ password: String) { self.password = password }
 
-    /// Whether the lab's lesson, solution or files name the password.
+    /// Whether the lab's lesson, solution or files contain the password.
     func isFound(in lab: Lab?) -> Bool {
         guard let lab = lab?.withOptionalSteps else { return false }
         let texts = lab.blocks.flatMap { block -> [String] in
@@ -30,15 +31,17 @@ struct PasswordSearch {
             || lab.files.values.contains(where: isFound(inBytes:))
     }
 
-    /// Whether the password is in the session's input, its output, or a pod, ConfigMap or Secret of its cluster.
-    func isFound(in core: TutorCore) -> Bool {
-        let reader = ClusterReader(core.session.cluster)
+    func isFound(inInputOrOutputOf core: TutorCore) -> Bool {
+        isFound(in: core.session.neededInput) || core.outputs.contains(where: isFound(inBytes:))
+    }
+
+    /// Whether the password is in a pod, ConfigMap or Secret.
+    func isFound(in cluster: Cluster) -> Bool {
+        let reader = ClusterReader(cluster)
         func values(of kind: Item.Kind) -> [String] {
             reader.items(kind).flatMap { Array(($0.value["data"]?.stringMap ?? [:]).values) }
         }
-        return isFound(in: core.session.neededInput)
-            || core.outputs.contains(where: isFound(inBytes:))
-            || reader.items(.pod).contains { isFound(inText: JSONWriter.text($0.spec)) }
+        return reader.items(.pod).contains { isFound(inText: JSONWriter.text($0.spec)) }
             || values(of: .configMap).contains(where: isFound(inText:))
             || values(of: .secret).compactMap { Base64.decode($0) }.contains(
                 where: isFound(inBytes:))
