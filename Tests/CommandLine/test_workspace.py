@@ -1,6 +1,7 @@
 """What the mirror of `--workspace` leaves alone."""
 
 import os
+import re
 
 from teacher import InFolder
 
@@ -33,6 +34,13 @@ class WorkspaceTests(InFolder):
         self.assertRegex(shown, r"(?s)\.dockerignore.*configmap/a created.*app/.npmrc:B=2")
         self.assertNotIn("A=1", shown)
         self.assertNotIn("/root/.env", (self.folder / "a.proof").read_text())
+
+    def test_only_the_dot_file_at_the_named_path_comes_in(self):
+        self.write({f"work/{folder}/.env": f"in={folder}\n" for folder in [".", "a", "b", "c", "d", "e"]})
+        typed = ["echo .env >> .gitignore", "cat >> .gitignore <<EOF", ".env", "EOF", "ssh server5-node1", "cat .env"]
+        typed += ["exit", "cat a/.env", "cd b && cat .env", "cat ../c/.env", "echo $(cat ~/d/.env)", "cd"]
+        shown = self.kubarium("--workspace", "work", typed=[*typed, "grep -rh --exclude=.env x .", "grep -rh in= ."])
+        self.assertEqual(re.findall(r"(?m)^in=(.)$", shown), [*"abcd", *"abcd"])
 
     def test_a_file_whose_name_is_not_utf_8_is_reported(self):
         self.write({"work/" + os.fsdecode("笔记.txt".encode("gbk")): "x"})

@@ -218,7 +218,8 @@ package final class LabSession {
         let line = withSubstitutes(typed, at: terminal)
         // Save the recording at once, because the exam may end before this command finishes.
         defer { if progress.lab?.isExam == true { saveRecording() } }
-        sync.takeFilesIn(before: line)
+        let typedAt = workspace == nil ? nil : session.existingTerminal(terminal)
+        sync.takeFilesIn(named: typedAt?.workspaceNames(in: line) ?? [])
         if session.control.language != texts.language { feed(.language(texts.language), to: "") }
         let command: String = progress.answerCommand(for: line) ?? line
         guard let standing = session.existingTerminal(terminal), let prompt = standing.prompt,

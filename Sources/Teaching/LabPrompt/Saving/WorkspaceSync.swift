@@ -107,12 +107,12 @@ struct WorkspaceSync {
         }
     }
 
-    /// Copies the changes in the workspace folder to the master's home. `command` is the line that runs next.
-    func takeFilesIn(before command: String = "") {
+    /// Copies the changes in the workspace folder to the master's home. `named` are the files that the next command names.
+    func takeFilesIn(named: Set<String> = []) {
         giveFilesOut()
         withMirror { mirror in
             if session.home.takeHiddenChange() { mirror.expectHiddenScript() }
-            mirror.takeIn(to: session.master.files, before: command) {
+            mirror.takeIn(to: session.master.files, named: named) {
                 feed(.outside(path: $0, $1))
             }
         }

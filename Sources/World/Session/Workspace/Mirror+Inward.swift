@@ -8,14 +8,14 @@ extension Mirror {
     /// it lacks. `feed` must put the file into `files` before it returns.
     ///
     /// A dot file such as `.env` often holds secrets, and `grep -r` would put it into the proof. So it
-    /// comes in only once `command`, the line that runs next, names it.
+    /// comes in only once it is among `named`, the files that the next command names.
     ///
     /// Order: after `carryOut`, so that no command's work is replaced before the folder has it.
     package mutating func takeIn(
-        to files: FileSystem, before command: String = "", feed: (String, OutsideFile) -> Void
+        to files: FileSystem, named: Set<String> = [], feed: (String, OutsideFile) -> Void
     ) {
         leftOut = [:]
-        var present = look(before: command)
+        var present = look(named: named)
         // What is inside a folder goes before the folder.
         for name in memory.known.keys.sorted(by: >)
         where present[name] == nil && !memory.refused.contains(name) {
@@ -43,7 +43,7 @@ extension Mirror {
 
     /// The folder's files and folders that are to be mirrored. Those that are mirrored already come
     /// first: a new one never takes the place of another.
-    private mutating func look(before command: String) -> [String: Sight] {
+    private mutating func look(named: Set<String>) -> [String: Sight] {
         let entries = workspace.folder.entries(limit: Defaults.workspaceNames) {
             Direction(ofFolder: $0) == .both
         }
@@ -57,7 +57,7 @@ extension Mirror {
                 == .neither
             {
                 leftOut[name] = "dot folders and a shell's start-up files are not mirrored"
-            } else if Self.isWithheld(name, from: command) {
+            } else if Self.isWithheld(name), !named.contains(name) {
                 leftOut[name] = "a dot file comes in when a command names it"
             } else if count >= Defaults.workspaceFiles || names.count >= Defaults.mirroredFiles {
                 leftOut[name] = "at most \(Defaults.workspaceFiles) files are mirrored"
@@ -77,18 +77,10 @@ extension Mirror {
     /// The dot files that programs read although no command names them.
     private static let settingsFiles: Set<Substring> = [".dockerignore", ".helmignore", ".vimrc"]
 
-    /// Whether `name` is a dot file that `command` does not name, with or without a folder.
-    private static func isWithheld(_ name: String, from command: String) -> Bool {
-        guard Direction(ofFile: name) == .inward, let file = name.split(separator: "/").last,
-            !settingsFiles.contains(file)
-        else { return false }
-        func isBoundary(_ character: Character?) -> Bool {
-            character.map { $0.isWhitespace || "'\"`/=,:@<>|&;()".contains($0) } ?? true
-        }
-        let parts = command.parts(between: String(file))
-        return !zip(parts, parts.dropFirst()).contains {
-            isBoundary($0.last) && isBoundary($1.first)
-        }
+    /// Whether `name` is a dot file that comes in only if a command names it.
+    private static func isWithheld(_ name: String) -> Bool {
+        Direction(ofFile: name) == .inward
+            && !settingsFiles.contains(name.split(separator: "/").last ?? "")
     }
 
     /// Nil if there is nothing to mirror.

@@ -1,0 +1,70 @@
+import Encoding
+import Machine
+import Userland
+
+/// Finds the files of the workspace that a command line names. Nothing is run, so a variable or a pattern names no file.
+///
+/// ```
+/// kubectl create cm a --from-env-file=app/.env    app/.env
+/// cd app && cat .env                              app/.env
+/// echo .env >> .gitignore                         .gitignore
+/// ```
+struct NamedFiles {
+    /// The paths below the home. Most of them are other words of the line, and no file has such a name.
+    private(set) var names: Set<String> = []
+    private let process: Process
+    /// The working directory at the present place in the line.
+    private var folder: String
+
+    /// - Parameter process: The shell that is going to run `line`.
+    init(in line: String, for process: Process) {
+        self.process = process
+        folder = process.workingDirectory
+        var program: String?
+        var isTarget = false
+        for token in ShellTokens(line).tokens {
+            switch token {
+            case .separator: program = nil
+            case .redirection: break
+            case .word(let word, _):
+                if isTarget { add(word) } else { take(word, of: program) }
+                if !isTarget { program = program ?? word }
+            }
+            isTarget = token.isRedirection
+        }
+    }
+
+    /// - Parameter program: The first word of the command. Nil if `word` is that word.
+    private mutating func take(_ word: String, of program: String?) {
+        if word.hasPart("$(") || word.hasPart("`") { return add(word) }
+        if program == "echo" || program == "printf" || word.hasPrefix("--exclude") { return }
+        // A line with only a name is text, as in a here-document for `.gitignore`.
+        if program == nil, !word.hasPart("/"), !word.hasPart("=") { return }
+        if program == "cd" { folder = path(of: word) } else { add(word) }
+    }
+
+    /// Adds each part of `word`, such as `.env` in `--from-file=key=.env`.
+    private mutating func add(_ word: String) {
+        let parts = word.split { $0.isWhitespace || "'\"`=,:@<>|&;()".contains($0) }
+        for part in [word] + parts.map({ String($0) }) {
+            if let name = Workspace.name(inHome: path(of: part)) { names.insert(name) }
+        }
+    }
+
+    private func path(of word: String) -> String {
+        let starts = ["~": Workspace.home, "$HOME": Workspace.home, "$PWD": folder]
+        let first = String(word.prefix { $0 != "/" })
+        if let start = starts[first] {
+            return process.resolve(start + String(word.dropFirst(first.count)))
+        }
+        return process.resolve(word.hasPrefix("/") ? word : folder + "/" + word)
+    }
+}
+
+extension SessionTerminal {
+    /// Returns the names in the workspace that `line` mentions if it is typed here now.
+    package func workspaceNames(in line: String) -> Set<String> {
+        guard reader == .shellOnMaster, let shell else { return [] }
+        return NamedFiles(in: line, for: shell.process).names
+    }
+}
