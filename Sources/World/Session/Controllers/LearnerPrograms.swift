@@ -85,7 +85,7 @@ package final class LearnerPrograms: Sendable {
         state.value.isLive = false
     }
 
-    /// Whether a real program may answer otherwise after the next input of the session.
+    /// Whether a real program may answer differently after the next input of the session.
     var mayAnswerDifferently: Bool {
         state.value.isLive || answers.expectsAnswers || answers.isFull
     }
@@ -238,10 +238,13 @@ package final class LearnerPrograms: Sendable {
         return ControllerProgram(
             role: role, name: name, version: version,
             ask: { [self] input in
-                let bytes = answers.answer(to: prefix + input, mayChange: true) {
-                    guard let source = state.value.source else { return nil }
-                    return unlessHanging(version) { source.run(name, input: input) }
-                        .flatMap(Self.bytes)
+                let question = prefix + input
+                let bytes = answers.answer(to: question, mayChange: true) {
+                    guard let source = state.value.source,
+                        let new = unlessHanging(version, { source.run(name, input: input) })
+                    else { return nil }
+                    let last = answers.lastAnswer(to: question).flatMap(Self.answer)
+                    return new.repeats(last) ? nil : Self.bytes(of: new)
                 }
                 return bytes.flatMap(Self.answer) ?? refusal
             })
@@ -284,5 +287,17 @@ package final class LearnerPrograms: Sendable {
 
     private static func answer(in bytes: [UInt8]) -> ProgramAnswer? {
         try? JSONDecoder().decode(ProgramAnswer.self, from: Data(bytes))
+    }
+}
+
+extension ProgramAnswer {
+    /// Whether this run and the `earlier` one have succeeded with the same output.
+    ///
+    /// Their error output does not count, because a log with times would fill the session at each `check`.
+    /// The error output of a failed run does count, because it says what is wrong now.
+    fileprivate func repeats(_ earlier: ProgramAnswer?) -> Bool {
+        guard let earlier else { return false }
+        return output == earlier.output
+            && [self, earlier].allSatisfy { $0.exitCode == 0 && $0.failure == nil }
     }
 }

@@ -63,6 +63,11 @@ package final class RecordedAnswers: Sendable {
         return record(bytes, for: key)
     }
 
+    /// Returns the latest recorded answer to `question`, without asking.
+    func lastAnswer(to question: [UInt8]) -> [UInt8]? {
+        state.value.held[Self.key(of: question)]
+    }
+
     /// Notes that an input has come into the session.
     func noteInput() { state.value.askedSinceInput = [] }
 
