@@ -72,6 +72,11 @@ class UndoTests(InFolder):
         self.assertIn("hear pods", listed)
         self.assertIn("taken back (2): step replicaset\n", second)
 
+    def test_undo_takes_back_the_beginning_and_the_end_of_a_race(self):
+        typed = ["touch a", "race replicaset", "race --end", "undo", "undo"]
+        taken = re.findall(r"taken back .*", self.kubarium("run", 21, typed=typed, code=None))
+        self.assertEqual(taken, ["taken back (1): race --end", "taken back (1): race replicaset"])
+
     def test_a_line_with_a_move_and_a_refused_move_is_taken_back_alone(self):
         line = "for move in replicaset nobody; do step $move; done"
         shown = self.kubarium("run", 43, typed=["race too-many-pods.yaml", line, "undo"], code=None)

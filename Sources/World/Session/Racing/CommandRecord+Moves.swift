@@ -4,8 +4,8 @@ package import Simulation
 extension CommandRecord {
     /// Whether `undo` has something to take back for this command, which has taken `duration` of the cluster's time.
     ///
-    /// A program that may change anything counts as a change. The words of a race are exceptions:
-    /// each move takes time, so a shorter command has made none.
+    /// A program that may change anything counts as a change. The words of a race are exceptions.
+    /// A move takes at least `Race.quietTime`, as do the beginning and the end of a race. So a faster command made no move.
     package func isUndoable(after duration: Duration) -> Bool {
         guard duration < Race.quietTime else { return mayHaveChanged }
         var rest = self
