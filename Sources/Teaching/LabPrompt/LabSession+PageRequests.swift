@@ -89,7 +89,7 @@ extension LabSession {
     package var needsLearnersName: Bool { store != nil && environment.learner == nil }
 
     /// Returns the proof of the best attempt at the open lab. If `ofExam` is true, returns a proof
-    /// for each task of the last exam that has earned points.
+    /// for each task of the last exam that the learner has worked on.
     ///
     /// - Parameter learner: The name that the learner has entered; nil if the page has not asked.
     /// - Throws: If there is no such proof.

@@ -75,7 +75,7 @@ struct SubmitCommand: ParsableCommand {
         }
     }
 
-    /// Writes a proof for each task that has earned points into one folder. Without `paper`, the exam is the last one.
+    /// Writes a proof for each task that the learner has worked on into one folder. Without `paper`, the exam is the last one.
     private func submitExam(_ paper: String?) throws {
         let library = try language.library()
         let folder = file ?? "exam"

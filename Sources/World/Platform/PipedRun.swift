@@ -15,7 +15,7 @@ package struct PipedRun {
 
     /// How long the children of a program that has ended may go on printing, as `tee` does for a script.
     private static let childrenGrace = DispatchTimeInterval.milliseconds(100)
-    /// How long a run is safe from an interrupt. Ctrl-C for another command thus spares a program that works.
+    /// Ctrl-C is ignored in the first second, because it may be meant for another command.
     private static let interruptGrace = DispatchTimeInterval.seconds(1)
 
     package private(set) var output: [UInt8] = []

@@ -23,7 +23,7 @@ package enum ClassFiles {
     }
 
     /// Whether `folder` holds the hand-ins that a class has collected. A class's folder may lack
-    /// `class.json` until the class is started again, so the learners' seats are a sign too.
+    /// `class.json` until the class is started again, so a folder `learners` beside it counts too.
     package static func areHandIns(_ folder: String) -> Bool {
         let manager = FileManager.default
         if manager.fileExists(atPath: folder + "/../class.json") { return true }
