@@ -314,8 +314,8 @@ struct GradeCommand: ParsableCommand {
     private func write(_ book: Gradebook, of library: LabLibrary, into worksheet: Worksheet)
         throws(Failure)
     {
-        let labs = library.allLabs().labs.map(\.name)
-        let (text, notes) = worksheet.table.filled(from: book, labs: labs, Migrator())
+        let (text, notes) = worksheet.table.filled(
+            from: book, labs: library.allLabs().labs.map(\.name), Migrator())
         let bytes = Array(((worksheet.needsMark ? "\u{FEFF}" : "") + text).utf8)
         let path = worksheet.copyPath
         var keeper = FileKeeper(cause: "kubarium grade --fill")

@@ -39,10 +39,13 @@ extension TeachersTable {
     /// that tell the teacher what was written.
     ///
     /// - Parameter labs: The names of all labs for which an earlier run may have added a column.
-    package func filled(from book: Gradebook, labs: [String], _ migrator: any WorkMigrator) -> (
+    ///   They take long to read, and a table with one column for the mark does not need them.
+    package func filled(
+        from book: Gradebook, labs: @autoclosure () -> [String], _ migrator: any WorkMigrator
+    ) -> (
         text: String, notes: [String]
     ) {
-        let layout = layout(for: book, labs: labs)
+        let layout = layout(for: book, labs: columns.mark == nil ? labs() : [])
         var rows = rows(in: layout)
         var notes: [String] = []
         var hasReasons = false
