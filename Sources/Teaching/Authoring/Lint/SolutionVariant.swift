@@ -63,7 +63,7 @@ struct SolutionVariant {
             }
         }
         variants += otherTargets(of: commands, names: step.namesInTask)
-        variants += shortcuts(forStep: index, in: lab, view: view)
+        if !lab.isSmall { variants += shortcuts(forStep: index, in: lab, view: view) }
         if let next = lab.step(at: index + 1), next.setUp == nil, !step.isJudgedOnRequest {
             variants.append(
                 .init(
