@@ -32,15 +32,50 @@ class CommandTests(InFolder):
         self.assertIsNotNone(number, shown)
         return self.kubarium("restore", number[1], "--to", "-", who="pc")
 
-    def test_a_better_file_from_another_computer_stays_and_can_get_a_name(self):
+    def test_a_better_file_from_another_computer_stays_and_gets_nobodys_name(self):
         self.do(FIRST, SECOND, who="laptop")
         self.submit(who="laptop")
         better = self.text(UNNAMED)
         self.do(FIRST)
-        self.assertRegex(self.submit(), rf"(?s)so it stays.*10/10.*submit {LAB} {UNNAMED} --name")
-        self.assertEqual(self.text(UNNAMED), better)
-        self.assertIn("10/10", self.submit(UNNAMED, "--name", "Bob"))
-        self.assertEqual(self.text(UNNAMED), better + "learner Bob\n")
+        for words in [[], [UNNAMED, "--name", "Bob"]]:
+            self.assertRegex(self.submit(*words), r"(?s)so it stays.*10/10.*has no name")
+            self.assertEqual(self.text(UNNAMED), better)
+        self.assertIn(f"{UNNAMED} earns more points (10)", self.submit())
+
+    def test_lines_in_the_unnamed_file_move_into_the_named_one_once(self):
+        self.do(FIRST)
+        self.submit()
+        (self.work / UNNAMED).write_text(self.text(UNNAMED) + "My explanation.\n")
+        for _ in range(2):
+            self.submit("--name", "Bob")
+            self.assertTrue(self.text(BOBS).endswith("\nlearner Bob\nMy explanation.\n"))
+
+    def test_lines_below_other_work_in_the_unnamed_file_are_only_mentioned(self):
+        self.do(FIRST)
+        self.submit()
+        (self.work / UNNAMED).write_text(self.text(UNNAMED) + "My explanation.\n")
+        self.do("ls", FIRST, SECOND)
+        self.assertIn(f"{UNNAMED} has added lines", self.submit("--name", "Bob"))
+        self.assertNotIn("My explanation", self.text(BOBS))
+
+    def test_lines_for_another_lab_stay_in_their_file(self):
+        self.kubarium("run", 0, typed=["kubectl run hello --image=nginx", "sleep 5"], who="pc")
+        self.kubarium("submit", 0, "homework.txt", who="pc", cwd=self.work)
+        earlier = self.text("homework.txt") + "My explanation.\n"
+        (self.work / "homework.txt").write_text(earlier)
+        self.do(FIRST)
+        self.assertIn("added to lab 00-first-steps, so it stays", self.submit("homework.txt"))
+        self.assertEqual(self.text("homework.txt"), earlier)
+
+    def test_after_a_corrected_typo_the_best_attempt_counts_again(self):
+        self.kubarium("run", 0, typed=["kubectl run hello --image=nginx", "sleep 5"], who="pc")
+        self.kubarium("submit", 0, "--name", "Ann Lea", who="pc")
+        offer = self.kubarium("submit", 0, "--name", "Ann Lee", who="pc")
+        self.kubarium("submit", 0, "--name", "Ann Lee", "--attempt", 1, who="pc")
+        self.do(FIRST, SECOND)
+        self.do("ls", FIRST)
+        self.assertIn("10/10", self.submit("--name", "Ann Lee"))
+        self.assertRegex(offer, "Ann Lea was a typo.*--name 'Ann Lee' --attempt 1")
 
     def test_a_new_start_after_a_hand_in_needs_a_name(self):
         self.do(FIRST)
@@ -64,9 +99,11 @@ class CommandTests(InFolder):
         self.kubarium("submit", 0, "--name", "Ann Lee", who="pc", code=1)
         self.do(FIRST, SECOND)
         self.submit()
-        misnamed = self.text(ANNS)
+        misnamed = self.text(ANNS) + "My explanation.\n"
+        (self.work / ANNS).write_text(misnamed)
         self.assertEqual(self.restored(self.submit("--name", "Bob")), misnamed)
         self.assertEqual([path.name for path in self.work.glob("*.proof")], [BOBS])
+        self.assertTrue(self.text(BOBS).endswith("My explanation.\n"))
         self.do("ls", FIRST)
         self.assertIn("4/10", self.submit("--name", "Ann Lee"))
 

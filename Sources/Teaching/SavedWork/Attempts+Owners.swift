@@ -37,13 +37,23 @@ extension Attempts {
         }
     }
 
-    /// The remembered name under which the attempt was handed in; nil if a learner has given a name.
-    package func assumedOwner(of number: Int) -> String? {
-        name(in: "\(number).learner") == nil ? name(in: "\(number).assumed") : nil
+    /// Like `claim`, but also replaces recorded owners, as after a typo in the name.
+    package func setOwner(of attempt: Int, to learner: String) {
+        for number in lineage(of: attempt) {
+            // If the write fails, `submit` names the earlier owner again.
+            try? folder.write(Array(learner.utf8), to: "\(number).learner")
+        }
     }
 
-    fileprivate func recordedOwner(of number: Int) -> String? {
-        name(in: "\(number).learner") ?? name(in: "\(number).assumed")
+    /// The remembered name under which the attempt was handed in; nil if a learner has given a name.
+    package func assumedOwner(of number: Int) -> String? {
+        namedOwner(of: number) == nil ? name(in: "\(number).assumed") : nil
+    }
+
+    fileprivate func namedOwner(of number: Int) -> String? { name(in: "\(number).learner") }
+
+    private func recordedOwner(of number: Int) -> String? {
+        namedOwner(of: number) ?? name(in: "\(number).assumed")
     }
 
     private func name(in file: String) -> String? {
@@ -52,11 +62,12 @@ extension Attempts {
 }
 
 extension ProgressStore {
-    /// Whether a learner other than `learner` has handed in work here, or has used a class word.
+    /// Whether a learner other than `learner` has given a name with a hand-in here, or has used a
+    /// class word. A remembered name does not count, because it may repeat a typo.
     package func isShared(by learner: String) -> Bool {
         let owners = attemptedLabs.flatMap { lab in
             let attempts = Attempts(name: lab, in: self)
-            return attempts.numbers.compactMap(attempts.recordedOwner)
+            return attempts.numbers.compactMap(attempts.namedOwner)
         }
         return (owners + enrolments.map(\.learner)).contains { !LearnerName.mayBeSame($0, learner) }
     }

@@ -48,8 +48,13 @@ package struct HandIn: Sendable {
 
     /// The usual name of a proof's file, such as `03-downward-env-Ann-Lee.proof`.
     package static func fileName(lab: String, learner: String?) -> String {
+        fileStem(lab: lab, learner: learner) + ".proof"
+    }
+
+    /// The usual name of a hand-in's file without its extension.
+    package static func fileStem(lab: String, learner: String?) -> String {
         let words = (learner ?? "").split { !$0.isLetter && !$0.isNumber }.map(String.init)
-        return ([lab] + words).joined(separator: "-") + ".proof"
+        return ([lab] + words).joined(separator: "-")
     }
 
     func isBetter(than other: HandIn?) -> Bool {

@@ -1,5 +1,4 @@
 import LabPrompt
-import Phrases
 import Encoding
 import Foundation
 import Labs
@@ -34,10 +33,7 @@ struct OutputFile {
             }
         } catch { throw Failure("\(path) cannot be written: \(error)", code: 1) }
         guard let head, !head.isEmpty, !isOfKind(TextFile.lossyText(head)) else { return }
-        throw Failure(
-            Phrase(
-                "\(path) exists and holds something else; name another file, or delete it first",
-                "\(path) 已存在，且内容属于其他类型；请换一个文件名，或先删除它")[texts.language])
+        throw Failure(texts.holdsOtherContent(path))
     }
 
     /// What the file holds now; nil if it is missing, empty or a stream.

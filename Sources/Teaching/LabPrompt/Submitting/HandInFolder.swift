@@ -30,12 +30,12 @@ package enum HandInFolder {
         do { bytes = try place.read(limit: Self.mostBytes)?.contents ?? [] } catch {
             throw LabError(
                 error == .tooBig
-                    ? texts.holdsNoHandIn(path(of: name))
+                    ? texts.holdsOtherContent(path(of: name))
                     : texts.cannotWrite(path(of: name), error))
         }
         if bytes.isEmpty { return nil }
         guard let earlier = EarlierHandIn(TextFile.lossyText(bytes)) else {
-            throw LabError(texts.holdsNoHandIn(path(of: name)))
+            throw LabError(texts.holdsOtherContent(path(of: name)))
         }
         return earlier
     }

@@ -79,7 +79,7 @@ extension LabSession {
         var request = typed
         if workspace == nil {
             let learner = typed.name ?? environment.learner ?? store?.learner
-            let stem = HandIn.fileName(lab: lab.name, learner: learner).droppingSuffix(".proof")
+            let stem = HandIn.fileStem(lab: lab.name, learner: learner)
             request.file = typed.file.map(ConsoleTextFile.isWanted) == true ? stem + ".txt" : nil
         }
         let naming = workspace == nil && file != nil ? [texts.howToNameHandIn(outside)] : []

@@ -21,7 +21,7 @@ struct OwnAttempts {
         self.owners = owners
         let ofOthers = owners.filter { submitter.differs(from: $0.value) }
         let rest = all.leavingOut(Set(ofOthers.keys))
-        // A learner who has no other work may only have corrected the name, and chooses among all.
+        // A learner who has no other work may only have corrected the name, so no attempt is left out.
         guard !isChosen, !rest.proofs.isEmpty || !rest.openSessions.isEmpty else {
             attempts = all
             return

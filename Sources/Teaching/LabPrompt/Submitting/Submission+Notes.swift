@@ -57,9 +57,8 @@ extension Submission {
         // A file that has stayed comes from no attempt here.
         let hasStayed = best.attempt == nil
         guard let learner else {
-            if request.file != nil { return hasStayed ? [texts.nameTheProof(command)] : [] }
-            let same = hasStayed ? command + " " + LabLibrary.quoted(file) : commandWithChoice
-            return [texts.nameTheProof(same)]
+            if hasStayed { return [texts.nameTheFile] }
+            return request.file == nil ? [texts.nameTheProof(commandWithChoice)] : []
         }
         if !lab.hasFixedSeed, let own = store.enrolment(with: best.seed),
             !LearnerSeed(secret: own.word).seeds(ofNames: [learner]).contains(own.seed)

@@ -10,10 +10,11 @@ package import Tutor
 /// **Invariants**
 /// 1. A file with more points stays, unless the learner chooses an attempt or a seed, or only the
 ///    new work has a class word.
-/// 2. Lines that the learner has added below the proof move into the new file. A file that is
-///    changed above its proof stays.
-/// 3. A file with another learner's work stays, and work gets a remembered name only if nothing
-///    speaks against that name (`Submitter.mustGiveName`).
+/// 2. Lines that the learner has added below the proof move into the new file. A file stays if such
+///    lines belong to another lab, or if its checksum shows a change above its proof.
+/// 3. A file with another learner's work stays. Only an attempt gets a name, never a proof from a
+///    file, and it gets a remembered name only if it cannot be another learner's
+///    (`Submitter.mustGiveName`).
 /// 4. A file that is replaced or removed is named with its number in the trash.
 package struct Submission {
     /// What the learner has asked for; nil leaves the choice to Kubarium.
@@ -61,7 +62,7 @@ package struct Submission {
     let store: ProgressStore
     let workbench: LabWorkbench
     let submitter: Submitter
-    private let folder: HandInFolder
+    let folder: HandInFolder
     private let judge: HandIn.Judge
     let candidates: OwnAttempts
 
@@ -118,14 +119,12 @@ package struct Submission {
             let isOthers = submitter.name == nil ? better == nil : submitter.differs(from: owner)
             if isOthers, !isRenamed { throw LabError(texts.holdsWork(of: owner, path)) }
         }
-        if let better {
-            claimUnused(choice.handIn)
-            choice = Choice(handIn: better)
-        }
 
         let learner: String?
         let text: String
-        if let earlier, better != nil, earlier.learner != nil || !submitter.isNameGiven {
+        if let earlier, let better {
+            claimUnused(choice.handIn)
+            choice = Choice(handIn: better)
             learner = earlier.learner
             text = earlier.proof
             notes.append(texts.fileIsBetter(path))
@@ -135,21 +134,20 @@ package struct Submission {
             {
                 throw LabError(texts.whoseWork(lastGiven: name, command: commandWithChoice))
             }
-            if earlier?.hasEditedScreen == true { throw LabError(texts.screenIsEdited(path)) }
+            if let earlier { try checkEdits(in: earlier) }
+            let added = earlier?.additions ?? additionsUnderFormerName(of: choice.handIn)
             learner = submitter.name
-            text =
-                choice.handIn.contents(ofFile: file, learner: learner, workbench)
-                + (earlier?.additions ?? "")
-            if better != nil { notes.append(texts.betterFileIsNamed(path)) }
+            text = choice.handIn.contents(ofFile: file, learner: learner, workbench) + added
             notes += try write(text, of: choice.handIn, over: earlier)
-            notes += settleOwner(of: choice.handIn)
+            if earlier == nil { notes += notesOnAdditions(taken: added) }
+            notes += recordOwner(of: choice.handIn)
         }
         let best = choice.handIn
         if best.steps == 0, best.points == 0, !attempts.seeds(of: lab).contains(seed) {
             let none = openStep.map { [texts.stepOpen($0)] } ?? noProofYet
             return Outcome(path: path, text: text, notes: none + notes, isWithoutStep: true)
         }
-        notes += gradingNotes(on: choice)
+        notes += gradingNotes(on: choice) + notesOnBetterFiles(than: best)
         // The page has just asked for the name.
         if case .downloads = folder {} else { notes += nameNotes(on: best, signedBy: learner) }
         return Outcome(path: path, text: text, notes: notes, isWithoutStep: false)
@@ -185,7 +183,7 @@ package struct Submission {
 
     /// Returns the proof in `earlier`, if it is to stay in place of `best`. It may come from another
     /// computer, or from an attempt with another seed, as before a typo in the class word.
-    private func better(_ earlier: EarlierHandIn, than best: HandIn) -> HandIn? {
+    func better(_ earlier: EarlierHandIn, than best: HandIn) -> HandIn? {
         guard request.attempt == nil, best.points < lab.points, !earlier.holds(best.text),
             let seed = RecordingText.seed(of: earlier.proof), submitter.mayOwn(seed: seed)
         else { return nil }
@@ -198,6 +196,17 @@ package struct Submission {
     }
 
     // MARK: - Files and owners
+
+    /// - Throws: If a new file cannot keep what the learner has written into `earlier`.
+    private func checkEdits(in earlier: EarlierHandIn) throws(LabError) {
+        let path = folder.path(of: file)
+        if earlier.hasEditedScreen { throw LabError(texts.screenIsEdited(path)) }
+        if !earlier.additions.isEmpty, let other = RecordingText.lab(of: earlier.proof),
+            other != lab.name
+        {
+            throw LabError(texts.holdsAdditions(toLab: other, path))
+        }
+    }
 
     /// Writes the file, and returns what to say about its earlier content.
     private func write(_ text: String, of best: HandIn, over earlier: EarlierHandIn?)
@@ -216,25 +225,36 @@ package struct Submission {
         return [note] + additions
     }
 
-    /// Records whose attempt `best` is, and returns what to say if it may be another learner's.
-    private func settleOwner(of best: HandIn) -> [String] {
+    /// Records who owns the attempt of `best`, and returns what to say if it may be another learner's.
+    private func recordOwner(of best: HandIn) -> [String] {
         guard let taken = best.attempt, !isInClass else { return [] }
         var notes: [String] = []
         if let owner = candidates.owners[taken], submitter.differs(from: owner) {
             notes.append(texts.handedInBefore(by: owner, lab: word))
+            if submitter.isNameGiven, request.attempt == nil,
+                attempts.assumedOwner(of: taken) == nil,
+                store.enrolment(with: best.seed) == nil
+            {
+                notes.append(texts.correctTheName(owner, taken, command: commandWithName))
+            }
         }
         if request.attempt == nil, let latest = attempts.laterAttempt(than: best) {
             // The attempt may be another learner's, so this learner does not become its owner.
             return notes + [texts.tookEarlierAttempt(taken, not: latest, command: commandWithName)]
         }
-        // With a class word, the seed says whose an attempt is.
+        // With a class word, the seed says who owns an attempt.
         guard let name = submitter.name, store.enrolment(with: best.seed) == nil else {
             return notes
         }
         if let assumed = attempts.assumedOwner(of: taken), submitter.differs(from: assumed) {
             notes += removeFiles(of: best, namedAfter: assumed)
         }
-        attempts.claim(taken, for: name, isAssumed: !submitter.isNameGiven)
+        // A learner who has no work yet gets another's attempt, so a name alone changes no owner.
+        if submitter.isNameGiven, request.attempt != nil {
+            attempts.setOwner(of: taken, to: name)
+        } else {
+            attempts.claim(taken, for: name, isAssumed: !submitter.isNameGiven)
+        }
         return notes
     }
 
@@ -245,17 +265,5 @@ package struct Submission {
             !submitter.mustGiveName(for: best, owners: candidates.owners)
         else { return }
         attempts.claim(taken, for: name, isAssumed: !submitter.isNameGiven)
-    }
-
-    /// Removes the files in which `best` has got the remembered name of `other` by mistake. Otherwise
-    /// such a file would stay as the better one when `other` hands in.
-    private func removeFiles(of best: HandIn, namedAfter other: String) -> [String] {
-        let stem = HandIn.fileName(lab: lab.name, learner: other).droppingSuffix(".proof")
-        return [stem + ".proof", stem + ".txt"].compactMap { name in
-            guard name != file, let found = try? folder.handIn(at: name, texts),
-                found.holds(best.text), let entry = folder.remove(name, cause: command, texts)
-            else { return nil }
-            return texts.misnamedIsInTrash(folder.path(of: name), entry: entry)
-        }
     }
 }

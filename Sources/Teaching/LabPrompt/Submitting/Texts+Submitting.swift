@@ -1,4 +1,4 @@
-import Labs
+package import Labs
 import Phrases
 import SavedWork
 import Session
@@ -36,7 +36,7 @@ extension Texts {
         Phrase("\(path) cannot be written: \(problem)", "无法写入 \(path)：\(problem)")[language]
     }
 
-    func holdsNoHandIn(_ path: String) -> String {
+    package func holdsOtherContent(_ path: String) -> String {
         Phrase(
             "\(path) already exists and holds something else; name another file, or delete it first",
             "\(path) 已存在，且内容属于其他类型；请换一个文件名，或先删除它")[language]
@@ -65,10 +65,23 @@ extension Texts {
         Phrase("the lines that you added are still at the file's end", "你添加的内容仍在文件末尾")[language]
     }
 
-    func betterFileIsNamed(_ path: String) -> String {
+    func holdsAdditions(toLab lab: String, _ path: String) -> String {
         Phrase(
-            "\(path) was already there with more points than the attempts here, so it keeps its proof and gets your name",
-            "\(path) 已存在，且得分高于此处的所有尝试，因此保留其中的证明，并写入你的名字")[language]
+            "\(path) holds lines that you added to lab \(lab), so it stays; name another file",
+            "\(path) 中有你为实验 \(lab) 添加的内容，因此保持不变；请换一个文件名"
+        )[language].withoutControlCharacters
+    }
+
+    func additionsAreLeft(in path: String) -> String {
+        Phrase(
+            "\(path) has added lines at its end, below other work. If you need them, copy them into the new file",
+            "\(path) 中是另一份作业，其末尾有添加的内容。如有需要，请把这些内容复制到新文件中")[language]
+    }
+
+    func otherFileIsBetter(_ path: String, points: Int) -> String {
+        Phrase(
+            "warning: \(path) earns more points (\(points)). If it is your work, hand in that file instead",
+            "警告：\(path) 的得分更高（\(points) 分）。如果它是你的作业，请改为提交该文件")[language]
     }
 
     func misnamedIsInTrash(_ path: String, entry: String) -> String {
@@ -78,6 +91,19 @@ extension Texts {
     }
 
     // MARK: - The name
+
+    var nameTheFile: String {
+        Phrase(
+            "the proof in this file has no name. If it is your work, put your name into the file's name. Otherwise, give submit another file",
+            "此文件中的证明没有名字。如果它是你的作业，请把你的名字写进文件名；否则请为 submit 指定另一个文件")[language]
+    }
+
+    func correctTheName(_ earlier: String, _ attempt: Int, command: String) -> String {
+        Phrase(
+            "if \(earlier) was a typo in your own name, correct it: \(command) --attempt \(attempt)",
+            "如果 \(earlier) 是你输错的名字，请这样更正：\(command) --attempt \(attempt)"
+        )[language].withoutControlCharacters
+    }
 
     func nameIsRemembered(_ name: String, command: String) -> String {
         Phrase(

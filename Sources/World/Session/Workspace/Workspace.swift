@@ -96,11 +96,8 @@ package struct Workspace: Sendable {
 
     /// Writes a proof into the folder. It replaces only an earlier proof, which goes to the trash.
     ///
-    /// - Parameter word: The word that the learner has typed, for the trash's list.
     /// - Returns: The number of the earlier proof in the trash, if there was one.
-    package func save(_ contents: [UInt8], as name: String, by word: String = "save")
-        throws(Failure) -> String?
-    {
+    package func save(_ contents: [UInt8], as name: String) throws(Failure) -> String? {
         let place = try placeForProof(name)
         if let head = try? place.head(RecordingText.consoleTextHead.utf8.count),
             !RecordingText.begins(head)
@@ -109,7 +106,7 @@ package struct Workspace: Sendable {
                 description: "\(name) already exists and is not a saved session; use another name")
         }
         do throws(FileProblem) {
-            var keeper = FileKeeper(cause: "\(word) \(name)", trash: trash)
+            var keeper = FileKeeper(cause: "save \(name)", trash: trash)
             // A proof has every typed line, and the files that commands have read.
             try keeper.write(contents, to: place, mode: 0o600)
             return keeper.keptEntries
