@@ -282,7 +282,7 @@ struct ExamTests {
         #expect(window.type("ls").contains("0 of 1 task solved"))
         #expect(
             try kubarium("submit", "exam", testLearner.folder + "/out", at: testLearner).contains(
-                "no task"))
+                "your teacher will see: 0/10"))
     }
 
     @Test("a class exam's report is withheld until its set time, and an extension reopens the task")
