@@ -18,7 +18,7 @@ struct FeedbackCell {
         let isReasons: Bool
     }
 
-    /// A choice among the reasons that name no subject, such as those that release 6 has written.
+    /// A choice among the reasons that name no subject.
     enum Unnamed {
         case all
         /// The reasons that begin with the name of one of these labs.

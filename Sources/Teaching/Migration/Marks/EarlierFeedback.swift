@@ -39,7 +39,7 @@ enum EarlierFeedback {
 
     private static let knownReasons = [
         #"(?:not done|used the solution|only a receipt says that it was done)\.?"#,
-        "(?:未完成|使用了解答|只有凭据表明它已完成)。?",
+        "(?:未完成|使用了解答|只有凭据表明它已完成)[。]?",
         "`.*?` shows another line when it is typed again; expected: .*?; found: \(unit)*",
         "重新执行 `.*?` 得到的输出不同；应为：.*?；实际：\(unit)*",
         "(?:not reached: |尚未达成：)\(sentence)(?:\(moment)|(?=\(findings))\(sentence))?",

@@ -4,7 +4,7 @@ import Diagnosis
 
 extension Workload {
     /// Whether a container runs the official image of PostgreSQL 18 or later, with a volume where
-    /// only earlier releases keep their data. `items` are all objects of the application.
+    /// only versions before 18 keep their data. `items` are all objects of the application.
     ///
     /// Upstream: docker-library/postgres docker-entrypoint.sh docker_setup_env.
     func hasRefusedPostgresVolume(among items: [Item]) -> Bool {
