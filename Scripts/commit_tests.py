@@ -47,16 +47,23 @@ class Choice:
     # Chooses the sample of each release's stored work.
     sample: int
 
+    def plays_each_lab(self, group: choose_tests.Group) -> bool:
+        return group.tests[0].startswith(tuple(self.each_lab_tests))
+
+    def includes(self, group: choose_tests.Group) -> bool:
+        return self.plays_each_lab(group) or not group.tests[0].startswith(tuple(self.left_tests))
+
     def variables(self, group: choose_tests.Group) -> dict[str, str]:
         """The environment variables that limit the tests of `group` to this commit's labs and sample."""
-        plays_each_lab = group.tests[0].startswith(tuple(self.each_lab_tests))
-        labs = {"LABS": ",".join(self.labs)} if plays_each_lab and "LABS" not in os.environ else {}
+        labs = {"LABS": ",".join(self.labs)} if self.plays_each_lab(group) and "LABS" not in os.environ else {}
         return {"KUBARIUM_SAMPLE": str(self.sample)} | labs
 
     def rank(self, group: choose_tests.Group) -> int:
         """The place of a long suite in the order of starting. The share comes last."""
-        order = self.first_tests + self.each_lab_tests
-        return next((place for place, test in enumerate(order) if group.tests[0].startswith(test)), len(order))
+        last = len(self.first_tests)
+        if self.plays_each_lab(group):
+            return last
+        return next((place for place, test in enumerate(self.first_tests) if group.tests[0].startswith(test)), last + 1)
 
     @property
     def what_is_left(self) -> str:

@@ -158,10 +158,10 @@ def suites_of_commit(
     choice: commit_tests.Choice, names: list[str], lines: list[choose_tests.LongLine], build: Path
 ) -> list[Suite]:
     """The chosen long suites, each with a latest start, and then all quick ones."""
-    names = [name for name in names if not name.startswith(tuple(choice.left_tests))]
     long = [
         replace(suite(group, build, choice.variables(group)), latest_start=commit_tests.LONG_SECONDS)
         for group in sorted(choose_tests.groups(names, lines, "long"), key=choice.rank)
+        if choice.includes(group)
     ]
     return long + [suite(group, build, {}) for group in choose_tests.groups(names, lines, "quick")]
 

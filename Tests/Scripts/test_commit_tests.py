@@ -59,6 +59,15 @@ class ChoiceTests(unittest.TestCase):
         self.assertEqual(choice.variables(Group("", [lint]))["LABS"].split(","), choice.labs)
         self.assertNotIn("LABS", choice.variables(Group("", [route])))
 
+    def test_a_test_of_each_lab_runs_also_if_the_rest_of_its_suite_is_left(self):
+        choice = next(choice for choice in choices() if "LabsTests.VerifyTests/" in choice.left_tests)
+        self.assertTrue(choice.includes(Group("", ["LabsTests.VerifyTests/demonstrationPasses(_:)"])))
+        self.assertFalse(choice.includes(Group("", ["LabsTests.VerifyTests/lastLine()"])))
+
+    def test_each_long_suite_has_a_concern(self):
+        named = tuple(test for tests in CONCERNS.values() for test in tests)
+        self.assertEqual([suite for suite in SUITES if not suite.startswith(named)], [])
+
     def test_stored_work_and_concerned_suites_start_before_the_share(self):
         choice = choices("page/a.js")[0]
         names = ["Releases/test_release_6.py", "Browser/test_map.py", "LabsTests.LintTests/realLabs()", "Terminal/a.py"]
