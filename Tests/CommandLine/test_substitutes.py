@@ -42,6 +42,22 @@ class SubstituteTests(InFolder):
         for name, content in self.files("").items():
             self.assertNotIn(b"REAL", content, name)
 
+    def test_a_login_with_only_a_name_asks_for_the_password(self):
+        shown = self.kubarium("run", 21, typed=["docker login -u ann", "REAL-a", "history", STEP], code=None)
+        self.assertRegex(shown, r"(?s)Password: \n.*Login Succeeded.*configmap/shop created")
+        self.assertNotIn("REAL", shown)
+        for name, content in self.files("").items():
+            self.assertNotIn(b"REAL", content, name)
+
+    def test_a_password_in_the_wrong_place_of_a_login_is_replaced(self):
+        wrong = ["-P REAL.b", "--pasword REAL.c", "--pasword=REAL.d", "-PREAL.e", "REAL-f", "REAL.a"]
+        typed = [f"docker login -u ann {words} < /dev/null" for words in ["-p REAL.a", *wrong]]
+        kept = ["podman login --tls-verify quay.io --username=bob", "docker login -ubob localhost < /dev/null"]
+        shown = self.kubarium(typed=typed + kept, code=None)
+        self.assertNotIn("REAL", shown)
+        for line in kept:
+            self.assertIn(line, shown)
+
     def test_a_substitute_does_not_depend_on_the_password(self):
         shown = {self.kubarium(typed=[f"docker login -p {word}"], who=word) for word in ["one", "quite-another"]}
         self.assertEqual(len(shown), 1)

@@ -5,6 +5,7 @@ its README.txt describes them.
 """
 
 import csv
+import hashlib
 import io
 import re
 import time
@@ -21,6 +22,14 @@ class Release6Tests(StoredWork):
 
     def test_work_with_detours_and_typos_keeps_its_points(self):
         self.assert_points(self.points(HERE / "release-6/stored-points.csv"), step=2)
+
+    def test_a_proof_keeps_its_points_although_a_login_now_reads_the_next_line(self):
+        lines = (self.folder / "proofs/00-unfinished.proof").read_text().splitlines()[:-2]
+        lines[5:5] = ["@1678918211752720000 . line docker login -u ann", "@1678918211752740000 . told"]
+        checksum = hashlib.sha256("\n".join(lines).encode()).hexdigest()
+        (self.folder / "login").mkdir()
+        (self.folder / "login/ann.proof").write_text("\n".join([*lines, f"seal sum {checksum}", "end", ""]))
+        self.assertEqual(self.graded("login")["ann.proof"]["points"], "1")
 
     def test_each_version_that_it_has_sealed_is_listed_with_its_total(self):
         self.assert_versions_are_listed(labs=52)

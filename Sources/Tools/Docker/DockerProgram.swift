@@ -2,6 +2,7 @@ import API
 import ContainerRuntime
 import Encoding
 import Machine
+import Simulation
 import Template
 package import Userland
 
@@ -126,6 +127,10 @@ package struct DockerProgram: Applet {
             try RegistryLogins(call.process).set(isLoggedIn: false, at: options.operands.first)
             try await call.print("Removing login credentials")
         default:
+            // Without this question, a password that is typed from habit would run as a command.
+            if options.has("username"), !options.has("password"), !options.has("password-stdin") {
+                _ = try await call.process.streams.terminal?.readPassword(prompt: "Password: ")
+            }
             try RegistryLogins(call.process).set(isLoggedIn: true, at: options.operands.first)
             try await call.print(
                 "Login Succeeded. Kubarium's registries have no accounts, so you need no password here."

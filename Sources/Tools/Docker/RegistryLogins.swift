@@ -6,7 +6,7 @@ import Userland
 
 /// The registries that `docker login` has noted in `~/.docker/config.json`.
 ///
-/// Differs: `docker login` needs no password, and checks none. Registries other than the well-known public
+/// Differs: `docker login` asks for a password only after `-u`, and checks none. Registries other than the well-known public
 /// ones accept a push without a login.
 struct RegistryLogins {
     private static let dockerHub = "docker.io"

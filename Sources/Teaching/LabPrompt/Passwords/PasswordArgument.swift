@@ -33,6 +33,8 @@ struct PasswordArgument {
             for (previous, word) in zip([""] + command.words.map(\.text), command.words) {
                 if let argument = command.password(in: word, after: previous) {
                     found.append(argument)
+                } else if let argument = command.misplacedPassword(in: word, after: previous) {
+                    found.append(argument)
                 } else {
                     found += nested(in: word, of: bytes)
                 }
@@ -100,6 +102,17 @@ private struct Command {
 
     private static let engines: Set<Substring> = [
         "docker", "podman", "nerdctl", "buildah", "skopeo",
+    ]
+
+    /// The options of a login whose value is not secret.
+    private static let loginOptions: Set<String> = [
+        "-u", "--username", "--user", "--authfile", "--cert-dir", "--ca-file", "--cert-file",
+        "--key-file",
+    ]
+    /// The options of a login that need no value.
+    private static let loginFlags: Set<String> = [
+        "--password-stdin", "--tls-verify", "--insecure", "--plain-http", "--get-login", "-v",
+        "--verbose",
     ]
 
     static func all(in line: String) -> [Command] {
@@ -177,6 +190,37 @@ private struct Command {
         return PasswordArgument(
             range: word.range, prefix: prefix, password: String(text.dropFirst(prefix.count)),
             isForRegistry: registryPrefix != nil)
+    }
+
+    /// Returns what may be a password in a mistyped login, as in `--pasword PW` or `-u ann PW`.
+    ///
+    /// Any other argument of a login is replaced only if it already has a substitute.
+    func misplacedPassword(in word: Word, after previous: String) -> PasswordArgument? {
+        guard isLogin, let login = words.first(where: { $0.text == "login" }),
+            word.range.lowerBound > login.range.lowerBound
+        else { return nil }
+        func isUnknown(_ option: String) -> Bool {
+            !Self.loginOptions.contains(option) && !Self.loginFlags.contains(option)
+        }
+        let text = word.text
+        if text.hasPrefix("-") {
+            let isLong = text.hasPrefix("--")
+            let option = isLong ? String(text.prefix(while: { $0 != "=" })) : String(text.prefix(2))
+            let prefix = isLong ? option + "=" : option
+            return PasswordArgument(
+                range: word.range, prefix: prefix, password: String(text.dropFirst(prefix.count)),
+                isForRegistry: isUnknown(option))
+        }
+        let followsOption =
+            previous.hasPrefix("--")
+            ? !previous.hasPart("=") : previous.hasPrefix("-") && previous.count == 2
+        if followsOption, isUnknown(previous) { return word.asRegistryPassword }
+        // The name of a registry has a dot or a port, unless it is `localhost`.
+        let mayBeServer = text == "localhost" || text.hasPart(".") || text.hasPart(":")
+        let hasUser = has("-u") || has("--username")
+        return PasswordArgument(
+            range: word.range, password: text,
+            isForRegistry: hasUser && !mayBeServer && !Self.loginOptions.contains(previous))
     }
 
     /// Returns the text before a registry's password in `--creds NAME:PW`, or in `--user NAME:PW` of `ctr image pull`.
