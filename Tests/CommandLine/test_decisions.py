@@ -116,6 +116,18 @@ class DecisionTests(InFolder):
         self.assertEqual(grades, ["100", "", "100"])
         self.assertNotIn("Müller", decisions)
 
+    def test_a_decision_names_the_learners_valid_file(self) -> None:
+        self.write({"in/Ann Lee/old.proof": self.proof(), "in/Ann Lee/new.proof": self.proof("Ann Lee", (FIRST,))})
+        grades, decisions = self.fill(*WORD)
+        self.assertEqual(grades, ["", "", ""])
+        self.assertRegex(decisions, "old.proof: .*would earn 10/10; if you refuse it, Ann Lee/new.proof earns 4/10")
+
+    def test_lines_below_a_proof_get_a_note(self) -> None:
+        self.write({"in/a.txt": self.proof("Ann Lee") + "My explanation.\n", "in/b.txt": self.proof("Ann Wong") + "\n"})
+        for words in [[], ["--fill", "sheet.csv"]]:
+            shown = self.kubarium("grade", "in", *WORD, *words, code=None)
+            self.assertEqual(re.findall(r"(\S+) has added lines", " ".join(shown.split())), ["a.txt"])
+
     def test_a_copy_earns_a_namesake_nothing(self) -> None:
         self.write({f"in/{name}.proof": self.proof("Ann Lee") for name in PEOPLE[:2]})
         self.assertEqual(self.fill(*WORD)[0], ["100", "", ""])

@@ -83,6 +83,13 @@ class MarkTests(InFolder):
         self.assertIn("Ann: Grade stays 90.00, although these files earn 40; to replace it, empty", self.shown)
         self.assertIn("2 of 2 learners have points", self.shown)
 
+    def test_a_corrected_file_replaces_the_reasons_of_a_mark_that_was_raised_by_hand(self) -> None:
+        old = "Good idea. [Kubarium: step 1 (-4): not reached: tea; step 2 (-6): not done]"
+        sheet = f"name,Grade,Feedback\nAnn,11,{old}\nBob,5,{old}\n"
+        ann, bob = self.fill({"Ann": self.whole, "Bob": self.part}, sheet)
+        self.assertEqual(ann, ["Ann", "11", "Good idea."])
+        self.assertRegex(",".join(bob), f"^Bob,5,Good idea. {LOST}$")
+
     def test_an_emptied_cell_takes_a_lower_mark_and_a_mark_by_hand_ends_not_marked_yet(self) -> None:
         sheet = "name,Grade,Feedback\nAnn,-,[Kubarium: step 1 (-1): not done]\nBob,0,[Kubarium: Not marked yet: x]\n"
         ann, bob = self.fill({"Ann": self.part}, sheet)

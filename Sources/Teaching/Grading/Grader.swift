@@ -153,6 +153,7 @@ package struct Grader {
         {
             handIn.notes.append(texts.isModelSolution)
         }
+        if handIn.hasAddedLines { handIn.notes.append(texts.hasAddedLines(handIn.path)) }
         return GradeReport.Row(handIn, verdict)
     }
 

@@ -133,6 +133,14 @@ extension Texts {
     func wouldEarn(_ points: Int, of most: Int) -> String {
         Phrase("it would earn \(points)/\(most)", "认可后可得 \(points)/\(most) 分")[language]
     }
+    func ifRefused(_ other: String, earns points: Int, of most: Int) -> String {
+        Phrase(
+            "if you refuse it, \(other) earns \(points)/\(most)",
+            "如果不认可，\(other) 可得 \(points)/\(most) 分")[language]
+    }
+    func hasAddedLines(_ path: String) -> String {
+        Phrase("\(path) has added lines below its proof", "\(path) 的证明之后有添加的内容")[language]
+    }
     func accepted(_ doubt: String) -> String {
         Phrase("accepted: \(doubt)", "已认可：\(doubt)")[language]
     }

@@ -61,6 +61,13 @@ struct FeedbackCell {
         parts.contains { $0.isReasons && $0.text.hasPrefix(Self.opening(nil)) }
     }
 
+    /// The sum of the lost points that the reasons name, as in `step 2 (-6)`.
+    var lostPoints: Int {
+        let reasons = parts.filter(\.isReasons).map(\.text).joined()
+        let losses = reasons.matches(of: #/(?:\(|\u{FF08})-([0-9]{1,6})/#)
+        return losses.compactMap { Int($0.1) }.reduce(0, +)
+    }
+
     /// Puts `reasons` in the place of the earlier reasons about `subject`, and of those in `unnamed`.
     mutating func replace(with reasons: [String], about subject: String?, unnamed: Unnamed) {
         let joined = reasons.joined(separator: "; ")

@@ -170,7 +170,8 @@ extension TeachersTable {
         }
     }
 
-    /// Writes `mark` and its reasons, unless the cell has a higher mark or a text.
+    /// Writes `mark` and its reasons, unless the cell has a higher mark or a text. Such a cell gets
+    /// the new reasons only if they cost fewer points than the earlier ones.
     private func enter(
         _ mark: String, of result: Gradebook.Row, at destination: Destination,
         into entry: inout Entry, _ layout: Layout
@@ -178,18 +179,25 @@ extension TeachersTable {
         let index = destination.index
         let earlier = entry.cells[index]
         let hadMark = !Self.isBlank(earlier)
-        if hadMark, Self.number(earlier) ?? .infinity > Self.number(mark) ?? 0 {
-            entry.notes.append(
-                texts.keptCell(of: result.learner, layout.titles[index], earlier, despite: mark))
-            return
-        }
-        set(mark, at: index, of: result.learner, in: &entry, layout)
         let reasons = destination.lab.map { result.reasons[$0.lab] ?? [] } ?? result.feedback
         // In a shared cell, reasons that name no assignment may explain another mark of the row.
         let isOwn = destination.subject == nil || entry.earlierMarks.isSubset(of: [index])
         let labs = destination.lab.map { [$0.lab] } ?? result.points.keys.sorted()
-        entry.feedback.replace(
+        var feedback = entry.feedback
+        feedback.replace(
             with: reasons, about: destination.subject, unnamed: isOwn ? .all : .ofLabs(labs))
+        if hadMark, Self.number(earlier) ?? .infinity > Self.number(mark) ?? 0 {
+            entry.notes.append(
+                texts.keptCell(of: result.learner, layout.titles[index], earlier, despite: mark))
+            // A mark that the teacher has raised may have the reasons of a worse file.
+            let hasAllLabs = destination.lab != nil || result.points.values.allSatisfy { $0 != nil }
+            if hasAllLabs, feedback.lostPoints < entry.feedback.lostPoints {
+                entry.feedback = feedback
+            }
+            return
+        }
+        set(mark, at: index, of: result.learner, in: &entry, layout)
+        entry.feedback = feedback
         if hadMark, !isOwn, entry.cells[index] != earlier, entry.feedback.hasUnnamedReasons {
             entry.notes.append(texts.keptReasons(of: result.learner, layout.titles[index]))
         }

@@ -48,10 +48,12 @@ package struct HandInCollection {
         var byText: [[ReceivedHandIn]] = []
         for file in files where !HandInFile.classFiles.contains(file.path) {
             let path = HandInPath(file.path)
+            let hasAddedLines = file.hasAddedLines
             for text in Self.texts(of: file) {
                 var handIn = ReceivedHandIn(learner: path.learner, path: file.path)
                 handIn.text = text
                 handIn.day = file.day
+                handIn.hasAddedLines = hasAddedLines
                 handIn.upload = path.upload
                 if case .success(let text) = text {
                     handIn.label = HandInLabel(text, among: labs, migrator)

@@ -46,6 +46,9 @@ package struct HandInFile: Sendable, Hashable {
         try HandInText.texts(in: bytes(), named: path)
     }
 
+    /// Whether the learner has written below the file's proof.
+    var hasAddedLines: Bool { HandInText.hasAddedLines((try? bytes()) ?? []) }
+
     private func bytes() throws(HandInText.Refusal) -> [UInt8] {
         switch content {
         case .onDisk(let path): try HandInText.bytes(at: path, limit: HandInText.mostBytes)

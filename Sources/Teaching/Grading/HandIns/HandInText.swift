@@ -58,6 +58,17 @@ package enum HandInText {
         return [text]
     }
 
+    /// Whether `bytes` are a file of `submit` in which the learner has written below the proof.
+    static func hasAddedLines(_ bytes: [UInt8]) -> Bool {
+        guard let text = TextFile.decode(bytes), RecordingText.begins(Array(text.utf8.prefix(100))),
+            let proof = proofs(in: text).last
+        else { return false }
+        func lastLine(of whole: String) -> String? {
+            TextFile.lines(whole).map { String($0) }.last(where: { !$0.trimmed.isEmpty })
+        }
+        return lastLine(of: text) != lastLine(of: proof)
+    }
+
     /// Returns the last proof in `text` without the text around it, or `text` if it has no proof.
     package static func extract(from text: String) -> String { proofs(in: text).last ?? text }
 

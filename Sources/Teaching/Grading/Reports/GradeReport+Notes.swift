@@ -76,7 +76,8 @@ extension GradeReport.Row {
         guard needsDecision else { return nil }
         let worth = hasWork ? [texts.wouldEarn(verdict.points, of: verdict.mostPoints)] : []
         let status = canBeAccepted ? worth : [texts.notJudged]
-        return (objections(texts) + status).joined(separator: "; ")
+        let other = fallback.map { [texts.ifRefused($0.path, earns: $0.points, of: $0.most)] } ?? []
+        return (objections(texts) + status + other).joined(separator: "; ")
     }
 }
 

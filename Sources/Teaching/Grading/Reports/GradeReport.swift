@@ -18,6 +18,8 @@ package struct GradeReport: Sendable {
         var isNamedInCopy = false
         /// The learners whose grade could rise if the teacher accepted or repaired this hand-in.
         var waitingLearners: [String] = []
+        /// The best valid file of a waiting learner for the same assignment.
+        var fallback: (path: String, points: Int, most: Int)?
 
         package init(_ handIn: ReceivedHandIn, _ verdict: Verdict) {
             self.handIn = handIn
@@ -130,6 +132,19 @@ package struct GradeReport: Sendable {
                 if row.hasWork { return own ?? -1 < row.verdict.points }
                 return known.isEmpty || due.contains { known[$0] ?? 0 == 0 }
             }
+            if let valid = bestValidFile(besides: rows[index]) {
+                let verdict = valid.verdict
+                rows[index].fallback = (valid.handIn.path, verdict.points, verdict.mostPoints)
+            }
         }
+    }
+
+    private func bestValidFile(besides doubtful: Row) -> Row? {
+        let valid = rows.filter { row in
+            guard row.points != nil, row.hasWork else { return false }
+            return row.handIn.assignment == doubtful.handIn.assignment
+                && doubtful.waitingLearners.contains(row.handIn.learner)
+        }
+        return valid.max { $0.verdict.points < $1.verdict.points }
     }
 }
