@@ -11,6 +11,10 @@ BOBS = "spring.01-prices-Bob.proof"
 UNNAMED = "spring.01-prices.proof"
 
 
+def enrolled(learner, word="spring"):
+    return ["--learner", learner, "--class", word]
+
+
 class CommandTests(InFolder):
     def setUp(self):
         super().setUp()
@@ -138,12 +142,51 @@ class CommandTests(InFolder):
         self.assertIn("above its proof, so it stays", self.submit("homework.txt"))
         self.assertEqual(self.text("homework.txt"), edited)
 
+    def test_a_line_at_the_top_of_a_hand_in_is_to_move_to_its_end(self):
+        self.do(FIRST)
+        self.submit("homework.txt", "--name", "Bob")
+        edited = "Bob, group 2\n" + self.text("homework.txt")
+        (self.work / "homework.txt").write_text(edited)
+        shown = self.submit("homework.txt")
+        self.assertIn("move your words to the file's end", shown)
+        self.assertNotIn("delete", shown)
+        self.assertEqual(self.text("homework.txt"), edited)
+
+    def test_on_a_shared_computer_the_advice_leads_to_the_learners_own_attempt(self):
+        self.do(FIRST, options=enrolled("Bob"))
+        self.do("touch note", options=enrolled("Ann Lee"))
+        self.do(FIRST, options=enrolled("Ann Lee"))
+        self.assertIn(f"`kubarium run {LAB} --attempt 1`", self.submit("--name", "Bob"))
+        self.assertIn("attempt 3 is the work of Ann Lee", self.do(options=["--continue"]))
+        self.assertIn("attempt 1 is the work of Bob", self.do(options=["--attempt", 1]))
+
+    def test_a_better_file_with_another_class_word_stays_and_the_choice_comes_first(self):
+        self.do(FIRST, SECOND, options=enrolled("Ann Lee", "Spring"))
+        self.submit()
+        self.do(FIRST, options=enrolled("Ann Lee"))
+        shown = self.submit()
+        self.assertNotIn("your teacher will see", shown)
+        choice = re.search(r'10/10 points only with the class word "Spring".*"spring".*4/10.*--seed (\d+)', shown)
+        self.assertIsNotNone(choice, shown)
+        self.assertIn("your teacher will see: 4/10", self.submit("--seed", choice[1]))
+
+    def test_a_name_that_does_not_fit_the_seed_is_promised_no_points(self):
+        self.do(FIRST, options=enrolled("Ann Lea"))
+        shown = self.submit("--name", "Ann Lee", "--attempt", "1")
+        self.assertIn("then earns nothing", shown)
+        self.assertNotIn("your teacher will see", shown)
+
 
 class PromptTests(CommandTests):
     def submit(self, *words, who="pc"):
         typed = [shlex.join(["submit", LAB, *words])]
         shown = self.kubarium("--workspace", ".", typed=typed, who=who, cwd=self.work)
         return shown.split("\n", 1)[1].replace("\n## ", " ")
+
+    def test_the_open_step_of_another_learners_session_is_not_named(self):
+        self.do(FIRST, options=enrolled("Bob"))
+        shown = self.do("touch note", "submit --name Bob", options=enrolled("Ann Lee"))
+        self.assertIn(f"`kubarium run {LAB} --attempt 1`", shown.replace("\n## ", " "))
 
     def test_save_names_the_proof_that_it_replaces(self):
         self.do(FIRST, "save my.proof")

@@ -190,8 +190,8 @@ extension Texts {
     }
     package func fileIsBetter(_ file: String) -> String {
         Phrase(
-            "\(file) was already there with more points than the attempts here, so it stays",
-            "\(file) 已存在，且得分高于此处的所有尝试，因此保持不变")[language]
+            "\(file) was already there with more points than a new file would earn, so it stays",
+            "\(file) 已存在，且得分高于新文件所能得到的分数，因此保持不变")[language]
     }
 
     // MARK: - Attempts
@@ -203,6 +203,12 @@ extension Texts {
             Phrase("STEPS", "步骤"),
             Phrase("BEST", "最高分"),
         ].map { $0[language] }
+    }
+    package func attemptIsOf(_ owner: String, _ number: Int, lab: String) -> String {
+        Phrase(
+            "attempt \(number) is the work of \(owner). If that is not you, do not go on with it; to find yours: kubarium attempts \(lab)",
+            "第 \(number) 次尝试是 \(owner) 的作业。如果这不是你，请不要继续；查找你自己的尝试：kubarium attempts \(lab)"
+        )[language].withoutControlCharacters
     }
     package var goesOnWithContinue: String {
         Phrase("--continue goes on here", "--continue 从这里继续")[language]

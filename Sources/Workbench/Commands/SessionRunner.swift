@@ -249,6 +249,7 @@ struct SessionRunner {
                 var attempt = try attempts.session(number)
                 guard let recording = options.continuing(attempt.recording) else { return nil }
                 attempt.recording = recording
+                sayOwner(of: number, at: lab)
                 return Question.isYes(language.texts.goOn, language.texts) ? attempt : nil
             } catch {
                 StandardError.write("kubarium: \(error)\n")
@@ -283,7 +284,19 @@ struct SessionRunner {
             if lab.drill == nil {
                 attempt.recording = try options.requireContinuing(attempt.recording)
             }
+            sayOwner(of: number, at: lab)
             return attempt
         }
+    }
+
+    /// Says whose attempt goes on, if that is known, because several learners may use this computer.
+    private func sayOwner(of number: Int, at lab: Lab) {
+        guard lab.drill == nil, let store = kept.state.store else { return }
+        let attempts = store.attempts(at: lab)
+        let enrolment = attempts.seed(ofAttempt: number).flatMap(store.enrolment(with:))
+        guard let owner = enrolment?.learner ?? attempts.owners[number] else { return }
+        let word = library?.argument(for: lab) ?? lab.name
+        let note = language.texts.attemptIsOf(owner, number, lab: word)
+        StandardError.write("kubarium: \(note)\n")
     }
 }

@@ -34,8 +34,12 @@ package enum HandInFolder {
                     : texts.cannotWrite(path(of: name), error))
         }
         if bytes.isEmpty { return nil }
-        guard let earlier = EarlierHandIn(TextFile.lossyText(bytes)) else {
-            throw LabError(texts.holdsOtherContent(path(of: name)))
+        let text = TextFile.lossyText(bytes)
+        guard let earlier = EarlierHandIn(text) else {
+            throw LabError(
+                text.hasPart(RecordingText.magic)
+                    ? texts.screenIsEdited(path(of: name))
+                    : texts.holdsOtherContent(path(of: name)))
         }
         return earlier
     }

@@ -107,7 +107,8 @@ extension LabSession {
         // Another name than that of `--learner` chooses that learner's own seed.
         if request.name == environment.learner { submission.personalSeed = participant.ownSeed }
         submission.isInClass = participant.isInClass
-        submission.openStep = isOpen ? progress.step?.label : nil
+        let isOwn = submission.submitter.mayOwn(seed: core.plan.seed)
+        submission.openStep = isOpen && isOwn ? progress.step?.label : nil
         let outcome = try submission.run()
         return (outcome, outcome.lines(texts) + (isOpen ? saver.troubles(of: state) : []))
     }

@@ -9,7 +9,7 @@ extension Submission {
     /// The lines for a lab in which no step is done.
     var noProofYet: [String] {
         [texts.noProofYet(word, doneSteps: store.book.doneSteps(of: lab))]
-            + howToContinue(ifDone: 0)
+            + howToContinue(ifDone: 0, seed: nil)
     }
 
     /// `command` with the option by which the learner has chosen an attempt or a seed.
@@ -24,11 +24,15 @@ extension Submission {
     }
 
     /// Says what the work earns, what its file holds, and how the teacher must grade it.
-    func gradingNotes(on choice: Choice) -> [String] {
+    /// `learner` is the name in the file.
+    func gradingNotes(on choice: Choice, signedBy learner: String?) -> [String] {
         let best = choice.handIn
-        var notes = [texts.teacherSees(best.points, in: lab)]
-        if best.points < lab.points, request.attempt == nil {
-            notes += openStep.map { [texts.stepOpen($0)] } ?? howToContinue(ifDone: best.steps)
+        let warning = choice.alternative ?? nameWarning(on: best, signedBy: learner)
+        var notes = [warning ?? texts.teacherSees(best.points, in: lab)]
+        if best.points < lab.points, request.attempt == nil, choice.alternative == nil {
+            notes +=
+                openStep.map { [texts.stepOpen($0)] }
+                ?? howToContinue(ifDone: best.steps, seed: best.seed)
         }
         if let other = candidates.bestUnowned, other.points ?? 0 > best.points {
             notes.append(texts.unownedIsBetter(other.attempt, command: commandWithName))
@@ -38,7 +42,7 @@ extension Submission {
             notes.append(texts.holdsFiles(files))
         }
         // A class's server assigns the seed, and grades with it.
-        if isInClass { return notes }
+        if isInClass || choice.alternative != nil { return notes }
         notes += conditions(of: best)
         let others = attempts.seeds(of: lab).filter {
             $0 != best.seed && submitter.mayOwn(seed: $0)
@@ -60,26 +64,51 @@ extension Submission {
             if hasStayed { return [texts.nameTheFile] }
             return request.file == nil ? [texts.nameTheProof(commandWithChoice)] : []
         }
-        if !lab.hasFixedSeed, let own = store.enrolment(with: best.seed),
-            !LearnerSeed(secret: own.word).seeds(ofNames: [learner]).contains(own.seed)
-        {
-            return [texts.takenForOther(learner, own, command: command)]
-        }
+        guard nameWarning(on: best, signedBy: learner) == nil else { return [] }
         let isAssumed = !hasStayed && submitter.isAssumed(for: best)
         return [
             isAssumed ? texts.nameIsRemembered(learner, command: command) : texts.proofIsOf(learner)
         ]
     }
 
-    /// Says how to continue the unfinished attempt, if it has finished at least `steps` steps.
-    private func howToContinue(ifDone steps: Int) -> [String] {
-        guard lab.drill == nil, let number = attempts.unfinished,
+    /// Offers `other` in place of the file `kept`, if the two differ in their class word or name.
+    /// Only the learner knows which of them is the typo.
+    func offer(of other: HandIn, insteadOf kept: HandIn) -> String? {
+        guard other.seed != kept.seed, let earlier = store.enrolment(with: kept.seed),
+            let later = store.enrolment(with: other.seed)
+        else { return nil }
+        return texts.staysWithWord(folder.path(of: file), kept, earlier)
+            + texts.handInInstead(other, later, command: commandWithName)
+    }
+
+    /// Warns if `grade` would not give the seed of `best` to `learner`.
+    private func nameWarning(on best: HandIn, signedBy learner: String?) -> String? {
+        guard let learner, !lab.hasFixedSeed, let own = store.enrolment(with: best.seed),
+            !LearnerSeed(secret: own.word).seeds(ofNames: [learner]).contains(own.seed)
+        else { return nil }
+        return texts.takenForOther(learner, own, command: command)
+    }
+
+    /// Says how to continue the learner's unfinished attempt, if it has finished at least `steps` steps.
+    ///
+    /// - Parameter seed: The seed that the attempt must have; nil for any seed but a classmate's.
+    private func howToContinue(ifDone steps: Int, seed: UInt64?) -> [String] {
+        func isOwn(_ number: Int) -> Bool {
+            let found = attempts.seed(ofAttempt: number)
+            return seed == nil ? submitter.mayOwn(seed: found) : found == seed
+        }
+        guard lab.drill == nil, let number = attempts.unfinished(where: isOwn),
             let done = attempts.summary(of: number)?.steps, done >= steps
         else { return [] }
         // The finished steps need not be the first ones.
         let seal = attempts.openSessions.first { $0.attempt == number }?.seal
         guard let step = lab.step(at: seal?.openPlace(in: lab) ?? done) else { return [] }
-        return [texts.leftOpen(step.label, of: lab, workbench.library)]
+        // `--continue` opens the latest attempt of any learner.
+        if submitter.classmates.isEmpty, number == store.attempts(at: lab).unfinished {
+            return [texts.leftOpen(step.label, of: lab, workbench.library)]
+        }
+        let line = "kubarium run \(word) --attempt \(number)"
+        return [texts.leftOpen(step.label, of: lab, command: line)]
     }
 
     /// Says how the teacher must grade `best` for it to count.

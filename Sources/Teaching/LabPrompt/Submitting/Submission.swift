@@ -53,6 +53,8 @@ package struct Submission {
     struct Choice {
         var handIn: HandIn
         var loss: HandIn.Loss?
+        /// The offer of work with another class word, if a file stays whose word may be a typo.
+        var alternative: String?
     }
 
     let lab: Lab
@@ -124,10 +126,11 @@ package struct Submission {
         let text: String
         if let earlier, let better {
             claimUnused(choice.handIn)
-            choice = Choice(handIn: better)
+            let alternative = offer(of: choice.handIn, insteadOf: better)
+            choice = Choice(handIn: better, alternative: alternative)
             learner = earlier.learner
             text = earlier.proof
-            notes.append(texts.fileIsBetter(path))
+            if alternative == nil { notes.append(texts.fileIsBetter(path)) }
         } else {
             if let name = submitter.name,
                 submitter.mustGiveName(for: choice.handIn, owners: candidates.owners)
@@ -147,7 +150,7 @@ package struct Submission {
             let none = openStep.map { [texts.stepOpen($0)] } ?? noProofYet
             return Outcome(path: path, text: text, notes: none + notes, isWithoutStep: true)
         }
-        notes += gradingNotes(on: choice) + notesOnBetterFiles(than: best)
+        notes += gradingNotes(on: choice, signedBy: learner) + notesOnBetterFiles(than: best)
         // The page has just asked for the name.
         if case .downloads = folder {} else { notes += nameNotes(on: best, signedBy: learner) }
         return Outcome(path: path, text: text, notes: notes, isWithoutStep: false)

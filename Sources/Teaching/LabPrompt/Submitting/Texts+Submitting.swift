@@ -51,8 +51,8 @@ extension Texts {
 
     func screenIsEdited(_ path: String) -> String {
         Phrase(
-            "you have changed \(path) above its proof, so it stays; name another file. submit keeps what you add at the end of a file",
-            "你修改过 \(path) 中证明之前的内容，因此它保持不变；请换一个文件名。添加在文件末尾的内容会被 submit 保留")[language]
+            "you have changed \(path) above its proof, so it stays; move your words to the file's end, where submit keeps them, or name another file",
+            "你修改过 \(path) 中证明之前的内容，因此它保持不变；请把你写的内容移到文件末尾（submit 会保留那里的内容），或换一个文件名")[language]
     }
 
     func replacedHandIn(_ path: String, entry: String) -> String {
@@ -82,6 +82,23 @@ extension Texts {
         Phrase(
             "warning: \(path) earns more points (\(points)). If it is your work, hand in that file instead",
             "警告：\(path) 的得分更高（\(points) 分）。如果它是你的作业，请改为提交该文件")[language]
+    }
+
+    /// The sentence before `handInInstead`.
+    func staysWithWord(_ path: String, _ kept: HandIn, _ own: Enrolment) -> String {
+        let earned = points(kept.points, of: kept.lab.points)
+        return Phrase(
+            "warning: \(path) stays, but earns its \(earned) only with the class word \"\(own.word)\" and the name \"\(own.learner)\". ",
+            "警告：\(path) 保持不变，但仅当班级口令是“\(own.word)”、名字是“\(own.learner)”时才能得到 \(earned)。"
+        )[language].withoutControlCharacters
+    }
+
+    func handInInstead(_ other: HandIn, _ own: Enrolment, command: String) -> String {
+        let earned = points(other.points, of: other.lab.points)
+        return Phrase(
+            "If \"\(own.word)\" and \"\(own.learner)\" are right, hand in that work (\(earned)) instead: \(command) --seed \(other.seed)",
+            "如果“\(own.word)”和“\(own.learner)”才是对的，请改为提交那份作业（\(earned)）：\(command) --seed \(other.seed)"
+        )[language].withoutControlCharacters
     }
 
     func misnamedIsInTrash(_ path: String, entry: String) -> String {
