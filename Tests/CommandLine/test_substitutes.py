@@ -58,6 +58,13 @@ class SubstituteTests(InFolder):
         for line in kept:
             self.assertIn(line, shown)
 
+    def test_the_password_of_a_mistyped_login_is_replaced(self):
+        typed = ["docker logn -u ann -p REAL.a", "dokcer login -u ann --password=REAL.b", "docker login -p REAL.a"]
+        kept = "docker run -u 1000 -p 8080:80 --help"
+        shown = self.kubarium(typed=[*typed, kept], code=None)
+        self.assertNotIn("REAL", shown)
+        self.assertIn(kept, shown)
+
     def test_a_substitute_does_not_depend_on_the_password(self):
         shown = {self.kubarium(typed=[f"docker login -p {word}"], who=word) for word in ["one", "quite-another"]}
         self.assertEqual(len(shown), 1)

@@ -146,6 +146,17 @@ private struct Command {
         }
     }
 
+    /// Whether the command is a login with a typo, such as `docker logn` or `dokcer login`.
+    private var isMistypedLogin: Bool {
+        func resembles(_ word: String, _ meant: String) -> Bool {
+            Set<Character>(word.lowercased()).symmetricDifference(Set<Character>(meant)).count <= 2
+        }
+        return words.indices.dropLast().contains { index in
+            resembles(words[index + 1].text, "login")
+                && Self.engines.contains(where: { resembles(words[index].text, String($0)) })
+        }
+    }
+
     var readsPasswordFromInput: Bool { isLogin && has("--password-stdin") }
 
     /// Whether `login` follows the word at `index`, with only options such as `--config DIR` in between.
@@ -173,12 +184,13 @@ private struct Command {
 
     /// Returns the password in `word`, which follows the word `previous`. Nil if the word holds no password.
     func password(in word: Word, after previous: String) -> PasswordArgument? {
+        let logsIn = isLogin || isMistypedLogin
         let registryFlags =
             ["--docker-password"]
-            + (isLogin ? ["--password", "-p"] : has("helm") ? ["--password"] : [])
+            + (logsIn ? ["--password", "-p"] : has("helm") ? ["--password"] : [])
         if registryFlags.contains(previous) { return word.asRegistryPassword }
         let text = word.text
-        let registryPrefixes = registryFlags.map { $0 + "=" } + (isLogin ? ["-p"] : [])
+        let registryPrefixes = registryFlags.map { $0 + "=" } + (logsIn ? ["-p"] : [])
         let registryPrefix =
             registryPrefixes.first { text.hasPrefix($0) }
             ?? prefixOfCredentials(in: text, after: previous)
