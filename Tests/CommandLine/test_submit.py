@@ -188,6 +188,14 @@ class PromptTests(CommandTests):
         shown = self.do("touch note", "submit --name Bob", options=enrolled("Ann Lee"))
         self.assertIn(f"`kubarium run {LAB} --attempt 1`", shown.replace("\n## ", " "))
 
+    def test_the_owner_of_the_open_attempt_hands_in(self):
+        self.do(FIRST, "submit --name Bob")
+        self.do("touch note", FIRST, "submit --name 'Ann Lee'")
+        anns = self.text(ANNS)
+        self.assertIn(BOBS, self.do(SECOND, "submit", options=["--attempt", 1]))
+        self.assertIn(SECOND, self.text(BOBS))
+        self.assertEqual(self.text(ANNS), anns)
+
     def test_save_names_the_proof_that_it_replaces(self):
         self.do(FIRST, "save my.proof")
         earlier = self.text("my.proof")

@@ -51,6 +51,16 @@ extension LabSession {
         workspace ?? (isSkipping || state.playing.value ? nil : environment.startFolder)
     }
 
+    /// The owner of the open attempt, if another learner has given a name since.
+    private var otherOwner: String? {
+        guard let store, let lab = progress.lab, let number = state.attempt.number else {
+            return nil
+        }
+        let enrolled: String? = store.enrolment(with: core.plan.seed)?.learner
+        guard let owner = enrolled ?? store.attempts(at: lab).owners[number] else { return nil }
+        return Submitter(name: nil, in: store).differs(from: owner) ? owner : nil
+    }
+
     /// Sends the best attempt at `lab` to the class.
     private func handIn(_ lab: Lab?, through deliver: (ClassSeat.Delivery) -> Void) {
         if let lab, environment.isOwnExam(lab, in: workbench.library) {
@@ -78,7 +88,10 @@ extension LabSession {
         }
         var request = typed
         if workspace == nil {
-            let learner = typed.name ?? environment.learner ?? store?.learner
+            // A continued attempt has an owner only after it is saved.
+            if state.attempt.number == nil { save() }
+            let given: String? = typed.name ?? environment.learner
+            let learner: String? = given ?? otherOwner ?? store?.learner
             let stem = HandIn.fileStem(lab: lab.name, learner: learner)
             request.file = typed.file.map(ConsoleTextFile.isWanted) == true ? stem + ".txt" : nil
         }
@@ -99,13 +112,14 @@ extension LabSession {
         guard let store, let judge else { throw LabError(texts.nothingIsKept) }
         save()
         var request = request
-        request.name = request.name ?? environment.learner
+        let given: String? = request.name ?? environment.learner
+        request.name = given ?? otherOwner
         var submission = Submission(
             of: lab, request, command: command, to: folder, from: store, workbench,
             judge: adviser.verdicts.consulting(judge))
         let isOpen = lab.name == progress.lab?.name
         // Another name than that of `--learner` chooses that learner's own seed.
-        if request.name == environment.learner { submission.personalSeed = participant.ownSeed }
+        if given == environment.learner { submission.personalSeed = participant.ownSeed }
         submission.isInClass = participant.isInClass
         let isOwn = submission.submitter.mayOwn(seed: core.plan.seed)
         submission.openStep = isOpen && isOwn ? progress.step?.label : nil
