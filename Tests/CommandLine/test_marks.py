@@ -51,6 +51,11 @@ class MarkTests(InFolder):
         self.copy = (self.folder / "sheet-graded.csv").read_text()
         return list(csv.reader(io.StringIO(self.copy)))[1:]
 
+    def test_a_column_with_the_number_of_another_lab_gets_a_warning(self) -> None:
+        for column, warns in [("Lab 3", True), ("Lab 1", False)]:
+            self.fill({"Ann": self.part}, "name,Lab 3 (501),Lab 1 (502)\nAnn,,\n", "--column", column)
+            self.assertEqual("has that lab's number" in " ".join(self.shown.split()), warns, self.shown)
+
     def test_a_better_late_file_replaces_the_reasons_and_keeps_the_teachers_words(self) -> None:
         [row] = self.fill({"Ann": self.part}, "name,Grade,Feedback\nAnn,,- late\n")
         self.assertRegex(row[2], f"^- late {LOST}$")

@@ -96,6 +96,23 @@ struct MarkColumns {
         return exact.isEmpty ? words.indices.filter { words[$0].hasPrefix(name + " (") } : exact
     }
 
+    /// Returns the heading that differs from `title` only in having the number of `lab`, such as
+    /// `Lab 21` for `Lab 3`. Nil if `title` has that number itself.
+    static func heading(ofLab lab: String, like title: String, among titles: [String]) -> String? {
+        let numbered: String = lab.splitOnce(".")?.1 ?? lab
+        guard let number = Int(String(numbered.prefix(while: { $0.isNumber }))) else { return nil }
+        func words(_ text: String) -> [String] {
+            Self.subject(of: text.lowercased()).map { (word: String) -> String in
+                guard let value = Int(word) else { return word }
+                return String(value)
+            }
+        }
+        let own = words(title)
+        let wanted: [String] = own.map { Int($0) == nil ? $0 : String(number) }
+        guard wanted != own else { return nil }
+        return titles.first(where: { words($0) == wanted })
+    }
+
     /// Returns the words of a lower-case heading that name an assignment. For example, both
     /// `lab1 (15 points)` and `feedback for lab 1` give `["lab", "1"]`.
     private static func subject(of heading: String) -> [String] {

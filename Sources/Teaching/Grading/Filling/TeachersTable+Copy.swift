@@ -64,6 +64,11 @@ extension TeachersTable {
             notes += (entry.isMarked ? countedFiles(of: member, in: book) : []) + entry.notes
         }
         notes += columns.notes
+        if let mark = columns.mark, book.columns.count == 1, let lab = book.columns.first?.lab,
+            let other = MarkColumns.heading(ofLab: lab, like: heading[mark], among: heading.cells)
+        {
+            notes.append(texts.otherColumnFits(other, lab: lab, filled: heading[mark]))
+        }
         if columns.feedback == nil, isFromMoodle, hasReasons {
             notes.append(texts.noFeedbackColumn)
         }

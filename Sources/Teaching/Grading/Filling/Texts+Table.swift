@@ -17,6 +17,11 @@ extension Texts {
             "the feedback columns belong to other assignments; to get the reasons, add a column \"\(column) feedback\"",
             "现有的反馈列属于其他作业；如需失分原因，请添加一列“\(column) 反馈”")[language]
     }
+    func otherColumnFits(_ other: String, lab: String, filled column: String) -> String {
+        Phrase(
+            "warning: the marks of \(lab) are in \"\(column)\", but \"\(other)\" has that lab's number; check --column before you upload",
+            "警告：\(lab) 的成绩已写入“\(column)”，但与该实验编号相符的是“\(other)”；上传前请检查 --column")[language]
+    }
     func maximumIsUnused(_ heading: String, for column: String) -> String {
         Phrase(
             "the points are not scaled to \"\(heading)\"; if that is the maximum of \"\(column)\", move it directly to the right of that column",
