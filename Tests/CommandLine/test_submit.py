@@ -170,6 +170,12 @@ class CommandTests(InFolder):
         self.assertIsNotNone(choice, shown)
         self.assertIn("your teacher will see: 4/10", self.submit("--seed", choice[1]))
 
+    def test_a_name_without_its_accents_may_earn_its_points(self):
+        self.do(FIRST, options=enrolled("Bob Müller"))
+        shown = self.submit("--name", "Bob Muller")
+        self.assertIn("the spelling in your teacher's list", shown)
+        self.assertNotIn("earns nothing", shown)
+
     def test_a_name_that_does_not_fit_the_seed_is_promised_no_points(self):
         self.do(FIRST, options=enrolled("Ann Lea"))
         shown = self.submit("--name", "Ann Lee", "--attempt", "1")

@@ -31,6 +31,14 @@ extension Texts {
             "注意：按文件中的名字，这份作业属于“\(other)”，那样将不得分，因为你是以“\(name)”的名字完成实验的。如需生成相符的文件，请输入：\(command)"
         )[language].withoutControlCharacters
     }
+    package func otherSpelling(_ other: String, _ enrolment: Enrolment, command: String) -> String {
+        let name = enrolment.learner
+        let command = "\(command) --name \(LabLibrary.quoted(name))"
+        return Phrase(
+            "warning: this file has the name \"\(other)\", but you did the lab as \"\(name)\". Its points then depend on the spelling in your teacher's list. To be safe, type: \(command)",
+            "注意：文件中的名字是“\(other)”，但你是以“\(name)”的名字完成实验的，能否得分取决于老师名单中的写法。为保险起见，请输入：\(command)"
+        )[language].withoutControlCharacters
+    }
     package var judging: String { Phrase("checking your proof", "正在检查你的证明")[language] }
     package func noProofYet(_ lab: String, doneSteps: Int) -> String {
         guard doneSteps > 0 else {

@@ -86,6 +86,9 @@ extension Submission {
         guard let learner, !lab.hasFixedSeed, let own = store.enrolment(with: best.seed),
             !LearnerSeed(secret: own.word).seeds(ofNames: [learner]).contains(own.seed)
         else { return nil }
+        if LearnerName.isSame(learner, own.learner) {
+            return texts.otherSpelling(learner, own, command: command)
+        }
         return texts.takenForOther(learner, own, command: command)
     }
 
