@@ -176,6 +176,13 @@ class CommandTests(InFolder):
         self.assertIn("the spelling in your teacher's list", shown)
         self.assertNotIn("earns nothing", shown)
 
+    def test_the_advice_on_a_class_word_names_no_other_learner(self):
+        self.kubarium("run", 0, *enrolled("Ann Lee"), typed=["true"], who="pc", code=None)
+        self.do(FIRST)
+        shown = self.submit("--name", "Bob")
+        self.assertIn(BOBS, shown)
+        self.assertNotIn("Ann Lee", shown)
+
     def test_a_name_that_does_not_fit_the_seed_is_promised_no_points(self):
         self.do(FIRST, options=enrolled("Ann Lea"))
         shown = self.submit("--name", "Ann Lee", "--attempt", "1")

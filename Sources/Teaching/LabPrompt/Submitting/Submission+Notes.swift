@@ -119,11 +119,12 @@ extension Submission {
         // An earlier version of the lab may have had another seed.
         let hasOtherSeed = best.seed != lab.seed && best.seed != Seal(in: best.text)?.labSeed
         let ofSeed = hasOtherSeed ? [texts.gradedWithSeed(best.seed)] : []
-        guard let last = store.enrolments.last, !lab.hasFixedSeed else { return ofSeed }
+        guard !lab.hasFixedSeed else { return ofSeed }
         if let own = store.enrolment(with: best.seed) {
             return [texts.gradedWithWord(own.word, learner: own.learner)]
         }
-        if attempts.isLearners(best.seed) { return ofSeed }
+        let used = store.enrolments.filter { !submitter.differs(from: $0.learner) }
+        guard let last = used.last, !attempts.isLearners(best.seed) else { return ofSeed }
         return ofSeed + [texts.withoutClassWord(last, at: lab, workbench.library)]
     }
 }
