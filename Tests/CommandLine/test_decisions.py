@@ -128,6 +128,10 @@ class DecisionTests(InFolder):
             shown = self.kubarium("grade", "in", *WORD, *words, code=None)
             self.assertEqual(re.findall(r"(\S+) has added lines", " ".join(shown.split())), ["a.txt"])
 
+    def test_lines_above_and_below_a_proof_get_the_note(self) -> None:
+        self.write({"in/a.txt": "Ann Lee, group 2\n" + self.proof("Ann Lee") + "My explanation.\n"})
+        self.assertIn("a.txt has added lines", " ".join(self.kubarium("grade", "in", *WORD, code=None).split()))
+
     def test_a_copy_earns_a_namesake_nothing(self) -> None:
         self.write({f"in/{name}.proof": self.proof("Ann Lee") for name in PEOPLE[:2]})
         self.assertEqual(self.fill(*WORD)[0], ["100", "", ""])

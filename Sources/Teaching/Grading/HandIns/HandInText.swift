@@ -60,9 +60,13 @@ package enum HandInText {
 
     /// Whether `bytes` are a file of `submit` in which the learner has written below the proof.
     static func hasAddedLines(_ bytes: [UInt8]) -> Bool {
-        guard let text = TextFile.decode(bytes), RecordingText.begins(Array(text.utf8.prefix(100))),
-            let proof = proofs(in: text).last
-        else { return false }
+        guard let text = TextFile.decode(bytes), let proof = proofs(in: text).last else {
+            return false
+        }
+        // The learner may also have written at the top. A terminal's log has a prompt there.
+        let lines: [String] = TextFile.lines(text).map { String($0) }
+        let top = lines.prefix(while: { Prompt.split($0) == nil })
+        guard top.contains(where: { RecordingText.begins(Array($0.utf8)) }) else { return false }
         func lastLine(of whole: String) -> String? {
             TextFile.lines(whole).map { String($0) }.last(where: { !$0.trimmed.isEmpty })
         }
