@@ -96,6 +96,11 @@ class GradebookTests(InFolder):
         self.assertIn("needs your decision", book["ekbo"]["notes"])
         self.assertIn("--seed-per-learner WORD", self.kubarium("grade", "in", code=2))
 
+    def test_a_classmate_with_two_equal_files_is_named_once(self):
+        signed = self.whole + "learner ann\n"
+        self.write({"in/ann/a.proof": self.whole, "in/ann/b.proof": signed, "in/bob/b.proof": self.whole})
+        self.assertEqual(self.book("in")["bob"]["notes"].count("the same as ann (100%)"), 1)
+
     def test_the_best_file_counts_and_a_proof_with_a_classmates_name_is_named(self):
         signed = self.whole + "learner ann\n"
         self.write(

@@ -56,7 +56,13 @@ extension GradeReport.Row {
         let doubts = handIn.doubts.filter { verdict.unchecked == nil || !$0.comesFromJudge }
         let accepted =
             handIn.isAccepted && points != nil ? doubts.map { texts.accepted(texts.doubt($0)) } : []
-        return accepted + copies.map { texts.copy($0.learner, $0.percent) }
+        // A classmate may have handed in several files.
+        var copied: [String] = []
+        for other in copies {
+            let note = texts.copy(other.learner, other.percent)
+            if !copied.contains(note) { copied.append(note) }
+        }
+        return accepted + copied
             + (isNamedInCopy ? [texts.isNamedInCopy] : []) + handIn.notes
             + (points == nil ? [] : uncheckedNotes(texts))
     }
