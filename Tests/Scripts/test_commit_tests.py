@@ -6,6 +6,7 @@ import sys
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 sys.path.append(str(Path(__file__).parents[2] / "Scripts"))
 
@@ -53,6 +54,7 @@ class ChoiceTests(unittest.TestCase):
         ]:
             self.assertEqual(always_run(path) - always_run(), expected, path)
 
+    @mock.patch.dict(os.environ, clear=True)
     def test_only_the_long_tests_of_each_lab_are_limited_to_some_labs(self):
         choice = choices()[0]
         lint, route = "LabsTests.LintTests/realLabs(_:)", "LabsTests.CheckCommandTests/firstRoute(_:)"
