@@ -58,6 +58,11 @@ class SubstituteTests(InFolder):
         for line in kept:
             self.assertIn(line, shown)
 
+    def test_an_unquoted_password_with_an_ampersand_is_replaced_whole(self):
+        shown = self.kubarium(typed=["docker login -u ann -p Rose&REAL99", "docker login -u ann -p other&&echo next"])
+        self.assertNotIn("REAL", shown)
+        self.assertIn("\nnext\n", shown)
+
     def test_the_password_of_a_mistyped_login_is_replaced(self):
         typed = ["docker logn -u ann -p REAL.a", "dokcer login -u ann --password=REAL.b", "docker login -p REAL.a"]
         kept = "docker run -u 1000 -p 8080:80 --help"

@@ -40,7 +40,7 @@ struct PasswordArgument {
                 }
             }
         }
-        return found.filter { $0.isLiteral(in: bytes) }
+        return found.filter { $0.isLiteral(in: bytes) }.map { $0.withRestAfterAmpersand(in: bytes) }
             .sorted { $0.range.lowerBound < $1.range.lowerBound }
     }
 
@@ -56,6 +56,18 @@ struct PasswordArgument {
             inner.range = $0.range.lowerBound + offset..<$0.range.upperBound + offset
             return inner
         }
+    }
+
+    /// The shell would cut the unquoted password `Rose&Bush` at the `&`, and run `Bush` as a command.
+    private func withRestAfterAmpersand(in line: [UInt8]) -> Self {
+        let rest = line[range.upperBound...].prefix { !" \t\n".utf8.contains($0) }
+        guard isForRegistry, rest.count > 1, rest.starts(with: "&".utf8),
+            !rest.starts(with: "&&".utf8), !rest.starts(with: "&>".utf8)
+        else { return self }
+        var whole = self
+        whole.range = range.lowerBound..<rest.endIndex
+        whole.password += String(decoding: rest, as: UTF8.self)
+        return whole
     }
 
     private func isLiteral(in line: [UInt8]) -> Bool {
