@@ -503,8 +503,9 @@ let workbench: [Target] = [
     module(
         "Workbench/Classroom",
         imports: [
-            "API", "Cluster", "Digests", "Drills", "Encoding", "Evidence", "Grading", "LabPrompt",
-            "Labs", "PKI", "PageBridge", "Phrases", "Platform", "SavedWork", "Session",
+            "API", "Cluster", "Digests", "Drills", "Encoding", "Evidence", "Grading",
+            "HostTerminal", "LabPrompt", "Labs", "PKI", "PageBridge", "Phrases", "Platform",
+            "SavedWork", "Session",
             "Simulation", "Tutor", "UserFiles", webSocket,
         ] + nio),
     program("Workbench/kubarium", imports: ["Commands"]),

@@ -8,6 +8,24 @@ from support import PROMPT, Class, Client
 
 
 class ServerTests(unittest.TestCase):
+    def test_a_teacher_who_watches_gets_a_line_only_when_it_is_entered_and_without_its_password(self):
+        with Class() as room:
+            ann = room.join("Ann")
+            early, late = (Client(room.url, {"key": room.teacher.split("#")[1]}) for _ in range(2))
+            early.send("watch", "Ann")
+            early.output(PROMPT)
+            ann.send("keys", "docker login -u ann -p Herbst77")
+            ann.output("Herbst77")
+            ann.send("keys", "\x03")
+            ann.output(PROMPT)
+            ann.run("echo Herbst77 | docker login -u ann --password-stdin")
+            ann.run("echo done$((6*7))")
+            late.send("watch", "Ann")
+            for teacher in early, late:
+                shown = teacher.output("done42")
+                self.assertRegex(shown, r"(?s)\^C.*echo substitute-1 \| docker login.*Login Succeeded")
+                self.assertNotIn("Herbst", shown + str(teacher.messages))
+
     def test_learners_reach_neither_each_other_nor_the_teacher(self):
         with Class("--listen", "127.0.0.1", "--learners", "2") as room:
             ann, bob = room.join("Ann"), room.join("Bob")

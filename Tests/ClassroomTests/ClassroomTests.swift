@@ -43,10 +43,10 @@ struct ClassroomTests {
 
     @Test("when old output is dropped, the rest still belongs to its terminal")
     func keptMark() {
-        var memory = SeatMemory()
-        memory.add(output: "a\n\u{1B}]7770;one\u{7}b\n\u{1B}]7770;two\u{7}".utf8)
-        for _ in 0..<5 { memory.add(output: String(repeating: "y\n", count: 100_000).utf8) }
-        #expect(memory.screen.starts(with: "\u{1B}]7770;two\u{7}\ny\n".utf8))
+        var memory = ScreenMemory()
+        memory.add("a\n\u{1B}]7770;one\u{7}b\n\u{1B}]7770;two\u{7}".utf8)
+        for _ in 0..<5 { memory.add(String(repeating: "y\n", count: 100_000).utf8) }
+        #expect(memory.bytes.starts(with: "\u{1B}]7770;two\u{7}\ny\n".utf8))
     }
 
     @Test("a long session's picture is thinned and keeps each part's present state")

@@ -1,4 +1,5 @@
 import API
+import HostTerminal
 import NIOCore
 import PageBridge
 import Phrases
@@ -19,6 +20,9 @@ final class Seat {
     private var isPumpDue = false
     private var allowance: Allowance
     private var memory = SeatMemory()
+    private var splitter = AudienceSplitter()
+    private var learnersScreen = ScreenMemory()
+    private var watchersScreen = ScreenMemory()
     private var unread: [UInt8] = []
     private var printed = 0
     private var size = (columns: 80, rows: 24)
@@ -74,6 +78,8 @@ final class Seat {
         process.end()
         terminal.close()
         link.take()?.close()
+        // The process may have ended while its output was only for the learner.
+        splitter = AudienceSplitter()
         // Leaves a full-screen program's screen first.
         let lines = [reason, Phrase("Press Enter to start again.", "按回车重新开始。")].map {
             "## \($0.text(in: settings.language))\r\n"
@@ -95,8 +101,13 @@ final class Seat {
     }
 
     private func show(_ bytes: ByteBuffer) {
-        memory.add(output: bytes.readableBytesView)
-        for visitor in visitors { visitor.send(output: bytes) }
+        let parts = splitter.split(bytes.readableBytesView)
+        learnersScreen.add(parts.learner)
+        watchersScreen.add(parts.watchers)
+        for visitor in visitors {
+            let part = visitor.isTeacher ? parts.watchers : parts.learner
+            if !part.isEmpty { visitor.send(output: ByteBuffer(bytes: part)) }
+        }
         printed += bytes.readableBytes
         if printed > Defaults.outputBytes { running?.terminal.setReading(false) }
     }
@@ -172,7 +183,8 @@ final class Seat {
         }
         visitor.send(.seat, .string(name))
         for line in memory.lines { visitor.send(line: line) }
-        visitor.send(output: ByteBuffer(bytes: memory.screen))
+        let screen = visitor.isTeacher ? watchersScreen : learnersScreen
+        visitor.send(output: ByteBuffer(bytes: screen.bytes))
     }
 
     func remove(_ visitor: Visitor) { visitors.removeAll { $0 === visitor } }

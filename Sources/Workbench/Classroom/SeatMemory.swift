@@ -1,10 +1,8 @@
 import API
 import PageBridge
 
-/// What a browser needs to show a session that began before it connected.
+/// The messages that a browser needs to show a session that began before it connected.
 struct SeatMemory {
-    /// The end of what the terminal has printed.
-    private(set) var screen: [UInt8] = []
     /// The last value of each type of message that is not a part of the picture.
     private var values: Value = [:]
     private var parts: [(type: String, at: Int, line: String)] = []
@@ -18,14 +16,6 @@ struct SeatMemory {
             + (values.object ?? Object()).map {
                 JSONWriter.text(["type": .string($0), "value": $1])
             }
-    }
-
-    mutating func add(output: some Sequence<UInt8>) {
-        screen += output
-        if screen.count > 2 * Defaults.screenBytes {
-            let kept = screen.suffix(Defaults.screenBytes).drop { $0 != 10 }
-            screen = Array(PaneMark.last(in: screen[..<kept.startIndex]) + kept)
-        }
     }
 
     mutating func add(_ message: Value, line: String) {

@@ -21,8 +21,7 @@ package enum Screen {
 
     package static func show(_ bytes: [UInt8]) {
         erase()
-        // A closed terminal must not crash the process while it still saves work.
-        try? FileHandle.standardOutput.write(contentsOf: Data(bytes))
+        PrivateLine.showAll(bytes)
     }
 
     /// Shows a temporary line, which the next output replaces.

@@ -1,4 +1,3 @@
-import CReadline
 import Session
 import Simulation
 
@@ -27,7 +26,7 @@ package enum StandingLine {
         guard let last = output.last else { return }
         state.withLock { state in
             if case .unguarded = state { return }
-            if case .standing = state { creadline_clear_line() }
+            if case .standing = state { PrivateLine.clear() }
             state = .removed(isAtLeftEdge: last == UInt8(ascii: "\n"))
         }
     }
@@ -40,7 +39,7 @@ package enum StandingLine {
         case .standing: return true
         case .removed(let isAtLeftEdge):
             Screen.show(isAtLeftEdge ? "" : "\n")
-            creadline_show_line_again()
+            PrivateLine.showAgain()
             return true
         }
     }

@@ -88,7 +88,10 @@ package final class TerminalPanes: Panes {
                 .prefix(columns)
             while TextWidth.columns(String(line)) >= columns { line.removeLast() }
             guard standing[terminal.name] != String(line) else { continue }
-            show(Array(line.utf8), at: terminal.name)
+            // A draft may hold a password, which a teacher who watches must not see.
+            let draft =
+                Audience.learner.mark + line.dropFirst(prompt.count).utf8 + Audience.all.mark
+            show(Array(line.prefix(prompt.count).utf8) + draft, at: terminal.name)
             state.withLock { $0.standing[terminal.name] = String(line) }
         }
     }

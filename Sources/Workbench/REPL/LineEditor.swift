@@ -33,6 +33,8 @@ final class LineEditor {
     private let isPlain: Bool
     private let withSubstitutes: (String) -> String
     private var isReading = false
+    /// Whether a teacher can watch the screen, and so must not see a line before it is entered.
+    var canBeWatched = false
     /// The lines that this run has added to the history.
     private(set) var typed: [String] = []
     /// The lines of a paste that `read` has not given yet.
@@ -131,17 +133,26 @@ final class LineEditor {
         Self.mayRedraw = !isPlain && !prompt.isEmpty
         creadline_erase_empty_line(0)
         defer { isReading = false }
+        if canBeWatched { PrivateLine.open(prompt: prompt) }
+        var forWatchers = ""
+        defer { PrivateLine.close(showing: forWatchers) }
         guard let text = readline(prompt) else { return .endOfFile }
         defer { free(text) }
-        if Self.wasInterrupted { return .interrupt }
+        if Self.wasInterrupted {
+            forWatchers = "^C\n"
+            return .interrupt
+        }
         let line = String(cString: text)
         // Behind a line that fills its last row, readline relies on the terminal's own wrap. A copy of the screen
         // would then join the line with its output.
         let width = TextWidth.columns((prompt + line).parts(between: "\n").last ?? "")
-        if isReading, width > 0, width % ScreenSize.current.columns == 0 { Screen.show("\n") }
+        if isReading, width > 0, width % ScreenSize.current.columns == 0 {
+            PrivateLine.showLearner("\n")
+        }
+        let shown = withSubstitutes(line)
+        if isReading { forWatchers = shown + "\n" }
         // What a program reads without a prompt is data, and not a command.
         guard !prompt.isEmpty else { return .line(line) }
-        let shown = withSubstitutes(line)
         if shown != line, isReading, !isPlain { redraw(prompt + line, as: prompt + shown) }
         if HistoryFile.keeps(shown) { remember(shown) }
         return .line(line)
@@ -151,9 +162,9 @@ final class LineEditor {
     private func redraw(_ typed: String, as text: String) {
         for line in typed.parts(between: "\n").reversed() {
             let rows = TextWidth.columns(line) / ScreenSize.current.columns + 1
-            Screen.show(CopiedText.codesErasingLine(rows: rows))
+            PrivateLine.showLearner(CopiedText.codesErasingLine(rows: rows))
         }
-        Screen.show(text + "\n")
+        PrivateLine.showLearner(text + "\n")
     }
 
     /// Calls `onIdle` each `period` from now on.
@@ -190,7 +201,7 @@ final class LineEditor {
     func setLineAside() -> String? {
         guard exchange(&isReading, with: false) else { return nil }
         let line = creadline_line().map { String(cString: $0) } ?? ""
-        StandingLine.run(isGuarded: false) { creadline_clear_line() }
+        StandingLine.run(isGuarded: false) { PrivateLine.clear() }
         creadline_erase_empty_line(1)
         creadline_abandon_line()
         return line
@@ -200,9 +211,9 @@ final class LineEditor {
     func showAbove(_ body: () -> Void) {
         guard isReading else { return body() }
         StandingLine.run(isGuarded: false) {
-            creadline_clear_line()
+            PrivateLine.clear()
             body()
-            creadline_show_line_again()
+            PrivateLine.showAgain()
         }
     }
 

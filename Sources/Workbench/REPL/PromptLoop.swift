@@ -90,6 +90,7 @@ package final class PromptLoop {
         usual.silence()
         defer { usual.restore() }
         let isSeat = page?.isSeat == true
+        editor.canBeWatched = isSeat
         let learnersEditor = LearnerEditor(
             workspace: labSession.workspace, texts: texts, mayStartPrograms: !isSeat)
         host.prompt = TerminalHost.Prompt(
