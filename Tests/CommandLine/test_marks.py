@@ -95,6 +95,13 @@ class MarkTests(InFolder):
         self.assertEqual(ann, ["Ann", "11", "Good idea."])
         self.assertRegex(",".join(bob), f"^Bob,5,Good idea. {LOST}$")
 
+    def test_a_late_file_without_points_leaves_the_reasons_of_the_mark(self) -> None:
+        old = "[Kubarium: step 2 (-6): not done]"
+        sheet = f"name,Grade,Feedback\nAnn,4,{old}\n"
+        [ann] = self.fill({"Ann": "Sorry for the delay.\n"}, sheet, "--lab", "spring/1", "--accept", "Ann.proof")
+        self.assertIn("stays 4", self.shown)
+        self.assertEqual(ann, ["Ann", "4", old])
+
     def test_an_emptied_cell_takes_a_lower_mark_and_a_mark_by_hand_ends_not_marked_yet(self) -> None:
         sheet = "name,Grade,Feedback\nAnn,-,[Kubarium: step 1 (-1): not done]\nBob,0,[Kubarium: Not marked yet: x]\n"
         ann, bob = self.fill({"Ann": self.part}, sheet)

@@ -176,7 +176,7 @@ extension TeachersTable {
     }
 
     /// Writes `mark` and its reasons, unless the cell has a higher mark or a text. Such a cell gets
-    /// the new reasons only if they cost fewer points than the earlier ones.
+    /// the new reasons only if the new file has lost fewer points than the earlier reasons name.
     private func enter(
         _ mark: String, of result: Gradebook.Row, at destination: Destination,
         into entry: inout Entry, _ layout: Layout
@@ -196,7 +196,8 @@ extension TeachersTable {
                 texts.keptCell(of: result.learner, layout.titles[index], earlier, despite: mark))
             // A mark that the teacher has raised may have the reasons of a worse file.
             let hasAllLabs = destination.lab != nil || result.points.values.allSatisfy { $0 != nil }
-            if hasAllLabs, feedback.lostPoints < entry.feedback.lostPoints {
+            // The reason for 0 points may be about the whole file, and then names no loss.
+            if hasAllLabs, Self.number(mark) != 0, feedback.lostPoints < entry.feedback.lostPoints {
                 entry.feedback = feedback
             }
             return
