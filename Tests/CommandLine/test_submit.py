@@ -209,6 +209,13 @@ class PromptTests(CommandTests):
         self.assertIn(SECOND, self.text(BOBS))
         self.assertEqual(self.text(ANNS), anns)
 
+    def test_the_owner_of_the_open_attempt_does_not_get_another_attempt(self):
+        self.do(FIRST, "submit --name Bob")
+        self.do("touch note", FIRST, SECOND, "submit --name 'Ann Lee'")
+        bobs = self.text(BOBS)
+        self.do("submit --attempt 2", options=["--attempt", 1])
+        self.assertEqual(self.text(BOBS), bobs)
+
     def test_save_names_the_proof_that_it_replaces(self):
         self.do(FIRST, "save my.proof")
         earlier = self.text("my.proof")

@@ -37,9 +37,11 @@ extension Attempts {
         }
     }
 
-    /// Like `claim`, but also replaces recorded owners, as after a typo in the name.
+    /// Like `claim`, but also replaces the recorded owner of `attempt`, as after a typo in the name. An
+    /// earlier attempt with another owner keeps that owner.
     package func setOwner(of attempt: Int, to learner: String) {
-        for number in lineage(of: attempt) {
+        let former = recordedOwner(of: attempt)
+        for number in lineage(of: attempt) where [nil, former].contains(recordedOwner(of: number)) {
             // If the write fails, `submit` names the earlier owner again.
             try? folder.write(Array(learner.utf8), to: "\(number).learner")
         }

@@ -51,11 +51,13 @@ extension LabSession {
         workspace ?? (isSkipping || state.playing.value ? nil : environment.startFolder)
     }
 
-    /// The owner of the open attempt, if another learner has given a name since.
-    private var otherOwner: String? {
-        guard let store, let lab = progress.lab, let number = state.attempt.number else {
-            return nil
-        }
+    /// The owner of the open attempt, if another learner has given a name since. Nil if `request`
+    /// chooses other work than that attempt's.
+    private func otherOwner(of lab: Lab, _ request: Submission.Request) -> String? {
+        guard let store, lab.name == progress.lab?.name, request.attempt == nil,
+            request.seed == nil,
+            let number = state.attempt.number
+        else { return nil }
         let enrolled: String? = store.enrolment(with: core.plan.seed)?.learner
         guard let owner = enrolled ?? store.attempts(at: lab).owners[number] else { return nil }
         return Submitter(name: nil, in: store).differs(from: owner) ? owner : nil
@@ -91,7 +93,7 @@ extension LabSession {
             // A continued attempt has an owner only after it is saved.
             if state.attempt.number == nil { save() }
             let given: String? = typed.name ?? environment.learner
-            let learner: String? = given ?? otherOwner ?? store?.learner
+            let learner: String? = given ?? otherOwner(of: lab, typed) ?? store?.learner
             let stem = HandIn.fileStem(lab: lab.name, learner: learner)
             request.file = typed.file.map(ConsoleTextFile.isWanted) == true ? stem + ".txt" : nil
         }
@@ -113,7 +115,8 @@ extension LabSession {
         save()
         var request = request
         let given: String? = request.name ?? environment.learner
-        request.name = given ?? otherOwner
+        let owner = otherOwner(of: lab, request)
+        request.name = given ?? owner
         var submission = Submission(
             of: lab, request, command: command, to: folder, from: store, workbench,
             judge: adviser.verdicts.consulting(judge))

@@ -46,7 +46,7 @@ extension Submission {
         return source?.handIn.additions ?? ""
     }
 
-    /// Says which added lines a new file has `taken`, and which remain in a file with other work.
+    /// Says that the added lines `taken` were copied, and names the files that still have other added lines.
     func notesOnAdditions(taken: String) -> [String] {
         let left = unnamedFiles.filter { !["", taken].contains($0.handIn.additions) }
         let notes = left.map { texts.additionsAreLeft(in: folder.path(of: $0.name)) }
