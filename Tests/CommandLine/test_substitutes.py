@@ -59,9 +59,16 @@ class SubstituteTests(InFolder):
             self.assertIn(line, shown)
 
     def test_an_unquoted_password_with_an_ampersand_is_replaced_whole(self):
-        shown = self.kubarium(typed=["docker login -u ann -p Rose&REAL99", "docker login -u ann -p other&&echo next"])
+        typed = ["docker login -u ann -p Rose&REAL.a;echo one", "docker login -u ann -p other&&echo two"]
+        shown = self.kubarium(typed=[*typed, "echo Tulip&REAL.b | docker login -u ann --password-stdin"])
         self.assertNotIn("REAL", shown)
-        self.assertIn("\nnext\n", shown)
+        self.assertRegex(shown, r"(?s)\none\n.*\ntwo\n")
+
+    def test_the_input_of_a_mistyped_login_is_replaced(self):
+        logins = ["dokcer login -u ann --password-stdin", "docker login -u ann --password-stdn", "docker login -u ann"]
+        typed = [f"echo REAL.{number} | {login}" for number, login in enumerate(logins)]
+        typed += ["docker login --username=ann REAL-a < /dev/null", "docker login -uann REAL-b < /dev/null"]
+        self.assertNotIn("REAL", self.kubarium(typed=typed, code=None))
 
     def test_the_password_of_a_mistyped_login_is_replaced(self):
         typed = ["docker logn -u ann -p REAL.a", "dokcer login -u ann --password=REAL.b", "docker login -p REAL.a"]

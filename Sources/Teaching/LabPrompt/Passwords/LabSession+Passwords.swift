@@ -16,7 +16,7 @@ import Tutor
 /// | is in plain text in the lab or the cluster | the password |
 /// | has a substitute in the session | that substitute |
 /// | is in plain text in the session's input or output | the password |
-/// | is a registry's, or is typed at a prompt that hides input | a new substitute |
+/// | is a registry's, also in the wrong place of a login, or is typed at a prompt that hides input | a new substitute |
 /// | is another argument, as in `--user ann:PW` | the password |
 ///
 /// This order keeps accounts working. For example, MySQL gets its password from a manifest, and `mysql -p` must

@@ -40,7 +40,7 @@ struct PasswordArgument {
                 }
             }
         }
-        return found.filter { $0.isLiteral(in: bytes) }.map { $0.withRestAfterAmpersand(in: bytes) }
+        return found.filter { $0.isLiteral(in: bytes) }
             .sorted { $0.range.lowerBound < $1.range.lowerBound }
     }
 
@@ -56,18 +56,6 @@ struct PasswordArgument {
             inner.range = $0.range.lowerBound + offset..<$0.range.upperBound + offset
             return inner
         }
-    }
-
-    /// The shell would cut the unquoted password `Rose&Bush` at the `&`, and run `Bush` as a command.
-    private func withRestAfterAmpersand(in line: [UInt8]) -> Self {
-        let rest = line[range.upperBound...].prefix { !" \t\n".utf8.contains($0) }
-        guard isForRegistry, rest.count > 1, rest.starts(with: "&".utf8),
-            !rest.starts(with: "&&".utf8), !rest.starts(with: "&>".utf8)
-        else { return self }
-        var whole = self
-        whole.range = range.lowerBound..<rest.endIndex
-        whole.password += String(decoding: rest, as: UTF8.self)
-        return whole
     }
 
     private func isLiteral(in line: [UInt8]) -> Bool {
@@ -131,10 +119,14 @@ private struct Command {
         var commands: [Command] = []
         var command = Command()
         var redirection: String?
-        for token in ShellTokens(line).tokens {
+        // The shell cuts the unquoted password `Rose&Bush` into two commands, and both must be replaced. So
+        // a character of the same length stands in for an ampersand within a word.
+        let joined =
+            !line.hasPart("&") ? line : line.replacing(/([^\s&<>|])&(?=[^\s&>])/) { "\($0.1)\u{1}" }
+        for token in ShellTokens(joined).tokens {
             switch token {
             case .word(let text, let range):
-                let word = Word(text: text, range: range)
+                let word = Word(text: text.replacing("\u{1}", with: "&"), range: range)
                 if redirection == "<<<" { command.hereStrings.append(word) }
                 if redirection == "<<" || redirection == "<<-" { command.delimiter = word }
                 if redirection == nil { command.words.append(word) }
@@ -169,7 +161,8 @@ private struct Command {
         }
     }
 
-    var readsPasswordFromInput: Bool { isLogin && has("--password-stdin") }
+    /// A login reads nothing else, so its input counts as a password even without `--password-stdin`.
+    var readsPasswordFromInput: Bool { isLogin || isMistypedLogin }
 
     /// Whether `login` follows the word at `index`, with only options such as `--config DIR` in between.
     private func isLoginNext(after index: Int) -> Bool {
@@ -241,7 +234,7 @@ private struct Command {
         if followsOption, isUnknown(previous) { return word.asRegistryPassword }
         // The name of a registry has a dot or a port, unless it is `localhost`.
         let mayBeServer = text == "localhost" || text.hasPart(".") || text.hasPart(":")
-        let hasUser = has("-u") || has("--username")
+        let hasUser = words.contains { $0.text.hasPrefix("-u") || $0.text.hasPrefix("--user") }
         return PasswordArgument(
             range: word.range, password: text,
             isForRegistry: hasUser && !mayBeServer && !Self.loginOptions.contains(previous))
