@@ -13,7 +13,7 @@ package enum PrivateLine {
     /// Call it before readline draws `prompt`.
     package static func open(prompt: String) {
         self.prompt.withLock { $0 = prompt }
-        showWatchers(prompt)
+        showToWatchers(prompt)
     }
 
     /// Shows `text` to the watchers, behind the prompt. Does nothing unless a line is open.
@@ -25,26 +25,26 @@ package enum PrivateLine {
     /// Removes the line that readline has drawn, and the watchers' prompt.
     package static func clear() {
         creadline_clear_line()
-        showWatchers("\r\u{1b}[K")
+        showToWatchers("\r\u{1b}[K")
     }
 
     /// Draws what `clear` has removed, on a row of its own.
     package static func showAgain() {
         creadline_show_line_again()
-        prompt.withLock { $0 }.map(showWatchers)
+        prompt.withLock { $0 }.map(showToWatchers)
     }
 
     /// Shows `text` as readline's own output is shown: not to the watchers of an open line.
-    package static func showLearner(_ text: String) { write(Array(text.utf8)) }
+    package static func showToLearner(_ text: String) { write(Array(text.utf8)) }
 
     /// Shows `bytes` to the learner and to the watchers.
-    static func showAll(_ bytes: [UInt8]) {
+    static func showToAll(_ bytes: [UInt8]) {
         write(isOpen ? Audience.all.mark + bytes + Audience.learner.mark : bytes)
     }
 
     private static var isOpen: Bool { prompt.withLock { $0 != nil } }
 
-    private static func showWatchers(_ text: String) {
+    private static func showToWatchers(_ text: String) {
         if isOpen { write(Audience.watchers.mark + text.utf8 + Audience.learner.mark) }
     }
 

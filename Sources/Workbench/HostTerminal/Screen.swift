@@ -21,7 +21,7 @@ package enum Screen {
 
     package static func show(_ bytes: [UInt8]) {
         erase()
-        PrivateLine.showAll(bytes)
+        PrivateLine.showToAll(bytes)
     }
 
     /// Shows a temporary line, which the next output replaces.

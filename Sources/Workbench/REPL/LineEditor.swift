@@ -147,7 +147,7 @@ final class LineEditor {
         // would then join the line with its output.
         let width = TextWidth.columns((prompt + line).parts(between: "\n").last ?? "")
         if isReading, width > 0, width % ScreenSize.current.columns == 0 {
-            PrivateLine.showLearner("\n")
+            PrivateLine.showToLearner("\n")
         }
         let shown = withSubstitutes(line)
         if isReading { forWatchers = shown + "\n" }
@@ -162,9 +162,9 @@ final class LineEditor {
     private func redraw(_ typed: String, as text: String) {
         for line in typed.parts(between: "\n").reversed() {
             let rows = TextWidth.columns(line) / ScreenSize.current.columns + 1
-            PrivateLine.showLearner(CopiedText.codesErasingLine(rows: rows))
+            PrivateLine.showToLearner(CopiedText.codesErasingLine(rows: rows))
         }
-        PrivateLine.showLearner(text + "\n")
+        PrivateLine.showToLearner(text + "\n")
     }
 
     /// Calls `onIdle` each `period` from now on.

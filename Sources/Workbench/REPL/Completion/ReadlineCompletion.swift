@@ -54,6 +54,6 @@ enum CandidateList {
             if let word = matches?[index + 1] { text += String(cString: word) + "\n" }
         }
         Screen.show(text)
-        creadline_show_line_again()
+        PrivateLine.showAgain()
     }
 }
