@@ -125,7 +125,7 @@ class PointsTests(InFolder):
         shown = self.kubarium("run", LAB, "--learner", "ann", "--class", "ww", typed=[FIRST, "submit"])
         self.assertIn('class word is "ww"', shown)
         shown = self.kubarium("submit", LAB, "teacher.proof")
-        self.assertRegex(shown, r"(?s)so it stays.*10/10.*--seed \d+ \(4 points, --learner ann --class ww\)")
+        self.assertRegex(shown, r'stays, but earns its 10/10 .* word "w" .* "ww" .*\(4/10 points\).* --seed \d+')
 
     def test_attempts_shows_the_class_word_and_continue_advises_only_attempts_with_that_word(self):
         ann = ["--learner", "ann", "--class", "w"]
