@@ -26,7 +26,7 @@ struct PasswordArgument {
         let commands = Command.all(in: line)
         var found: [Self] = []
         for (index, command) in commands.enumerated() {
-            if command.readsPasswordFromInput {
+            if command.mayBeLogin {
                 let piped = command.readsPipe ? commands[index - 1].printedWords : []
                 found += (command.hereStrings + piped).map(\.asRegistryPassword)
             }
@@ -70,7 +70,7 @@ extension PasswordArgument {
     init?(hereDocumentLine line: String, after previous: String) {
         guard previous.hasPart("<<"), !previous.hasSuffix("\\") else { return nil }
         let commands = Command.all(in: previous)
-        guard let index = commands.firstIndex(where: \.readsPasswordFromInput) else { return nil }
+        guard let index = commands.firstIndex(where: \.mayBeLogin) else { return nil }
         let source = commands[commands[index].readsPipe ? index - 1 : index]
         guard let delimiter = source.delimiter else { return nil }
         let password = line.trimmed
@@ -99,6 +99,11 @@ private struct Command {
     /// The word after `<<`, which ends a here-document.
     var delimiter: Word?
     var readsPipe = false
+    /// Whether the command is `docker login`, `helm registry login` or the like.
+    var isLogin = false
+    /// Whether the command is a login, also with a typo. A login reads nothing but a password, so its
+    /// input counts as one even without `--password-stdin`.
+    var mayBeLogin = false
 
     private static let engines: Set<Substring> = [
         "docker", "podman", "nerdctl", "buildah", "skopeo",
@@ -138,11 +143,18 @@ private struct Command {
                 redirection = nil
             }
         }
-        return commands + [command]
+        return (commands + [command]).map { $0.classified() }
     }
 
-    /// Whether the command is `docker login`, `helm registry login` or the like.
-    var isLogin: Bool {
+    /// Sets `isLogin` and `mayBeLogin`, which look at all words and are needed for each word.
+    private func classified() -> Command {
+        var command = self
+        command.isLogin = hasLoginWords
+        command.mayBeLogin = command.isLogin || isMistypedLogin
+        return command
+    }
+
+    private var hasLoginWords: Bool {
         words.indices.contains { index in
             let name = words[index].text.split(separator: "/").last ?? ""
             return (Self.engines.contains(name) || name == "registry" && has("helm"))
@@ -160,9 +172,6 @@ private struct Command {
                 && Self.engines.contains(where: { resembles(words[index].text, String($0)) })
         }
     }
-
-    /// A login reads nothing else, so its input counts as a password even without `--password-stdin`.
-    var readsPasswordFromInput: Bool { isLogin || isMistypedLogin }
 
     /// Whether `login` follows the word at `index`, with only options such as `--config DIR` in between.
     private func isLoginNext(after index: Int) -> Bool {
@@ -189,13 +198,12 @@ private struct Command {
 
     /// Returns the password in `word`, which follows the word `previous`. Nil if the word holds no password.
     func password(in word: Word, after previous: String) -> PasswordArgument? {
-        let logsIn = isLogin || isMistypedLogin
         let registryFlags =
             ["--docker-password"]
-            + (logsIn ? ["--password", "-p"] : has("helm") ? ["--password"] : [])
+            + (mayBeLogin ? ["--password", "-p"] : has("helm") ? ["--password"] : [])
         if registryFlags.contains(previous) { return word.asRegistryPassword }
         let text = word.text
-        let registryPrefixes = registryFlags.map { $0 + "=" } + (logsIn ? ["-p"] : [])
+        let registryPrefixes = registryFlags.map { $0 + "=" } + (mayBeLogin ? ["-p"] : [])
         let registryPrefix =
             registryPrefixes.first { text.hasPrefix($0) }
             ?? prefixOfCredentials(in: text, after: previous)
