@@ -6,6 +6,7 @@ from teacher import ROOT, InFolder
 
 # The example of the manual.
 PUZZLE = re.findall(r"```yaml\n(.*?)```", (ROOT / "docs/write/puzzles.md").read_text(), re.DOTALL)[0]
+WITHOUT = "without: [expectations, own-writes]"
 RACES = ROOT / "Tests/CommandLine/testdata/races"
 
 
@@ -29,12 +30,12 @@ class PuzzleTests(InFolder):
         self.assertIn("an order is shorter than the solution", shown)
 
     def test_a_search_that_stops_early_does_not_claim_all_orders(self):
-        shown = self.lint(PUZZLE.replace("without: [expectations]", "orders: 2"), code=0)
+        shown = self.lint(PUZZLE.replace(WITHOUT, "orders: 2"), code=0)
         self.assertIn("no rule has broken in 2 orders of events. Other orders were not tried.", shown)
 
     def test_a_failing_order_loses_its_needless_moves_even_beyond_the_limit(self):
         extra = "orders: 1\ninterventions: [{command: kubectl run a --image=nginx, text: A pod appears}]"
-        puzzle = PUZZLE.replace("without: [expectations]", extra).replace("<= $wanted", "< 2")
+        puzzle = PUZZLE.replace(WITHOUT, extra).replace("<= $wanted", "< 2")
         shown = self.lint(puzzle, code=1)
         self.assertRegex(shown, r"this one breaks the rule:\n +1 .*\n +2 .* has created .*\n +3  A pod appears\n")
 
@@ -43,13 +44,13 @@ class PuzzleTests(InFolder):
         self.assertIn("a rule is broken before the first move: web wants 1 pod, and has 0", shown)
         self.assertNotIn("solution:", shown)
 
-    def test_a_lost_answer_defeats_expectations(self):
-        shown = self.lint(PUZZLE.replace("without: [expectations]", "lostAnswers: 1"), code=1)
+    def test_a_lost_answer_defeats_both_safeguards(self):
+        shown = self.lint(PUZZLE.replace(WITHOUT, "lostAnswers: 1"), code=1)
         self.assertIn("Result: web wants 1 pod, and has 2.", shown)
 
     def test_an_intervention_that_never_works_is_a_mistake(self):
         extra = "orders: 3\ninterventions: [{command: kubectl delete pod nobody, text: A typo}]"
-        shown = self.lint(PUZZLE.replace("without: [expectations]", extra), code=1)
+        shown = self.lint(PUZZLE.replace(WITHOUT, extra), code=1)
         self.assertIn("`kubectl delete pod nobody` has failed in every order", shown)
 
     def test_the_built_in_controllers_pass_the_first_orders_of_the_soak(self):

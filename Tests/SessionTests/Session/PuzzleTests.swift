@@ -48,7 +48,7 @@ struct PuzzleTests {
     ]
     private static let puzzle =
         start + rules + """
-            without: [expectations]
+            without: [expectations, own-writes]
             interventions:
               - {command: kubectl label replicaset web color=blue, text: The ReplicaSet gets a label}
             solution: [\(moves.joined(separator: ", "))]

@@ -16,6 +16,11 @@ struct RaceTests {
         spec: {containers: [{name: web, image: nginx}]}}}}' | kubectl create -f -
         """
 
+    /// How the sentence about a sync ends if the controller has not heard of its new pods.
+    private static let skip =
+        "but waits, because its cache of pods is older than its last write. "
+        + "It writes nothing. Its queue is empty."
+
     private let session: LearnerSession
     private let console: SessionConsole
 
@@ -54,9 +59,9 @@ struct RaceTests {
         said("step replicaset hear replicasets")
     }
 
-    @Test("without expectations a stale cache makes a second pod, which the built-in then deletes")
+    @Test("without safeguards a stale cache makes a second pod, which the built-in then deletes")
     func staleCache() throws {
-        said("race replicaset --without expectations")
+        said("race replicaset --without expectations,own-writes")
         let start = session.simulation.now
         overtakeThePod()
         let board = try #require(race.board)
@@ -64,7 +69,7 @@ struct RaceTests {
         #expect(board.actors[0].cache.map(\.resource) == ["replicasets"])
         #expect(board.actors[0].events.map(\.item.resource) == ["pods"])
         #expect(board.actors[0].queue == ["default/web"])
-        #expect(board.actors[0].removedSafeguards == ["expectations"])
+        #expect(board.actors[0].removedSafeguards == ["expectations", "own-writes"])
         #expect(
             board.moves.map(\.description) == [
                 "step replicaset", "step replicaset hear pods", "step replicaset crash",
@@ -81,7 +86,7 @@ struct RaceTests {
 
     @Test("expectations make the controller wait, until a crash gives it a new list")
     func expectations() {
-        said("race replicaset")
+        said("race replicaset --without own-writes")
         overtakeThePod()
         #expect(race.board?.actors[0].notes.map(\.english) == ["expects 1 new pod of web"])
         #expect(
@@ -91,6 +96,63 @@ struct RaceTests {
         said("step replicaset crash")
         #expect(race.board?.actors[0].notes == [])
         #expect(said("step replicaset").hasPrefix("replicaset  finds 1 of 1 pods"))
+    }
+
+    @Test("after its expectation has expired, the controller still waits for its pod's event")
+    func expiredExpectation() {
+        said("race replicaset")
+        overtakeThePod()
+        said("clock advance 6m")
+        // A newer event from another namespace does not make the cache of the race current.
+        said("kubectl -n kube-system run other --image=nginx; clock advance 10s")
+        #expect(
+            race.board?.actors[0].notes.map(\.english) == [
+                "has not heard of its last write for web (pods)"
+            ])
+        #expect(said("step replicaset") == "replicaset  looks at replicaset/web, " + Self.skip)
+        #expect(said("step replicaset").contains("has nothing to do"))
+        #expect(podCount == 1)
+        said("step replicaset hear pods")
+        #expect(said("step replicaset").hasPrefix("replicaset  finds 1 of 1 pods"))
+    }
+
+    @Test("a skipped sync runs after a new list, although the list lacks the written pod")
+    func newList() {
+        said("race replicaset")
+        overtakeThePod()
+        #expect(said("step replicaset").hasSuffix(Self.skip))
+        said("clock advance 6m; kubectl delete pods --all --force")
+        said("crictl stop $(crictl ps -q --name kube-apiserver); clock advance 2m")
+        #expect(
+            said("step replicaset")
+                == "replicaset  finds 0 of 1 pods in its cache. Next it will: create a pod.")
+    }
+
+    @Test(
+        "the other controllers of pods skip a sync until their cache has their last write",
+        arguments: ["DaemonSet", "StatefulSet", "Job"])
+    func ownWrites(kind: String) {
+        let name = kind.lowercased()
+        let manifest = """
+            {apiVersion: apps/v1, kind: \(kind), metadata: {name: web}, spec: {selector: \
+            {matchLabels: {app: web}}, template: {metadata: {labels: {app: web}}, \
+            spec: {containers: [{name: web, image: nginx}]}}}}
+            """
+        said("race \(name)")
+        said(
+            kind == "Job"
+                ? "kubectl create job web --image=nginx"
+                : "echo '\(manifest)' | kubectl create -f -")
+        // The first sync takes at most five moves.
+        said("step \(name) hear \(name)s; for move in 1 2 3 4 5; do step \(name); done")
+        let created = podCount
+        #expect(created > 0)
+        said("clock advance 6m; step \(name) hear \(name)s")
+        #expect(said("step \(name)") == "\(name)  looks at \(name)/web, " + Self.skip)
+        #expect(said("step \(name)").contains("has nothing to do"))
+        #expect(podCount == created)
+        said("for move in 1 2 3 4 5 6; do step \(name) hear pods; done")
+        #expect(said("step \(name)").contains("Next it will: "))
     }
 
     @Test("a crash drops the ready write, and a lost answer hides a stored one")
