@@ -28,6 +28,9 @@ package final class Informer<Kind: APIObject>: Sendable {
     private struct State {
         var hasSynced = false
         var handlers: [@Sendable (Change) -> Void] = []
+        /// The resourceVersion of the last list.
+        var listVersion = ""
+        var listHandlers: [@Sendable (String) -> Void] = []
         /// Whether a change makes the component act, and not only update other caches.
         var causesWork = false
     }
@@ -65,11 +68,19 @@ package final class Informer<Kind: APIObject>: Sendable {
         for object in list() { handler(.added(object)) }
     }
 
+    /// Adds a handler that gets the resourceVersion of each list, once the cache has its objects.
+    ///
+    /// If a list has been read already, the handler gets the version of the last one at once.
+    package func onList(_ handler: @escaping @Sendable (_ resourceVersion: String) -> Void) {
+        state.value.listHandlers.append(handler)
+        if hasSynced { handler(state.value.listVersion) }
+    }
+
     /// Keeps the cache up to date until the task is cancelled.
     package func run() async {
         await reflector.run(hasHandlers: { [self] in state.value.causesWork }) { [self] delta in
             switch delta {
-            case .replace(let objects): replace(objects)
+            case .replace(let objects, let version): replace(objects, at: version)
             case .event(.deleted, let object): remove(object)
             case .event(_, let object): put(object)
             }
@@ -102,10 +113,12 @@ package final class Informer<Kind: APIObject>: Sendable {
 
     // MARK: - Applying
 
-    private func replace(_ objects: [Kind]) {
+    private func replace(_ objects: [Kind], at version: String) {
         let names = Set(objects.map { $0.namespacedName })
         for object in list() where !names.contains(object.namespacedName) { remove(object) }
         for object in objects { put(object) }
+        state.value.listVersion = version
+        for handler in state.value.listHandlers { handler(version) }
         state.value.hasSynced = true
         synced.wakeAll()
     }

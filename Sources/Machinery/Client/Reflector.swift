@@ -19,8 +19,8 @@ package struct Reflector<Kind: APIObject>: Sendable {
 
     /// An update from the reflector: a full list or one watch event.
     package enum Delta: Sendable {
-        /// All there is, after a list.
-        case replace([Kind])
+        /// All there is, after a list. The version is empty if the kind is not served.
+        case replace([Kind], resourceVersion: String)
         case event(WatchEvent.Kind, Kind)
     }
 
@@ -46,7 +46,9 @@ package struct Reflector<Kind: APIObject>: Sendable {
                     Kind.self, namespace: namespace, labelSelector: labelSelector,
                     fieldSelector: fieldSelector)
                 held?.noteList(list.items.map { $0.value })
-                Cause.$current.withValue(.list) { apply(.replace(list.items)) }
+                Cause.$current.withValue(.list) {
+                    apply(.replace(list.items, resourceVersion: list.resourceVersion))
+                }
                 await log(2, "Caches populated")
                 backoff.reset()
                 try await watch(from: list.resourceVersion) { event in
@@ -56,7 +58,7 @@ package struct Reflector<Kind: APIObject>: Sendable {
                 if Task.isCancelled { return }
                 // A kind that is not served has no objects; what waits for the first list can start.
                 let status = error as? Status
-                if status?.reason == .notFound { apply(.replace([])) }
+                if status?.reason == .notFound { apply(.replace([], resourceVersion: "")) }
                 if let status, status.isDenial {
                     await Klog.failure(
                         status, Self.source, "Failed to watch",

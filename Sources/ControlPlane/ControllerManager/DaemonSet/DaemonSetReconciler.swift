@@ -9,6 +9,7 @@ struct DaemonSetReconciler: Reconciler {
     let pods: PodControl
     let events: EventRecorder
     let expectations: Expectations
+    let ownWrites: OwnWrites
     let backoff: DaemonBackoff
 
     static func start(
@@ -16,13 +17,19 @@ struct DaemonSetReconciler: Reconciler {
     ) {
         let events = EventRecorder(client: client, component: "daemonset-controller")
         let expectations = Expectations(client.simulation)
+        let queue = WorkQueue<NamespacedName>(client.simulation)
+        let ownWrites = OwnWrites(client.simulation, queue: queue)
+        ownWrites.follow(informers.daemonSets)
+        ownWrites.follow(informers.pods)
         let controller = Controller(
             "daemonset-controller", of: DaemonSet.kind, simulation: client.simulation,
             reconciler: Self(
                 informers: informers, client: client,
-                pods: PodControl(client: client, events: events), events: events,
-                expectations: expectations, backoff: DaemonBackoff(client.simulation)))
-        let queue = controller.queue
+                pods: PodControl(client: client, events: events, ownWrites: ownWrites),
+                events: events,
+                expectations: expectations, ownWrites: ownWrites,
+                backoff: DaemonBackoff(client.simulation)),
+            queue: queue)
         informers.daemonSets.onChange { change in
             if case .deleted(let set) = change { expectations.forget(set.namespacedName) }
             queue.add(change.object.namespacedName)
@@ -59,12 +66,15 @@ struct DaemonSetReconciler: Reconciler {
     }
 
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
+        guard ownWrites.areInCache(name) else { return .done }
         guard let set = informers.daemonSets.get(name), !set.metadata.isBeingDeleted else {
             return .done
         }
         let hash = try await hash(of: set)
-        let own = try await Ownership(client: client, owner: set, selector: set.selector)
-            .claimAll(informers.podsByController.claimable(by: set, selector: set.selector))
+        let own = try await Ownership(
+            client: client, owner: set, selector: set.selector, ownWrites: ownWrites
+        )
+        .claimAll(informers.podsByController.claimable(by: set, selector: set.selector))
         let nodes = informers.nodes.list()
         var wait: Duration?
         var failure: Status?
@@ -151,7 +161,8 @@ struct DaemonSetReconciler: Reconciler {
         if status == set.value["status"] { return }
         var changed = set
         changed.value["status"] = status
-        do { try await client.updateStatus(changed) } catch {
+        do { ownWrites.note(try await client.updateStatus(changed), for: set.namespacedName) } catch
+        {
             if error.reason != .notFound { throw error }
         }
     }

@@ -7,10 +7,12 @@ import Simulation
 /// Until then the local copy of a pod still has the finalizer, and it would be counted twice.
 final class JobFinalizers: Sendable {
     private let client: KubeClient
+    private let ownWrites: OwnWrites
     private let released: Confined<Set<String>>
 
-    init(client: KubeClient) {
+    init(client: KubeClient, ownWrites: OwnWrites) {
         self.client = client
+        self.ownWrites = ownWrites
         released = Confined(client.simulation, [])
     }
 
@@ -42,8 +44,11 @@ final class JobFinalizers: Sendable {
                 "finalizers": left.isEmpty ? .null : .array(left.map(Value.string)),
             ]
         ]
-        try await client.patch(
+        let patched = try await client.patch(
             Pod.self, namespace: pod.metadata.namespace, name: pod.metadata.name,
             type: MediaType.mergePatch, patch)
+        guard let job = patched.metadata.controller else { return }
+        ownWrites.note(
+            patched, for: NamespacedName(namespace: pod.metadata.namespace, name: job.name))
     }
 }

@@ -11,9 +11,9 @@ struct JobReconciler: Reconciler {
     let pods: PodControl
     let events: EventRecorder
     let expectations: Expectations
+    let ownWrites: OwnWrites
     let finalizers: JobFinalizers
     let failures: JobFailures
-    let replacedVersions: ReplacedJobVersions
     /// Deletes Jobs whose time is over; upstream has a controller of its own for that. Nil if
     /// that one is turned off.
     let ttlClient: KubeClient?
@@ -26,20 +26,23 @@ struct JobReconciler: Reconciler {
     ) {
         let events = EventRecorder(client: client, component: "job-controller")
         let expectations = Expectations(client.simulation)
-        let finalizers = JobFinalizers(client: client)
+        let queue = WorkQueue<NamespacedName>(
+            client.simulation, firstRetry: Defaults.jobRetry, retryLimit: Defaults.jobRetryLimit)
+        let ownWrites = OwnWrites(client.simulation, queue: queue)
+        ownWrites.follow(informers.jobs)
+        ownWrites.follow(informers.pods)
+        let finalizers = JobFinalizers(client: client, ownWrites: ownWrites)
         let failures = JobFailures(client.simulation)
         let controller = Controller(
             "job-controller", of: Job.kind, simulation: client.simulation,
             reconciler: Self(
                 informers: informers, client: client,
-                pods: PodControl(client: client, events: events), events: events,
-                expectations: expectations, finalizers: finalizers, failures: failures,
-                replacedVersions: ReplacedJobVersions(client.simulation), ttlClient: ttlClient,
+                pods: PodControl(client: client, events: events, ownWrites: ownWrites),
+                events: events,
+                expectations: expectations, ownWrites: ownWrites, finalizers: finalizers,
+                failures: failures, ttlClient: ttlClient,
                 podsByJob: InformerIndex(informers.pods) { jobName(of: $0)?.description }),
-            queue: WorkQueue(
-                client.simulation, firstRetry: Defaults.jobRetry,
-                retryLimit: Defaults.jobRetryLimit))
-        let queue = controller.queue
+            queue: queue)
         informers.jobs.onChange { change in
             if case .deleted(let job) = change {
                 expectations.forget(job.namespacedName)
@@ -67,10 +70,10 @@ struct JobReconciler: Reconciler {
     }
 
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
+        // A finished pod counts while it has its finalizer, and afterwards through the Job's status. A
+        // cache with the new pod and the old Job has neither, so the work would run a second time.
+        guard ownWrites.areInCache(name) else { return .done }
         let found = informers.jobs.get(name)
-        // The watch event of the last write will queue the Job again.
-        if let found, replacedVersions.contains(found) { return .done }
-        replacedVersions.forget(name)
         let named = podsByJob[name.description]
         // Nobody will count the pods of a Job that is gone or going.
         guard let job = found, let selector = job.spec.selector, !job.metadata.isBeingDeleted
@@ -81,8 +84,10 @@ struct JobReconciler: Reconciler {
         if let manager = job.spec.managedBy, manager != "kubernetes.io/job-controller" {
             return .done
         }
-        let own = try await Ownership(client: client, owner: job, selector: selector)
-            .claimAll(named)
+        let own = try await Ownership(
+            client: client, owner: job, selector: selector, ownWrites: ownWrites
+        )
+        .claimAll(named)
         let ownUIDs = Set(own.map(\.metadata.uid))
         try await finalizers.release(named.filter { !ownUIDs.contains($0.metadata.uid) })
         if let end = job.finished {
@@ -155,7 +160,7 @@ struct JobReconciler: Reconciler {
             if error.reason == .notFound { return job }
             throw error
         }
-        replacedVersions.note(job, replacedBy: changed)
+        ownWrites.note(changed, for: job.namespacedName)
         tell(status, of: job)
         return changed
     }

@@ -11,18 +11,26 @@ struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
     let client: KubeClient
     let pods: PodControl
     let expectations: Expectations
+    let ownWrites: OwnWrites
 
     static func start(
         _ informers: Informers, client: KubeClient, in group: inout TaskGroup<Void>
     ) {
         let events = EventRecorder(client: client, component: Owner.controllerName)
         let expectations = Expectations(client.simulation)
+        let queue = WorkQueue<NamespacedName>(client.simulation)
+        let ownWrites = OwnWrites(client.simulation, queue: queue)
+        if Owner.awaitsOwnWrites {
+            ownWrites.follow(Owner.informer(in: informers))
+            ownWrites.follow(informers.pods)
+        }
         let controller = Controller(
             Owner.controllerName, of: Owner.kind, simulation: client.simulation,
             reconciler: Self(
                 informers: informers, client: client,
-                pods: PodControl(client: client, events: events), expectations: expectations))
-        let queue = controller.queue
+                pods: PodControl(client: client, events: events, ownWrites: ownWrites),
+                expectations: expectations, ownWrites: ownWrites),
+            queue: queue)
         Owner.informer(in: informers).onChange { change in
             if case .deleted(let set) = change { expectations.forget(set.namespacedName) }
             queue.add(change.object.namespacedName)
@@ -53,12 +61,14 @@ struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
     }
 
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
+        guard ownWrites.areInCache(name) else { return .done }
         guard let set = Owner.informer(in: informers).get(name) else { return .done }
         let isSettled = expectations.areFulfilled(name)
         let candidates = informers.livePodsByController.claimable(
             by: set, selector: set.spec.selector)
-        let own = try await Ownership(client: client, owner: set, selector: set.spec.selector)
-            .claimAll(candidates)
+        let own = try await Ownership(
+            client: client, owner: set, selector: set.spec.selector, ownWrites: ownWrites
+        ).claimAll(candidates)
         let active = own.filter(\.isActive)
         record(active, of: set, isSettled: isSettled)
         let all = informers.podsByController.count(ownedBy: set)
@@ -156,7 +166,8 @@ struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
         if status == set.status { return }
         var changed = set
         changed.status = status
-        do { try await client.updateStatus(changed) } catch {
+        do { ownWrites.note(try await client.updateStatus(changed), for: set.namespacedName) } catch
+        {
             if error.reason != .notFound { throw error }
         }
     }

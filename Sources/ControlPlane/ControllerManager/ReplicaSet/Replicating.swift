@@ -9,6 +9,8 @@ protocol Replicating: APIObject {
     static var controllerName: String { get }
     /// Whether its status counts terminating pods.
     static var countsTerminating: Bool { get }
+    /// Whether its controller skips a sync while a cache is older than its last write.
+    static var awaitsOwnWrites: Bool { get }
     static func informer(in informers: Informers) -> Informer<Self>
     static func byController(in informers: Informers) -> ControllerIndex<Self>
 }
@@ -16,6 +18,7 @@ protocol Replicating: APIObject {
 extension ReplicaSet: Replicating {
     static let controllerName = "replicaset-controller"
     static let countsTerminating = true
+    static let awaitsOwnWrites = true
     static func informer(in informers: Informers) -> Informer<Self> { informers.replicaSets }
     static func byController(in informers: Informers) -> ControllerIndex<Self> {
         informers.replicaSetsByController
@@ -30,6 +33,7 @@ struct ReplicationController: Replicating {
     static let isNamespaced = true
     static let controllerName = "replication-controller"
     static let countsTerminating = false
+    static let awaitsOwnWrites = false
 
     var value: Value
     init(_ value: Value) { self.value = value }

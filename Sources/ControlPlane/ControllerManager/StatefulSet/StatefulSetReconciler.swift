@@ -9,15 +9,22 @@ struct StatefulSetReconciler: Reconciler {
     let informers: Informers
     let client: KubeClient
     let events: EventRecorder
+    let ownWrites: OwnWrites
 
     static func start(
         _ informers: Informers, client: KubeClient, in group: inout TaskGroup<Void>
     ) {
         let events = EventRecorder(client: client, component: "statefulset-controller")
+        let queue = WorkQueue<NamespacedName>(client.simulation)
+        let ownWrites = OwnWrites(client.simulation, queue: queue)
+        ownWrites.follow(informers.statefulSets)
+        ownWrites.follow(informers.pods)
+        ownWrites.follow(informers.claims)
         let controller = Controller(
             "statefulset-controller", of: StatefulSet.kind, simulation: client.simulation,
-            reconciler: Self(informers: informers, client: client, events: events))
-        let queue = controller.queue
+            reconciler: Self(
+                informers: informers, client: client, events: events, ownWrites: ownWrites),
+            queue: queue)
         informers.statefulSets.onChange { queue.add($0.object.namespacedName) }
         let sets = SelectorIndex(informers.statefulSets) { $0.selector }
         informers.pods.onChange { change in
@@ -33,6 +40,7 @@ struct StatefulSetReconciler: Reconciler {
     }
 
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
+        guard ownWrites.areInCache(name) else { return .done }
         guard let set = informers.statefulSets.get(name), !set.metadata.isBeingDeleted else {
             return .done
         }
@@ -40,8 +48,10 @@ struct StatefulSetReconciler: Reconciler {
             .filter {
                 $0.metadata.controller != nil || set.ordinal(of: $0) != nil
             }
-        let own = try await Ownership(client: client, owner: set, selector: set.selector)
-            .claimAll(candidates)
+        let own = try await Ownership(
+            client: client, owner: set, selector: set.selector, ownWrites: ownWrites
+        )
+        .claimAll(candidates)
         let (current, update) = try await revisions(of: set, own)
         let plan = StatefulSetPlan(
             set, pods: own, current: current.metadata.name, update: update.metadata.name,
@@ -95,7 +105,7 @@ struct StatefulSetReconciler: Reconciler {
         let pod = set.pod(ordinal, template: revision.template, revision: revision.metadata.name)
         let name = pod.metadata.name
         for claim in set.claims(ordinal) where informers.claims.get(claim.namespacedName) == nil {
-            do { try await client.create(claim) } catch {
+            do { ownWrites.note(try await client.create(claim), for: set.namespacedName) } catch {
                 if error.reason == .alreadyExists { continue }
                 events.record(
                     set, .warning, reason: "FailedCreate",
@@ -108,8 +118,8 @@ struct StatefulSetReconciler: Reconciler {
                 message: "Create Claim \(claim.metadata.name) Pod \(name) in StatefulSet "
                     + "\(set.metadata.name) success")
         }
-        do { try await client.create(pod) } catch {
-            // Made a moment ago, and not seen yet.
+        do { ownWrites.note(try await client.create(pod), for: set.namespacedName) } catch {
+            // The cache lacks the pod, for example because the answer to its creation was lost.
             if error.reason == .alreadyExists { return }
             if PodControl.isNamespaceTerminating(error) { return }
             events.record(
@@ -130,7 +140,7 @@ struct StatefulSetReconciler: Reconciler {
             guard let claim = informers.claims.get(made.namespacedName),
                 let owned = set.claim(claim, ownedAsPolicySays: pod)
             else { continue }
-            do { try await client.update(owned) } catch {
+            do { ownWrites.note(try await client.update(owned), for: set.namespacedName) } catch {
                 if error.reason != .notFound { throw error }
             }
         }
@@ -159,7 +169,8 @@ struct StatefulSetReconciler: Reconciler {
         if status == set.value["status"] { return }
         var changed = set
         changed.value["status"] = status
-        do { try await client.updateStatus(changed) } catch {
+        do { ownWrites.note(try await client.updateStatus(changed), for: set.namespacedName) } catch
+        {
             if error.reason != .notFound { throw error }
         }
     }

@@ -8,6 +8,8 @@ struct Ownership<Owner: APIObject>: Sendable {
     let client: KubeClient
     let owner: Owner
     let selector: LabelSelector
+    /// Records the adoptions; nil if the controller does not wait for them.
+    var ownWrites: OwnWrites?
 
     /// What to do about one object.
     enum Claim { case keep, adopt, release, ignore }
@@ -47,7 +49,9 @@ struct Ownership<Owner: APIObject>: Sendable {
 
     private func adopt<Kind: APIObject>(_ object: Kind) async throws(Status) -> Kind {
         let references = object.metadata.ownerReferences + [OwnerReference(controller: owner)]
-        return try await patch(object, references)
+        let adopted = try await patch(object, references)
+        ownWrites?.note(adopted, for: owner.namespacedName)
+        return adopted
     }
 
     private func release<Kind: APIObject>(_ object: Kind) async throws(Status) {

@@ -8,6 +8,7 @@ import Simulation
 struct PodControl: Sendable {
     let client: KubeClient
     let events: EventRecorder
+    let ownWrites: OwnWrites
 
     /// A pod of `template` that `owner` controls; its name is left to the API server.
     static func pod<Owner: APIObject>(from template: PodTemplateSpec, of owner: Owner) -> Pod {
@@ -30,6 +31,7 @@ struct PodControl: Sendable {
     func create<Owner: APIObject>(_ pod: Pod, for owner: Owner) async throws(Status) {
         do {
             let created = try await client.create(pod)
+            ownWrites.note(created, for: owner.namespacedName)
             events.record(
                 owner, .normal, reason: "SuccessfulCreate",
                 message: "Created pod: \(created.metadata.name)")

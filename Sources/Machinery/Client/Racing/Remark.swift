@@ -6,6 +6,8 @@ package enum Remark: Hashable, Sendable {
     case pods(found: Int, wanted: Int)
     /// The controller has not yet heard of all the pods that it has created or deleted for `owner`.
     case expects(owner: String, creations: Int, deletions: Int)
+    /// The controller's caches of `resources`, such as `pods`, are older than its last write for `owner`.
+    case cacheIsBehind(owner: String, resources: [String])
     /// The API server no longer has this owner, such as `deployment/web`.
     case ownerIsGone(String)
     /// The collector has read its object from the API server, and found another UID or other owners.

@@ -7,8 +7,10 @@
 /// ```
 /// Labs 43 to 48 show what goes wrong without each of them.
 package enum Safeguard: String, CaseIterable, Sendable {
-    /// A controller creates and deletes no further pods until its cache shows its last writes.
+    /// A controller creates and deletes no further pods until it has heard of its last ones.
     case expectations
+    /// A controller skips a sync while its cache is older than the resourceVersion of its last write.
+    case ownWrites = "own-writes"
     /// The scheduler counts a pod on the chosen node before its cache shows the binding.
     case assumedPods = "assumed-pods"
     /// The garbage collector deletes an object only if the object still has the same UID.
@@ -30,6 +32,7 @@ package enum Safeguard: String, CaseIterable, Sendable {
     package var actors: [String] {
         switch self {
         case .expectations: ["replicaset", "replicationcontroller", "daemonset", "job"]
+        case .ownWrites: ["replicaset", "daemonset", "job", "statefulset"]
         case .assumedPods: ["scheduler"]
         case .uidPrecondition: ["garbage-collector"]
         case .finalizer: ["provisioner"]

@@ -141,7 +141,7 @@ struct HelpEntry: Sendable {
             Phrase(
                 "Begins a race: the named components act only on your moves (`step NAME`), and the clock stops. NAME-2 is a second instance, and with `--elect` only the holder of a Lease works. `draw loop` shows what each one believes. `race --list` shows the names and safeguards, and `race --end` ends the race. `race FILE` begins a puzzle, or begins it again, and `race --hint` names the next move of its solution.",
                 "开始一场竞态：指定的组件只在你走棋（`step NAME`）时行动，时钟停止。NAME-2 是第二个实例；加上 `--elect` 后只有持有 Lease 的实例工作。`draw loop` 显示每个组件眼中的状态。`race --list` 列出名称和保护措施，`race --end` 结束竞态。`race FILE` 开始（或重新开始）一道谜题，`race --hint` 给出解法的下一步。"
-            ), example: "race replicaset --without expectations"),
+            ), example: "race replicaset --without expectations,own-writes"),
         HelpEntry(
             "terminal [NAME]", .cluster, in: [.lab, .drill, .exam, .freePlay],
             Phrase("go to another terminal", "切换到另一个终端"),

@@ -18,6 +18,10 @@ extension Remark {
             Phrase(
                 "expects \(Self.pods(deletions, "deleted")) of \(owner)",
                 "预期 \(owner) 减少 \(deletions) 个 Pod")
+        case .cacheIsBehind(let owner, let resources):
+            Phrase(
+                "has not heard of its last write for \(owner) (\(resources.joined(separator: ", ")))",
+                "还没得知自己为 \(owner) 做的最后一次写入（\(resources.joined(separator: "、"))）")
         case .ownerIsGone(let owner):
             Phrase("finds that its owner \(owner) is gone", "发现它的属主 \(owner) 已不存在")
         case .objectDiffers:
@@ -64,6 +68,10 @@ extension Remark {
             Phrase(
                 ", but still expects to hear of \(deletions) that it has deleted",
                 "，但它删除的 \(deletions) 个 Pod 还没有消息")
+        case .cacheIsBehind(_, let resources):
+            Phrase(
+                ", but waits, because its cache of \(resources.joined(separator: " and ")) is older than its last write",
+                "，但它的 \(resources.joined(separator: " 和 ")) 缓存比它最后一次写入旧，所以先等待")
         case .cached(let count, let kind):
             Phrase(
                 " with \(count) \(kind.lowercased())\(count == 1 ? "" : "s") in its cache",

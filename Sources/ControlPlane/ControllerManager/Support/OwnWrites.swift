@@ -1,0 +1,106 @@
+import API
+import Client
+import Simulation
+
+/// Makes a controller skip the sync of an owner while a cache is older than its last write for it.
+///
+/// ```
+///   create a pod for web   the answer has version 12   the cache of pods is at 9
+///   sync web               skipped, because 9 < 12
+///   the pod's event        the cache is at 12          web is queued again
+/// ```
+/// Unlike an expectation, the wait does not expire. Deletions are not recorded, and neither is a
+/// write whose answer is lost.
+///
+/// Upstream: kubernetes pkg/controller/util/consistency/consistency.go.
+/// Source: KEP 5647.
+/// Differs: a sync that is skipped for an old cache runs as soon as the cache has caught up; upstream
+/// reports an error, and retries with back-off.
+final class OwnWrites: Sendable {
+    /// How far the cache of one resource has come, and which writes it lacks.
+    private struct Progress {
+        var listVersion = 0
+        /// The version of the last event since the list, by namespace. A race holds back the events of
+        /// one namespace, so those of the others can overtake them.
+        var eventVersions: [String: Int] = [:]
+        /// The version of each owner's last write, until the cache has reached it.
+        var unseen: [NamespacedName: Int] = [:]
+    }
+    private let queue: WorkQueue<NamespacedName>
+    private let history: History
+    /// By the plural name of the resource.
+    private let caches: Confined<[String: Progress]>
+    private let skipped: Confined<Set<NamespacedName>>
+
+    /// Skipped owners return to `queue`. Only the kinds that are passed to `follow` are checked.
+    init(_ simulation: Simulation, queue: WorkQueue<NamespacedName>) {
+        self.queue = queue
+        history = simulation.history
+        caches = Confined(simulation, [:])
+        skipped = Confined(simulation, [])
+        RaceActor.current?.remember { [self] in
+            Set(caches.value.values.flatMap(\.unseen.keys)).sorted().compactMap(remark)
+        }
+    }
+
+    /// Compares the writes to objects of this kind with the cache of `informer`.
+    func follow<Kind: APIObject>(_ informer: Informer<Kind>) {
+        guard Safeguard.ownWrites.isInPlace else { return }
+        let resource = Kind.resource.resource
+        informer.onList { [self] in listed(resource, at: Int($0) ?? 0) }
+        informer.observe { [self] in heard(of: $0.object.metadata, in: resource) }
+    }
+
+    /// Records `answer`, the object that the API server has returned for a write on behalf of `owner`.
+    func note<Kind: APIObject>(_ answer: Kind, for owner: NamespacedName) {
+        let resource = Kind.resource.resource
+        guard let cache = caches.value[resource], let version = Int(answer.metadata.resourceVersion)
+        else { return }
+        // The event can arrive before the answer.
+        let reached = max(cache.listVersion, cache.eventVersions[owner.namespace] ?? 0)
+        guard version > max(reached, cache.unseen[owner] ?? 0) else { return }
+        caches.value[resource]?.unseen[owner] = version
+    }
+
+    /// Whether `owner` may be synced now. If not, it is queued again when the caches have caught up.
+    func areInCache(_ owner: NamespacedName) -> Bool {
+        guard let behind = remark(on: owner) else { return true }
+        skipped.value.insert(owner)
+        history.waits(for: "the watch events of its own last writes")
+        RaceActor.current?.report(behind)
+        return false
+    }
+
+    /// Which caches are older than the last writes for `owner`; nil if none is.
+    private func remark(on owner: NamespacedName) -> Remark? {
+        let behind = caches.value.compactMap { $0.value.unseen[owner] == nil ? nil : $0.key }
+        return behind.isEmpty ? nil : .cacheIsBehind(owner: owner.name, resources: behind.sorted())
+    }
+
+    private func heard(of object: ObjectMeta, in resource: String) {
+        let namespace = object.namespace
+        let version = Int(object.resourceVersion) ?? 0
+        // The objects that are in the cache at the start come in the order of their names.
+        guard version > caches.value[resource]?.eventVersions[namespace] ?? 0 else { return }
+        caches.value[resource]?.eventVersions[namespace] = version
+        guard let unseen = caches.value[resource]?.unseen, !unseen.isEmpty else { return }
+        caches.value[resource]?.unseen = unseen.filter {
+            $0.key.namespace != namespace || $0.value > version
+        }
+        queueSkippedOwners()
+    }
+
+    /// A new list ends every wait. It shows the present state, in which the written object may be
+    /// gone, and after a restore of etcd its version can be lower than that of the write.
+    private func listed(_ resource: String, at version: Int) {
+        caches.value[resource] = Progress(listVersion: version)
+        queueSkippedOwners()
+    }
+
+    private func queueSkippedOwners() {
+        for owner in skipped.value.sorted() where remark(on: owner) == nil {
+            skipped.value.remove(owner)
+            queue.add(owner)
+        }
+    }
+}
