@@ -1,5 +1,5 @@
 actors: [replicaset]
-without: [expectations]
+without: [expectations, own-writes]
 resources: [replicasets, pods]
 setup: |
   kubectl create -f - <<'END'
