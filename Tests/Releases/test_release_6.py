@@ -78,5 +78,7 @@ class Release6Tests(StoredWork):
         book = self.kubarium("grade", "class/hand-ins", "--gradebook", "--format", "csv", code=None)
         self.assertEqual([int(row["total"]) for row in csv.DictReader(io.StringIO(book))], [10, 4, 5])
 
-    def test_a_puzzle_passes_lint(self):
+    def test_a_puzzle_passes_lint_once_it_also_removes_own_writes(self):
+        puzzle = self.folder / "twice.yaml"
+        puzzle.write_text(puzzle.read_text().replace("[expectations]", "[expectations, own-writes]"))
         self.assertIn("twice.yaml", self.kubarium("lint", "--puzzles", "twice.yaml"))

@@ -18,6 +18,9 @@ struct EarlierSession {
         var recording = try recording()
         recording.lacksOptions = !release.recordsOptions
         if release.opensLabsInPlace { recording.entries = Self.openingLabs(recording.entries) }
+        if release.hasPuzzleWithOneSafeguard {
+            recording.entries = recording.entries.map(Self.removingOwnWrites)
+        }
         var origin = release.origin
         if let firstRelease { origin.hasCheckedProfile = firstRelease.origin.hasCheckedProfile }
         return StoredSession(recording, origin: origin)
@@ -62,6 +65,20 @@ struct EarlierSession {
             ["line", "word"].contains(String(decoding: words[2], as: UTF8.self))
         else { return String(line) }
         return String(decoding: line.utf8.dropLast(), as: UTF8.self) + "\\20;"
+    }
+
+    // MARK: - The puzzle of lab 43
+
+    /// Makes the stored puzzle remove `own-writes` too. That safeguard would stop the stored moves.
+    private static func removingOwnWrites(_ entry: InputLogEntry) -> InputLogEntry {
+        guard case .labFile(let path, let contents) = entry.input,
+            path == "/root/too-many-pods.yaml"
+        else { return entry }
+        let puzzle = String(decoding: contents, as: UTF8.self).replacing(
+            "without: [expectations]", with: "without: [expectations, own-writes]")
+        var entry = entry
+        entry.input = .labFile(path: path, contents: Array(puzzle.utf8))
+        return entry
     }
 
     // MARK: - Labs that were opened in place

@@ -27,6 +27,9 @@ struct Release {
     /// given on the command line.
     var recordsOptions: Bool { number >= 4 }
 
+    /// Whether the puzzle of lab 43 removed only the safeguard `expectations`.
+    var hasPuzzleWithOneSafeguard: Bool { number == 6 }
+
     /// The checks that grading can apply to a session or proof of this release.
     var origin: WorkOrigin {
         var origin = WorkOrigin(release: number)
