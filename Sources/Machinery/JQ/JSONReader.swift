@@ -50,6 +50,17 @@ package struct JSONReader {
         return done
     }
 
+    /// Takes `bytes` from `index` on, until one completes values. Returns those values, and moves `index` behind that byte.
+    package mutating func take(_ bytes: [UInt8], from index: inout Int) throws(JQError) -> [JQValue]
+    {
+        while index < bytes.count {
+            index += 1
+            let values = try take(bytes[index - 1])
+            if !values.isEmpty { return values }
+        }
+        return []
+    }
+
     private mutating func finish(_ done: inout [JQValue]) throws(JQError) {
         if isInString { throw JQError("Unfinished string") }
         try endToken(&done)

@@ -14,6 +14,16 @@ struct JQProgram: Applet {
         M,monochrome-output C,color-output f,from-file V,version tab indent= unbuffered args jsonargs
         """
 
+    /// By the source and the names of its variables. A hunt runs one filter thousands of times.
+    private static let filters = Locked(RecentValues<[String], JQFilter>(capacity: 16))
+
+    private static func compiled(_ source: String, variables: [String]) throws -> JQFilter {
+        let key = [source] + variables
+        let filter = try filters.withLock { $0[key] } ?? JQFilter(source, variables: variables)
+        filters.withLock { $0[key] = filter }
+        return filter
+    }
+
     func main(_ call: Call) async throws -> Int32 {
         let context = call.filterContext
         let (words, named) = try await namedArguments(call)
@@ -33,7 +43,7 @@ struct JQProgram: Applet {
         ])
         let filter: JQFilter
         do {
-            filter = try JQFilter(source, variables: named.names + ["ARGS"])
+            filter = try Self.compiled(source, variables: named.names + ["ARGS"])
         } catch JQStop.refusal(let reason) { throw AppletFailure(reason, status: 3) } catch {
             throw AppletFailure("error: \(error)\njq: 1 compile error", status: 3)
         }
@@ -167,8 +177,10 @@ struct JQProgram: Applet {
                 guard total <= WorkBudget.valueBytes else {
                     throw AppletFailure.outOfMemory(limit: WorkBudget.valueBytes, status: 2)
                 }
-                for index in skipped..<bytes.count {
-                    for value in try reader.take(bytes[index]) {
+                var next = skipped
+                while next < bytes.count {
+                    for value in try reader.take(bytes, from: &next) {
+                        let index = next - 1
                         context.lineNumber =
                             reader.line
                             - (bytes[index] != 10 && bytes[index...].contains(10) ? 0 : 1)

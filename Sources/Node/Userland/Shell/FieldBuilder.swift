@@ -6,6 +6,8 @@ struct FieldBuilder {
         var pattern: [UInt8] = []
         /// `""` is a field though it is empty.
         var isQuoted = false
+        /// Only such a field can have a wildcard.
+        var hasUnquotedText = false
     }
     private(set) var fields: [Field] = []
     private var current: Field?
@@ -24,7 +26,7 @@ struct FieldBuilder {
         var field = current ?? Field()
         field.text += bytes
         field.pattern += isQuoted ? Glob.escape(bytes) : bytes
-        if isQuoted { field.isQuoted = true }
+        if isQuoted { field.isQuoted = true } else { field.hasUnquotedText = true }
         current = field
     }
 

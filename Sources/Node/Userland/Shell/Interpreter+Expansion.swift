@@ -27,7 +27,9 @@ extension Interpreter {
 
     private func paths(_ field: FieldBuilder.Field) throws -> [String] {
         let plain = text(field.text)
-        guard !state.options.contains(.noglob), Glob(text(field.pattern)).hasWildcards else {
+        guard field.hasUnquotedText, !state.options.contains(.noglob),
+            Glob(text(field.pattern)).hasWildcards
+        else {
             return [plain]
         }
         let found = process.paths(matching: text(field.pattern), state.options)
