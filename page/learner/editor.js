@@ -1,4 +1,5 @@
 // The editor for the files of the master's home. Its check is the API server's own, as a dry run.
+// For a program, it is the lab's `check`.
 
 import { fileBytes } from "../settings.js";
 import { $, el, notice, update } from "../shared/dom.js";
@@ -52,6 +53,7 @@ export function openEditor(link, run) {
   /** The last notice about a text that is not saved. */
   let warning = "";
   const isChanged = () => editor.getValue() !== open.text;
+  const isProgram = () => /\.(sh|py)$/.test(open.name);
   const draft = () => ({ text: editor.getValue(), base: open.text });
 
   function showState() {
@@ -60,6 +62,7 @@ export function openEditor(link, run) {
       : files.includes(open.name) || known.has(open.name)
         ? say("saved")
         : "";
+    $("#apply").hidden = isProgram();
     $("#file-state").classList.toggle("unsaved", isChanged());
     sessionStorage.drafts = JSON.stringify([...drafts, ...(isChanged() ? [[open.name, draft()]] : [])]);
     for (const erase of erasers) erase();
@@ -158,6 +161,7 @@ export function openEditor(link, run) {
   $("#apply").onclick = () => save(() => run(`kubectl apply -f ${isAtHome ? "" : "~/"}${quoted(open.name)}`));
   $("#check").onclick = () =>
     save(() => {
+      if (isProgram()) return run("check");
       $("#verdict").textContent = say("Checking…");
       link.send("check", open.name);
     });
