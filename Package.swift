@@ -27,7 +27,7 @@ func optimization(of name: String, at path: String) -> [SwiftSetting] {
     // would add minutes to the first build, while the modules that import it wait.
     let warm = [
         "APIServer", "Client", "Drills", "Etcd", "JQ", "Kubelet", "PKI", "Patterns", "Phrases",
-        "PodNetwork",
+        "PodNetwork", "Races",
     ]
     if buildMode == "quick" {
         // The flag overrides that build's `-Onone`. It compiles faster than `-O`, and runs as fast.
@@ -350,7 +350,7 @@ let world: [Target] = [
         "World/Races",
         imports: [
             "API", "APIServer", "Client", "Cluster", "ContainerRuntime", "ControllerManager",
-            "Encoding", "Forking", "JQ", "Machine", "Phrases", "Scheduler",
+            "Encoding", "Etcd", "Forking", "JQ", "Machine", "PKI", "Phrases", "Scheduler",
             "Simulation",
         ]),
     module(

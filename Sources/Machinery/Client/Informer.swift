@@ -81,6 +81,8 @@ package final class Informer<Kind: APIObject>: Sendable {
         await reflector.run(hasHandlers: { [self] in state.value.causesWork }) { [self] delta in
             switch delta {
             case .replace(let objects, let version): replace(objects, at: version)
+            // Only an expired watch of a race sends a bookmark here, in place of its new list.
+            case .event(.bookmark, let object): noteList(at: object.metadata.resourceVersion)
             case .event(.deleted, let object): remove(object)
             case .event(_, let object): put(object)
             }
@@ -117,10 +119,14 @@ package final class Informer<Kind: APIObject>: Sendable {
         let names = Set(objects.map { $0.namespacedName })
         for object in list() where !names.contains(object.namespacedName) { remove(object) }
         for object in objects { put(object) }
-        state.value.listVersion = version
-        for handler in state.value.listHandlers { handler(version) }
+        noteList(at: version)
         state.value.hasSynced = true
         synced.wakeAll()
+    }
+
+    private func noteList(at version: String) {
+        state.value.listVersion = version
+        for handler in state.value.listHandlers { handler(version) }
     }
 
     /// Compiled separately for the kinds that change most: generic code takes several times as long.

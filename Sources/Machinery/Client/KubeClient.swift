@@ -111,11 +111,12 @@ package struct KubeClient: Sendable {
         _ method: String, _ path: String, query: [(String, String)] = [], body: Value? = nil,
         contentType: String = MediaType.json
     ) async throws(Status) -> Value {
-        var request = request(method, path, query: query)
-        if let body {
-            request.body = .value(body)
-            request.headers["Content-Type"] = contentType
-        }
+        try await value(
+            of: request(method, path, query: query, body: body, contentType: contentType))
+    }
+
+    /// The same for a request that ``request(_:_:query:body:contentType:)`` has made.
+    package func value(of request: APIRequest) async throws(Status) -> Value {
         let response = try await send(request)
         guard case .value(let value) = response.body else {
             // Paths that nobody serves are answered with a line of text.
@@ -131,13 +132,18 @@ package struct KubeClient: Sendable {
 
     /// A request as this client sends it, for what the methods above do not cover.
     package func request(
-        _ method: String, _ path: String, query: [(String, String)] = []
+        _ method: String, _ path: String, query: [(String, String)] = [], body: Value? = nil,
+        contentType: String = MediaType.json
     ) -> APIRequest {
         var request = APIRequest(
             method: method, path: path, query: query.map { (name: $0.0, value: $0.1) },
             headers: headers)
         request.headers["Accept"] = MediaType.valueTree
         request.headers["User-Agent"] = userAgent
+        if let body {
+            request.body = .value(body)
+            request.headers["Content-Type"] = contentType
+        }
         return request
     }
 

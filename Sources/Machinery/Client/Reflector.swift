@@ -45,9 +45,11 @@ package struct Reflector<Kind: APIObject>: Sendable {
                 let list = try await client.list(
                     Kind.self, namespace: namespace, labelSelector: labelSelector,
                     fieldSelector: fieldSelector)
-                held?.noteList(list.items.map { $0.value })
+                let items =
+                    held.map { held in list.items.filter { !held.hides($0.value) } } ?? list.items
+                held?.noteList(items.map { $0.value })
                 Cause.$current.withValue(.list) {
-                    apply(.replace(list.items, resourceVersion: list.resourceVersion))
+                    apply(.replace(items, resourceVersion: list.resourceVersion))
                 }
                 await log(2, "Caches populated")
                 backoff.reset()

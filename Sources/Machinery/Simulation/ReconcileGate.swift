@@ -4,6 +4,8 @@
 package final class ReconcileGate: Sendable {
     private struct State {
         var isClosed = false
+        var isLocked = false
+        var admitsNext = false
         /// How many callers keep the gate open although it is closed.
         var openers = 0
         var step = Step.none
@@ -35,6 +37,16 @@ package final class ReconcileGate: Sendable {
         change { $0.isClosed = isClosed }
     }
 
+    /// Locks or unlocks the gate of `simulation`. A locked gate holds reconciles even during ``whileOpen(_:)``.
+    package func setLocked(_ isLocked: Bool, in simulation: Simulation) {
+        guard isLocked != state.value.isLocked else { return }
+        if changes.value == nil { changes.value = WaitQueue(simulation) }
+        change { $0.isLocked = isLocked }
+    }
+
+    /// Admits the caller's next reconcile. The caller must not suspend before that reconcile begins.
+    package func admitNext() { state.value.admitsNext = true }
+
     /// Lets all reconciles pass while `body` runs.
     package func whileOpen(_ body: () async -> Void) async {
         change { $0.openers += 1 }
@@ -54,7 +66,7 @@ package final class ReconcileGate: Sendable {
 
     /// Waits for admission. True if `step` gave it; `leave` must then follow.
     func enter() async -> Bool {
-        guard isHolding else { return false }
+        guard !exchange(&state.value.admitsNext, with: false), isHolding else { return false }
         let ticket = state.value.nextTicket
         state.value.nextTicket += 1
         state.value.tickets.append(ticket)
@@ -71,7 +83,9 @@ package final class ReconcileGate: Sendable {
 
     func leave() { change { if $0.step == .running { $0.step = .none } } }
 
-    private var isHolding: Bool { state.value.isClosed && state.value.openers == 0 }
+    private var isHolding: Bool {
+        state.value.isLocked || state.value.isClosed && state.value.openers == 0
+    }
 
     private func change(_ body: (inout State) -> Void) {
         body(&state.value)

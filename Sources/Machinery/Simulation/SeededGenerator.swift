@@ -60,6 +60,11 @@ package final class RandomStream: Sendable {
             forChecks: Confined(simulation, SeededGenerator(seed: ~seed &+ 1, stream: name)))
     }
 
+    /// Begins the stream again, as in a simulation with `seed`.
+    func restart(seed: UInt64, name: String) {
+        generators?.own.value = SeededGenerator(seed: seed, stream: name)
+    }
+
     package func int(in range: Range<Int>) -> Int {
         guard let generator else { return .random(in: range) }
         return .random(in: range, using: &generator.value)

@@ -161,6 +161,11 @@ package final class Simulation: Sendable {
         return stream
     }
 
+    /// Begins all random streams again, so that the next draws depend only on `seed`.
+    package func restartRandomStreams(seed: UInt64) {
+        for (name, stream) in state.value.streams { stream.restart(seed: seed, name: name) }
+    }
+
     /// The random stream for keys, tokens and passwords.
     ///
     /// If the simulation `hasRealSecrets`, the values come from the operating system, so that nobody

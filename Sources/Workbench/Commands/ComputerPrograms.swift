@@ -8,9 +8,11 @@ import Session
 import UserFiles
 
 /// Runs the programs of the workspace folder that the learner has named with `--allow-program`.
-struct ComputerPrograms: ProgramSource {
+final class ComputerPrograms: ProgramSource {
     private let workspace: Workspace
     private let allowed: Set<String>
+    /// The processes of the programs that answer one line for each input, by the program's name.
+    private var living: [String: PipedProgram] = [:]
 
     /// Allows the files and folders `paths`, each relative to the workspace or to the current folder. They need not exist yet.
     ///
@@ -60,16 +62,39 @@ struct ComputerPrograms: ProgramSource {
 
     func run(_ name: String, input: [UInt8]) -> ProgramAnswer? {
         guard isAllowed(name) else { return nil }
+        if let process = living.removeValue(forKey: name) {
+            let reply = ask(process, input, isLast: false)
+            if reply.ending == .answered { living[name] = process }
+            // A program that has ended after its last answer is started again below.
+            if reply.ending != .exited(0) || !reply.output.isEmpty { return Self.answer(in: reply) }
+        }
         let path = workspace.realPath(of: name)
         guard FileManager.default.fileExists(atPath: path) else { return ProgramAnswer(.missing) }
         guard let interpreter = Self.interpreter(of: path) else {
             return ProgramAnswer(.notExecutable)
         }
-        let run = PipedRun(
-            interpreter + [path], in: workspace.realPath(of: ""), input: input,
-            seconds: ProgramAnswer.timeLimit, outputLimit: ProgramAnswer.outputLimit,
-            isInterrupted: { KeyboardSignals.hasInterrupt })
-        return switch run.ending {
+        func start() -> PipedProgram {
+            PipedProgram(interpreter + [path], in: workspace.realPath(of: ""))
+        }
+        let answer = Self.answer(in: ask(start(), input, isLast: true))
+        if answer.staysAlive { living[name] = start() }
+        return answer
+    }
+
+    func isAlive(_ name: String) -> Bool { living[name] != nil }
+
+    func endRuns() { living = [:] }
+
+    private func ask(_ process: PipedProgram, _ input: [UInt8], isLast: Bool) -> PipedProgram.Reply
+    {
+        process.ask(
+            input, isLast: isLast, seconds: ProgramAnswer.timeLimit,
+            outputLimit: ProgramAnswer.outputLimit, isInterrupted: { KeyboardSignals.hasInterrupt })
+    }
+
+    private static func answer(in run: PipedProgram.Reply) -> ProgramAnswer {
+        switch run.ending {
+        case .answered: ProgramAnswer(output: run.output, errors: run.errors)
         case .exited(let code):
             ProgramAnswer(output: run.output, errors: run.errors, exitCode: code)
         case .timedOut: ProgramAnswer(.tookTooLong, errors: run.errors)

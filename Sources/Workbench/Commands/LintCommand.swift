@@ -6,6 +6,7 @@ import Foundation
 import Labs
 import Migration
 import Phrases
+import Session
 
 /// `kubarium lint [N...]`: checks labs for mistakes.
 struct LintCommand: ParsableCommand {
@@ -64,7 +65,10 @@ struct LintCommand: ParsableCommand {
     private func searchPuzzles() throws {
         var count = 0
         for file in labs {
-            let source = try UserFile.text(file, in: language.language)
+            let folder = URL(fileURLWithPath: file).deletingLastPathComponent()
+            let source = try PuzzleGoal.source(of: try UserFile.text(file, in: language.language)) {
+                try? UserFile.text(folder.appendingPathComponent($0).path, in: language.language)
+            }
             let findings = PuzzleLint(file: file, source: source, language.texts).findings()
             for finding in findings { print(finding) }
             fflush(nil)

@@ -1,3 +1,6 @@
+import API
+import Client
+
 /// One action of one actor in a race, which the learner or a search chooses.
 package struct Move: Hashable, Sendable, CustomStringConvertible {
     /// What the actor does.
@@ -7,10 +10,41 @@ package struct Move: Hashable, Sendable, CustomStringConvertible {
         case proceed
         /// Sends the ready write, but the actor gets a timeout instead of the API server's answer.
         case loseAnswer
+        /// Loses the ready write on its way to the API server. The actor gets the same timeout.
+        case loseRequest
+        /// Makes the API server refuse the ready write.
+        case refuse
+        /// Ends the watch of a resource. The actor hears only how a new list differs from its cache.
+        case expire(resource: String)
         /// Delivers the oldest event of a resource, such as `pods`, to the actor's cache.
         case hear(resource: String)
         /// Ends the actor at once, and starts a new instance, which lists the objects again.
         case crash
+
+        /// The actions that a ready write allows besides `proceed`.
+        static let writeFaults: [Action] = [.loseAnswer, .loseRequest, .refuse]
+
+        /// Nil if nothing goes wrong in this action.
+        var fault: Fault? {
+            switch self {
+            case .proceed, .hear: nil
+            case .loseAnswer: .lose
+            case .loseRequest: .drop
+            case .refuse: .refuse
+            case .expire: .expire
+            case .crash: .crash
+            }
+        }
+
+        /// What happens to the ready write; nil unless this is one of ``writeFaults``.
+        var writeFault: WriteFault? {
+            switch self {
+            case .loseAnswer: .lostAnswer
+            case .loseRequest: .lostRequest
+            case .refuse: .refusal
+            case .proceed, .hear, .expire, .crash: nil
+            }
+        }
     }
 
     /// The actor's name, such as `replicaset` or `scheduler-2`.
@@ -28,9 +62,13 @@ package struct Move: Hashable, Sendable, CustomStringConvertible {
         switch Array(words.dropFirst()) {
         case []: self.init(actor, .proceed)
         case ["lose"]: self.init(actor, .loseAnswer)
+        case ["drop"]: self.init(actor, .loseRequest)
+        case ["refuse"]: self.init(actor, .refuse)
         case ["crash"]: self.init(actor, .crash)
         case let rest where rest.count == 2 && rest[0] == "hear":
             self.init(actor, .hear(resource: rest[1]))
+        case let rest where rest.count == 2 && rest[0] == "expire":
+            self.init(actor, .expire(resource: rest[1]))
         default: return nil
         }
     }
@@ -40,8 +78,25 @@ package struct Move: Hashable, Sendable, CustomStringConvertible {
         switch action {
         case .proceed: "step \(actor)"
         case .loseAnswer: "step \(actor) lose"
+        case .loseRequest: "step \(actor) drop"
+        case .refuse: "step \(actor) refuse"
+        case .expire(let resource): "step \(actor) expire \(resource)"
         case .hear(let resource): "step \(actor) hear \(resource)"
         case .crash: "step \(actor) crash"
         }
+    }
+}
+
+extension Move.Action {
+    /// The actions that an actor can take.
+    ///
+    /// - Parameter lanes: The lanes that have events, in the order in which their moves are listed.
+    static func possible(hasWork: Bool, hasWrite: Bool, lanes: [EventLane]) -> [Self] {
+        let heard = lanes.map { Self.hear(resource: $0.resource.resource) }
+        let expired = lanes.filter(\.canHideEvent).map {
+            Self.expire(resource: $0.resource.resource)
+        }
+        let all = (hasWork ? [.proceed] : []) + heard + (hasWrite ? writeFaults : []) + expired
+        return all.reduce(into: []) { if !$0.contains($1) { $0.append($1) } } + [.crash]
     }
 }

@@ -34,7 +34,9 @@ extension Race {
 
     private func truth(of resource: GroupVersionResource, in scope: RaceScope) -> [Board.Item] {
         (cluster.apiServer?.registry.cachedList(resource) ?? [])
-            .filter { scope.contains(NamespacedName(of: $0), of: resource.resource) }
+            .filter {
+                scope.contains(NamespacedName(of: $0), of: resource.resource) && !scope.hides($0)
+            }
             .map { Board.Item(resource: resource.resource, object: $0) }
     }
 
@@ -51,9 +53,10 @@ extension Race {
         let watches = actor.orderedWatches
         for watch in watches {
             let resource = watch.resource.resource
-            belief.cache += watch.cache.map { Board.Item(resource: resource, object: $0) }
+            belief.cache += watch.lane.cache.map { Board.Item(resource: resource, object: $0) }
             let isInUse =
-                present.contains(resource) || !watch.cache.isEmpty || !watch.events.isEmpty
+                present.contains(resource) || !watch.lane.cache.isEmpty
+                || !watch.lane.events.isEmpty
             if isInUse || watches.count <= Self.resourcesAlwaysShown,
                 !belief.resources.contains(resource)
             {
@@ -95,7 +98,7 @@ extension RaceActor {
     /// The events that the actor has not heard, the oldest first. Each watch keeps its own order.
     var pendingEvents: [PendingEvent] {
         var lanes = orderedWatches.map { watch in
-            watch.events.map { PendingEvent(watch: watch, event: $0) }[...]
+            watch.lane.events.map { PendingEvent(watch: watch, event: $0) }[...]
         }
         var merged: [PendingEvent] = []
         while true {

@@ -1,4 +1,4 @@
-import API
+package import API
 import APIServer
 package import Client
 package import Cluster
@@ -32,6 +32,8 @@ package final class Race: Sendable {
         package var resources: [String]
         /// Whether the components that are not actors run freely, even at the pace `step`.
         package var freesOthers = true
+        /// The objects of a closed puzzle. They are removed when the race ends.
+        var enclosure: Enclosure?
 
         package init(
             actors: [String], removedSafeguards: Set<Safeguard> = [], electsLeaders: Bool = false,
@@ -91,8 +93,7 @@ package final class Race: Sendable {
     /// - Throws: If `setup` is not possible. The running race then goes on.
     package func begin(_ setup: Setup) async throws(RaceError) {
         let roles = try roles(for: setup)
-        await deleteLeases()
-        stop()
+        await clearAway()
         state.value.setup = setup
         state.value.setup?.actors = roles.map(\.name)
         if setup.freesOthers { state.value.opener = openGate() }
@@ -113,8 +114,7 @@ package final class Race: Sendable {
     /// Ends the actors. The built-in instances resume their work.
     package func end() async {
         guard isRunning else { return }
-        await deleteLeases()
-        stop()
+        await clearAway()
         state.value.historyIDAtEnd = simulation.history.nextID
         await settle()
     }
@@ -128,7 +128,9 @@ package final class Race: Sendable {
         for actor in actors { actor.isSettingUp = false }
     }
 
-    private func stop() {
+    private func clearAway() async {
+        await deleteLeases()
+        await setup?.enclosure?.remove()
         registry.removeRoles()
         state.value.opener?.cancel()
         state.value = State()
@@ -218,14 +220,15 @@ package final class Race: Sendable {
         guard namespace != nil else { throw .unknownNamespace(setup.namespace) }
         // A race there would hold the Leases and tokens of the control plane.
         if setup.namespace.hasPrefix("kube-") { throw .systemNamespace(setup.namespace) }
-        return RaceScope(
+        var scope = RaceScope(
             namespace: setup.namespace, resources: resources, includesNamespace: includesNamespace)
+        scope.hiddenUIDs = setup.enclosure?.hiddenUIDs ?? []
+        return scope
     }
 
     /// The resource that `word` names in a kubectl command, such as `po` or `pods`.
     func resource(called word: String) -> APIResource? {
-        cluster.apiServer?.disturbances.resource(called: word.lowercased())
-            ?? ResourceCatalog.shared.resource(called: word.lowercased())
+        cluster.catalog.resource(called: word.lowercased())
     }
 
     // MARK: - Moves
@@ -236,13 +239,11 @@ package final class Race: Sendable {
     /// The moves that are possible now.
     package var moves: [Move] {
         actors.flatMap { actor -> [Move] in
-            var actions: [Move.Action] = actor.nextStep == nil ? [] : [.proceed]
-            for pending in actor.pendingEvents {
-                let action = Move.Action.hear(resource: pending.watch.resource.resource)
-                if !actions.contains(action) { actions.append(action) }
-            }
-            if case .write? = actor.nextStep { actions.append(.loseAnswer) }
-            return (actions + [.crash]).map { Move(actor.role.name, $0) }
+            let hasWrite = if case .write? = actor.nextStep { true } else { false }
+            return Move.Action.possible(
+                hasWork: actor.nextStep != nil, hasWrite: hasWrite,
+                lanes: actor.pendingEvents.map(\.watch.lane)
+            ).map { Move(actor.role.name, $0) }
         }
     }
 
@@ -284,8 +285,11 @@ package final class Race: Sendable {
     package func spelledOut(_ move: Move) -> Move {
         var move = move
         move.actor = Self.actorName(for: move.actor)
-        if case .hear(let word) = move.action, let resource = resource(called: word) {
-            move.action = .hear(resource: resource.name)
+        switch move.action {
+        case .hear(let word): move.action = .hear(resource: resource(called: word)?.name ?? word)
+        case .expire(let word):
+            move.action = .expire(resource: resource(called: word)?.name ?? word)
+        default: break
         }
         return move
     }
@@ -306,22 +310,24 @@ package final class Race: Sendable {
         let name = actor.role.name
         let narrator = Narrator(actor, history: simulation.history)
         switch action {
-        case .proceed, .loseAnswer:
-            let losesAnswer = action == .loseAnswer
-            if losesAnswer, narrator.nextWrite == nil { throw .hasNoWrite(name) }
+        case .proceed, .loseAnswer, .loseRequest, .refuse:
+            let fault = action.writeFault
+            if fault != nil, narrator.nextWrite == nil { throw .hasNoWrite(name) }
             guard let step = actor.nextStep else { throw .hasNothingToDo(name, moves: moves) }
             _ = actor.takeDeeds()
-            actor.proceed(losingAnswer: losesAnswer)
+            actor.proceed(with: fault)
             await settle(waitingFor: [actor])
-            return narrator.account(of: step, actor.takeDeeds(), isAnswerLost: losesAnswer)
-        case .hear(let resource):
+            return narrator.account(of: step, actor.takeDeeds(), fault: fault)
+        case .hear(let resource), .expire(let resource):
             let pending = actor.pendingEvents.first { $0.watch.resource.resource == resource }
             guard let pending else { throw .hasNoEvent(name, resource: resource, moves: moves) }
-            let news = Narrator.news(in: pending)
+            let lane = pending.watch.lane
             let queue = actor.queue
-            actor.hear(pending.watch)
+            actor.hear(pending.watch, asNewList: action.fault != nil)
             await settle()
-            return narrator.account(ofHearing: pending, news, queueBefore: queue)
+            return action.fault == nil
+                ? narrator.account(ofHearingFrom: lane, queueBefore: queue)
+                : MoveAccount(deed: MoveWording.expiry(of: lane))
         case .crash:
             let account = narrator.accountOfCrash
             registry.restart(actor.role)
@@ -352,4 +358,9 @@ package final class Race: Sendable {
             if !isReacting, !isWorking { return }
         }
     }
+}
+
+extension Cluster {
+    /// The resources that the API server serves now, custom ones included.
+    package var catalog: ResourceCatalog { apiServer?.registry.catalog ?? .shared }
 }

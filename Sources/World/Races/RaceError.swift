@@ -28,7 +28,7 @@ package enum RaceError: Error, Sendable {
     case moveInProgress
     /// The actor has no key and no write. `moves` are the possible moves of all actors.
     case hasNothingToDo(String, moves: [Move])
-    /// The actor has no write whose answer could be lost.
+    /// The actor has no write to which a fault could happen.
     case hasNoWrite(String)
     /// The actor has heard all events of the resource.
     case hasNoEvent(String, resource: String, moves: [Move])
@@ -94,8 +94,8 @@ package enum RaceError: Error, Sendable {
             Phrase("\(name) has nothing to do. ", "\(name) 目前无事可做。") + Self.advice(moves, for: name)
         case .hasNoWrite(let name):
             Phrase(
-                "\(name) has no write ready, so no answer can be lost. See: step --list",
-                "\(name) 没有待发送的写入，因此没有响应可以丢失。请查看：step --list")
+                "\(name) has no write ready, so no write can fail. See: step --list",
+                "\(name) 没有待发送的写入，因此没有写入可以失败。请查看：step --list")
         case .hasNoEvent(let name, let resource, let moves):
             Phrase(
                 "no event of \(resource) is on its way to \(name). ",
@@ -104,7 +104,7 @@ package enum RaceError: Error, Sendable {
     }
 
     private static func advice(_ moves: [Move], for name: String) -> Phrase {
-        let useful = moves.filter { $0.action != .crash && $0.action != .loseAnswer }
+        let useful = moves.filter { $0.action.fault == nil }
         guard let move = useful.first(where: { $0.actor == name }) ?? useful.first else {
             return Phrase(
                 "Change an object, or let time pass: clock advance 20s",

@@ -32,9 +32,6 @@ package protocol ClusterView {
 
     /// Runs a scenario's checker; nil if this console runs no scripts.
     func run(checker: HostScript) -> HostScript.Outcome?
-
-    /// Plays the puzzle with the text `source` against the learner's program, on a cluster of its own.
-    func hunt(_ source: String) -> HuntVerdict
 }
 
 /// Where commands can be typed: a session, or in tests something that plays one.
@@ -47,11 +44,20 @@ package protocol Console: AnyObject, ClusterView {
     /// The prompt that stands in the terminal now.
     func prompt(of terminal: String) -> String
 
+    /// Plays the puzzle with the text `source` against the learner's program, apart from the learner's cluster.
+    func hunt(_ source: String) -> HuntVerdict
+
     /// Presses Ctrl-D, which leaves a nested shell.
     func leaveShell(of terminal: String)
 
     /// Lets the cluster go on until it is in this state, at most for `limit` of its time.
     func wait(until condition: StateCondition, within limit: Duration) -> ConditionOutcome
+}
+
+extension Console {
+    package func hunt(_ source: String) -> HuntVerdict {
+        HuntVerdict(failure: "this console runs no programs")
+    }
 }
 
 extension ClusterView {
@@ -66,10 +72,6 @@ extension ClusterView {
     package func open(_ page: PageScripts) -> PageScripts.Outcome { PageScripts.Outcome() }
 
     package func run(checker: HostScript) -> HostScript.Outcome? { nil }
-
-    package func hunt(_ source: String) -> HuntVerdict {
-        HuntVerdict(failure: "this console runs no programs")
-    }
 
     package func cachedValues(of reference: FieldReference) -> [String]? {
         value(of: reference).map { [$0] }

@@ -37,13 +37,13 @@ package final class LearnerSession {
     /// Whether Ctrl-C ends hidden scripts. It does in a course's lab, whose scripts may never end.
     package var mayInterruptScripts = false
     /// Says whether Ctrl-C was pressed since the last call; nil where there is no keyboard.
-    package var takeInterrupt: (() -> Bool)?
+    package var takeInterrupt: (() -> Bool)? { didSet { hunter.use(takeInterrupt) } }
     /// Runs a test on a copy of the cluster. Without it, the test runs in a forked process, or else on
     /// this session's own cluster. `isPeeking` says that a replay will not ask.
     package var runTest: ((_ test: StateCondition, _ isPeeking: Bool) -> ConditionOutcome?)?
     /// Says whether the open lab's solutions must not be shown now; nil in a replay.
     package var withholdsSolutions: (() -> Bool)?
-    var hunts = Hunts()
+    let hunter: Hunter
     private var isInScript = false
     let log: SessionLog
     private var terminals: [String: SessionTerminal] = [:]
@@ -94,12 +94,13 @@ package final class LearnerSession {
         answers = RecordedAnswers(simulation, log: log)
         cluster.webhooks.outsideTransport = SessionWebhooks(answers: answers, calls: calls)
         programs = LearnerPrograms(cluster, answers: answers)
+        hunter = Hunter(simulation, programs: programs, answers: answers, puzzles: control.puzzles)
         self.onTerminal = onTerminal
         let faults = ClusterFaults(cluster)
         do {
             master = try MasterHost(
                 cluster: cluster, control: control, faults: faults, downloads: downloads,
-                programs: programs,
+                programs: programs, hunter: hunter,
                 weather: calls.weather
             ).machine(with: configuration.programs)
             try cluster.boot(onProgress: configuration.onBoot)
@@ -121,6 +122,9 @@ package final class LearnerSession {
     }
 
     package var simulation: Simulation { cluster.simulation }
+
+    /// Returns whether a hunt has stopped the cluster since the last call. That real time is no lag.
+    package func takeHasHunted() -> Bool { hunter.takeHasHunted() }
 
     /// Ends the cluster without any output, so that it is freed. Nothing may use the session later.
     package func shutDown() {
@@ -249,7 +253,6 @@ package final class LearnerSession {
         simulation.settle()
         home.willTakeEntry(log.entries.count)
         log.append(input, terminal: name)
-        if programs.mayAnswerDifferently { hunts.resultsOfRealPrograms = [:] }
         // A proof leaves out the workspace's unread files, so their entries must cause nothing.
         if case .outside = input { return }
         simulation.noteInput()

@@ -11,6 +11,7 @@ struct MasterHost {
     let faults: any EtcdFaults
     let downloads: SessionDownloads
     let programs: LearnerPrograms
+    let hunter: Hunter
     let weather: ClientWeather
 
     /// What a login shell starts with.
@@ -42,11 +43,11 @@ struct MasterHost {
             "why": WhyProgram(reader: ClusterReader(cluster), control: control),
             "draw": DrawProgram(reader: ClusterReader(cluster), control: control),
             "traffic": TrafficProgram(reader: ClusterReader(cluster), control: control),
-            "controller": ControllerWord(programs: programs, control: control),
+            "controller": ControllerWord(cluster: cluster, programs: programs, control: control),
             "power": PowerProgram(cluster: cluster, control: control),
             "addons": AddOnsProgram(topology: cluster.topology, control: control),
             "step": StepProgram(control: control),
-            "race": RaceProgram(cluster: cluster, control: control),
+            "race": RaceProgram(cluster: cluster, control: control, hunter: hunter),
             "disturb": DisturbProgram(cluster: cluster, weather: weather, control: control),
         ]
         if cluster.topology.profile?.hasMinikube == true {

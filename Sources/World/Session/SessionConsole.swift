@@ -153,7 +153,7 @@ package final class SessionConsole: Console {
 
     package func run(checker: HostScript) -> HostScript.Outcome? { session.run(checker: checker) }
 
-    package func hunt(_ source: String) -> HuntVerdict { session.hunt(source) }
+    package func hunt(_ source: String) -> HuntVerdict { session.hunter.hunt(source) }
 
     package func value(of reference: FieldReference) -> String? {
         let checker = ConditionChecker(

@@ -108,11 +108,61 @@ struct ControllerProgramTests {
         #expect(console.type("controller").contains { $0.contains("own.sh is stopped") })
     }
 
+    @Test("a program runs again after the time that its last answer has asked for")
+    func timer() {
+        let script = """
+            jq '(.note // .time) as $start | if .time < $start + 60 then {note: $start, runAgainAfter: 25}
+              else {writes: [{create: {kind: "Binding", metadata: {name: "web"}, target: {name: "server5-node1"}}}]} end'
+            """
+        session.feed(.file(path: "/root/slow.sh", contents: Array(script.utf8)), to: "")
+        console.type("controller scheduler slow.sh; kubectl run web --image=nginx; sleep 60")
+        #expect(console.type(Self.nodeOfWeb).joined().isEmpty)
+        console.type("sleep 20")
+        #expect(console.type(Self.nodeOfWeb) == ["server5-node1"])
+    }
+
+    @Test("a scheduler sees the pods of kube-system, which use room on the nodes")
+    func systemPods() {
+        session.feed(.file(path: "/root/idle.sh", contents: Array("echo {}".utf8)), to: "")
+        console.type("controller scheduler idle.sh; kubectl run web --image=nginx; sleep 1")
+        #expect(
+            console.type(
+                "controller scheduler --input | jq -r '[.cache.pods[].metadata.namespace] | unique[]'"
+            )
+                == ["default", "kube-system"])
+    }
+
+    @Test("any kind can have a controller, which watches the kinds that it is given")
+    func anyKind() {
+        let script = """
+            jq '.object.metadata.name as $name | {writes: [select($name == "tea" and .cache.secrets == [])
+              | {create: {kind: "Secret", metadata: {name: $name}}}]}'
+            """
+        session.feed(.file(path: "/root/copy.sh", contents: Array(script.utf8)), to: "")
+        #expect(
+            console.type("controller cm copy.sh --watch secret") == [
+                "copy.sh is now the ConfigMap controller."
+            ])
+        console.type("kubectl create cm tea; sleep 1; kubectl delete secret tea; sleep 1")
+        #expect(console.type("kubectl get secrets -o name") == ["secret/tea"])
+        console.type("controller configmap --builtin; kubectl delete secret tea; sleep 1")
+        #expect(console.type("kubectl get secrets -o name").isEmpty)
+        #expect(!console.type("race --list").contains { $0.hasPrefix("configmap") })
+        #expect(console.type("controller tea copy.sh").joined().contains("has no kind tea"))
+        #expect(
+            console.type("controller rs copy.sh --watch secrets").joined().contains(
+                "always watches pods"))
+    }
+
     /// A computer whose program `own.py` binds the pod `web`.
     private final class Computer: ProgramSource {
         var runs = 0
 
         func version(of name: String) -> String? { name == "own.py" ? "1" : nil }
+
+        func isAlive(_ name: String) -> Bool { false }
+
+        func endRuns() {}
 
         func run(_ name: String, input: [UInt8]) -> ProgramAnswer? {
             runs += 1

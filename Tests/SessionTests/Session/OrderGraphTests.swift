@@ -1,3 +1,4 @@
+import API
 import TestSupport
 import Testing
 
@@ -73,5 +74,23 @@ struct OrderGraphTests {
         }
         #expect(trial.isEndless)
         #expect(trial.steps.count == Defaults.movesToRest)
+    }
+
+    @Test("an order may take more moves if more replicas are wanted")
+    func manyReplicas() throws {
+        let size = Position.size(of: [["spec": ["replicas": 20]]])
+        let busy = Position(
+            fingerprint: 0, choices: Choices(moves: [Puzzle.Turn("step a")]), isBroken: false,
+            size: size)
+        var moves = 0
+        let outcome = try #require(OrderGraph(start: busy).nextPlan()).playFromStart { _ in
+            false
+        } play: {
+            (_: Puzzle.Turn) -> Position in
+            moves += 1
+            return moves < 150
+                ? busy : Position(fingerprint: 1, choices: Choices(), isBroken: false)
+        }
+        #expect(!outcome.isEndless && outcome.steps.count == 150)
     }
 }

@@ -79,7 +79,7 @@ struct PuzzleTests {
         "a mistake in the file is named with its place",
         arguments: [
             ("actors: [replicaset]", "rules needs at least one rule"),
-            ("actor: [replicaset]", "actor is unknown; the keys are actors, without,"),
+            ("actor: [replicaset]", "actor is unknown; the keys are actors, resources,"),
             (start + rules + "crashes: many", "crashes must be a whole number, at least 0"),
             (
                 start + rules + "without: [luck]",
@@ -217,10 +217,12 @@ struct PuzzleTests {
             console.hunt(source).lines.first?.english.hasPrefix("Your program is not installed")
                 == true)
         type("controller replicaset rs.sh", at: console)
+        console.session.programs.use(nil)
         console.session.takeInterrupt = { true }
         #expect(console.hunt(source).lines.map(\.english) == ["Ctrl-C has ended the search."])
         #expect(console.session.inputLog.last?.input.isAskedFor == true)
         console.session.takeInterrupt = nil
+        type("true", at: console)
         let verdict = console.hunt(source)
         #expect(!verdict.isPassed)
         #expect(verdict.lines.first?.english == "✗ Never more pods than wanted")
@@ -236,7 +238,7 @@ struct PuzzleTests {
         let console = try console(files: ["rs.sh": script])
         type("controller replicaset rs.sh", at: console)
         let lines = console.hunt(Self.start + Self.rules).lines.map(\.english)
-        #expect(lines.first == "✗ The program answers every input")
+        #expect(lines.first == "✗ The program gives a valid answer to every input")
         #expect(lines.contains { $0.hasPrefix("   1  rs.sh") })
         #expect(lines.contains { $0.contains("oops") })
         let replay = type("step --replay", at: console)
@@ -248,11 +250,10 @@ struct PuzzleTests {
     func writeOfOthers() {
         let set = Board.Item(resource: "replicasets", object: ["metadata": ["name": "web"]])
         let pod = Board.Item(resource: "pods", object: ["metadata": ["name": "web"]])
-        let info = RequestInfo(
-            APIRequest(
-                method: "PUT", path: "/apis/apps/v1/namespaces/default/replicasets/web/status"))
+        let request = APIRequest(
+            method: "PUT", path: "/apis/apps/v1/namespaces/default/replicasets/web/status")
         let write = NeedlessWrite(
-            RaceActor.Write(info: info, body: nil), by: "rs.sh", before: [set], after: [set, pod])
+            RaceActor.Write(request), by: "rs.sh", before: [set], after: [set, pod])
         #expect(write.finding.english.hasPrefix("the last write of rs.sh has changed nothing"))
     }
 

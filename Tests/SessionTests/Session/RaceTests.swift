@@ -166,8 +166,10 @@ struct RaceTests {
         said("step replicaset")
         #expect(said("step replicaset lose").contains("pod/web-*, but the answer is lost."))
         #expect(podCount == 1)
-        // The controller reports the failure in the status, and then retries.
-        #expect(said("step replicaset; step replicaset").hasSuffix("Next it will: create a pod."))
+        // The controller reports the failure in the status, and retries once it has heard of that write.
+        #expect(
+            said("step replicaset; step replicaset hear rs; step replicaset").hasSuffix(
+                "Next it will: create a pod."))
     }
 
     @Test("of two schedulers that bind one pod the second fails, and why and trace name it")

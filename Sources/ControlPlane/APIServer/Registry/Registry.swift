@@ -99,7 +99,7 @@ package final class Registry: Sendable {
     }
 
     /// What is served, for discovery: built-in and custom resources.
-    var catalog: ResourceCatalog { state.value.catalog }
+    package var catalog: ResourceCatalog { state.value.catalog }
 
     /// The same without the groups of other servers.
     var ownCatalog: ResourceCatalog { state.value.ownCatalog }
@@ -255,6 +255,13 @@ package final class Registry: Sendable {
     ) async throws(Status) -> Value? {
         guard let store = store(resource) else { return nil }
         return try await store.read(store.resource.key(namespace: namespace, name: name))?.object
+    }
+
+    /// The object in an unencrypted record of etcd, with its resourceVersion; nil if the record has no object.
+    package static func object(in record: KeyValue) -> Value? {
+        StoredObject.value(of: record.value).map {
+            StoredObject.served($0, revision: record.modRevision)
+        }
     }
 
     /// Creates an object for the server itself; an object that exists already stays as it is.

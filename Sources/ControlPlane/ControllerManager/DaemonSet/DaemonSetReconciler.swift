@@ -66,7 +66,7 @@ struct DaemonSetReconciler: Reconciler {
     }
 
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
-        guard ownWrites.areInCache(name) else { return .done }
+        guard ownWrites.admitsSync(of: name) else { return .done }
         guard let set = informers.daemonSets.get(name), !set.metadata.isBeingDeleted else {
             return .done
         }

@@ -72,7 +72,7 @@ struct JobReconciler: Reconciler {
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
         // A finished pod counts while it has its finalizer, and afterwards through the Job's status. A
         // cache with the new pod and the old Job has neither, so the work would run a second time.
-        guard ownWrites.areInCache(name) else { return .done }
+        guard ownWrites.admitsSync(of: name) else { return .done }
         let found = informers.jobs.get(name)
         let named = podsByJob[name.description]
         // Nobody will count the pods of a Job that is gone or going.

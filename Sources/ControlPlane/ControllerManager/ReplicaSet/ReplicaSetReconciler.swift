@@ -61,7 +61,7 @@ struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
     }
 
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
-        guard ownWrites.areInCache(name) else { return .done }
+        guard ownWrites.admitsSync(of: name) else { return .done }
         guard let set = Owner.informer(in: informers).get(name) else { return .done }
         let isSettled = expectations.areFulfilled(name)
         let candidates = informers.livePodsByController.claimable(

@@ -40,7 +40,7 @@ struct StatefulSetReconciler: Reconciler {
     }
 
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
-        guard ownWrites.areInCache(name) else { return .done }
+        guard ownWrites.admitsSync(of: name) else { return .done }
         guard let set = informers.statefulSets.get(name), !set.metadata.isBeingDeleted else {
             return .done
         }

@@ -63,7 +63,7 @@ final class OwnWrites: Sendable {
     }
 
     /// Whether `owner` may be synced now. If not, it is queued again when the caches have caught up.
-    func areInCache(_ owner: NamespacedName) -> Bool {
+    func admitsSync(of owner: NamespacedName) -> Bool {
         guard let behind = remark(on: owner) else { return true }
         skipped.value.insert(owner)
         history.waits(for: "the watch events of its own last writes")

@@ -18,6 +18,7 @@ package final class ActorRegistry: Sendable {
         var host: RaceHost
         /// The log of the process that has made the offer.
         var log: Klog.Output?
+        var needsSubstitute = false
     }
 
     private struct Instance {
@@ -62,6 +63,14 @@ package final class ActorRegistry: Sendable {
         }
     }
 
+    /// Offers a component that has no built-in instance, and so works only through a substitute.
+    ///
+    /// The offer ends when that substitute is removed.
+    package func offerPlace(_ name: String, client: KubeClient) {
+        let host = RaceHost(name, standby: Standby(simulation), client: { client }, runInstance: {})
+        state.value.offers[name] = [Offer(host: host, log: nil, needsSubstitute: true)]
+    }
+
     /// Offers and runs a component whose built-in instance cannot stand by, such as a kubelet.
     ///
     /// That instance is cancelled when a replacement starts. A new one starts after the
@@ -99,6 +108,11 @@ package final class ActorRegistry: Sendable {
         state.value.offers[component]?.first?.host
     }
 
+    /// Whether a process offers a built-in instance of `component`.
+    package func hasBuiltIn(_ component: String) -> Bool {
+        state.value.offers[component]?.contains { !$0.needsSubstitute } == true
+    }
+
     /// The roles of the race, in the order in which they have joined.
     package var roles: [RaceActor.Role] { state.value.roles }
 
@@ -134,6 +148,7 @@ package final class ActorRegistry: Sendable {
     /// Puts `substitute` in the place of `component`, in races too. Nil puts the built-in back.
     package func substitute(_ component: String, title: String? = nil, by substitute: Substitute?) {
         state.value.substitutes[component] = substitute.map { (title: title, run: $0) }
+        if substitute == nil { state.value.offers[component]?.removeAll(where: \.needsSubstitute) }
         stop { $0.component == component }
         update(component)
     }

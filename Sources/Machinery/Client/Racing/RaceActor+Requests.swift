@@ -9,6 +9,11 @@ extension RaceActor {
         /// The object, the patch or the options of a deletion.
         package let body: Value?
 
+        package init(_ request: APIRequest) {
+            info = RequestInfo(request)
+            body = if case .value(let value) = request.body { value } else { nil }
+        }
+
         /// The name of the object. The name is empty if the API server is to generate it.
         package var name: NamespacedName {
             let name = info.name.isEmpty ? body["metadata"]["name"].string ?? "" : info.name
@@ -32,6 +37,7 @@ extension RaceActor {
             simulation.history.waits(for: "its restart")
             throw KubeClient.cancellation
         }
+        if let fault = permit?.fault, !fault.isHandled { throw fault.status }
         var request = request
         // The API server keeps the trace of a request that has this header.
         request.headers["Kubarium-Actor"] = role.name
@@ -40,17 +46,13 @@ extension RaceActor {
             if case .value(let value) = response.body { value } else { nil }
         }
         note(.write(write, object))
-        if permit?.losesAnswer == true {
-            throw Status(code: 504, reason: .timeout, message: "no answer from the API server")
-        }
+        if let fault = permit?.fault { throw fault.status }
         return try result.get()
     }
 
     private func heldWrite(in request: APIRequest) -> Write? {
         guard request.method != "GET" else { return nil }
-        var body: Value?
-        if case .value(let value) = request.body { body = value }
-        let write = Write(info: RequestInfo(request), body: body)
+        let write = Write(request)
         let resource = write.info.resource
         // A request for a token stores nothing.
         guard write.info.subresource != "token", !isSettingUp || resource != "leases",

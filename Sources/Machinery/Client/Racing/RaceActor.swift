@@ -60,7 +60,7 @@ package final class RaceActor: Sendable {
     /// The move that a waiting task has been given.
     struct Permit {
         var waiter: Int
-        var losesAnswer: Bool
+        var fault: WriteFault?
     }
 
     private struct Waiter {
@@ -217,19 +217,23 @@ package final class RaceActor: Sendable {
 
     // MARK: - Moves
 
-    /// Lets the actor do its ``nextStep``. With `losingAnswer`, it gets no answer to that write.
-    package func proceed(losingAnswer: Bool = false) {
+    /// Lets the actor do its ``nextStep``. If that step is a write, `fault` happens to it.
+    package func proceed(with fault: WriteFault? = nil) {
         guard let waiter = state.value.waiters.first(where: { $0.step() != nil }) else { return }
-        state.value.permit = Permit(waiter: waiter.id, losesAnswer: losingAnswer)
+        state.value.permit = Permit(waiter: waiter.id, fault: fault)
         changes.wakeAll()
     }
 
     /// Delivers the oldest event of `watch`, one of ``watches``.
-    package func hear(_ watch: RaceWatch) {
+    ///
+    /// With `asNewList`, the watch has expired, and the actor hears only what a new list shows.
+    package func hear(_ watch: RaceWatch, asNewList: Bool = false) {
         // The handlers belong to the actor, and not to the command that makes the move.
         TypedWork.apart {
             Self.$current.withValue(self) {
-                Safeguard.$removed.withValue(role.removedSafeguards) { watch.deliverOldest() }
+                Safeguard.$removed.withValue(role.removedSafeguards) {
+                    watch.deliver(asNewList: asNewList)
+                }
             }
         }
     }

@@ -6,6 +6,8 @@ package struct RaceScope: Sendable {
     package let namespace: String
     /// If this is not empty, the race is about these resources only.
     package let resources: [APIResource]
+    /// The UIDs of the objects that existed before a closed puzzle began, and that are no part of it.
+    package var hiddenUIDs: Set<String> = []
     /// The plural names of the cluster-scoped resources that the race is about.
     private let clusterResources: Set<String>
 
@@ -39,6 +41,11 @@ package struct RaceScope: Sendable {
         return covers(resource, isNamespaced: !name.namespace.isEmpty)
             && (name.namespace.isEmpty || name.namespace == namespace)
             && Self.standardObjects[resource] != name.name
+    }
+
+    /// Whether `object` is missing from the board and from the actor's cache.
+    package func hides(_ object: Value) -> Bool {
+        !hiddenUIDs.isEmpty && hiddenUIDs.contains(object["metadata"]["uid"].string ?? "")
     }
 
     /// Whether the object that a key of a work queue stands for is in the scope.

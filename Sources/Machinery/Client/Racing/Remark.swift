@@ -31,6 +31,8 @@ package enum Remark: Hashable, Sendable {
     case cached(count: Int, kind: String)
     /// A learner's program has this note, as JSON. `owner` is nil if all objects share the note.
     case programNote(String, owner: String?)
+    /// A learner's program has asked to run again later.
+    case timer
     /// A text that is shown as it is, in every language.
     case text(String)
 }

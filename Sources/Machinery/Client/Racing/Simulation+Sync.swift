@@ -15,11 +15,8 @@ extension Simulation {
         }
         let role = actor.role
         let name = role.name == role.component ? component : "\(component) (\(role.name))"
-        // No other task runs while the gate is open here, so only this reconcile passes.
-        let wasClosed = reconciles.isClosed
-        if wasClosed { reconciles.setClosed(false, in: self) }
+        reconciles.admitNext()
         return await reconcile(subject, by: name, because: cause) {
-            if wasClosed { reconciles.setClosed(true, in: self) }
             guard role.scope.contains(subject) else { return await body() }
             if case .reconcile(let entry)? = Cause.current { actor.note(.sync(entry: entry)) }
             actor.openSyncs.value += 1

@@ -49,6 +49,7 @@ package struct PuzzleLint {
     package func findings(mustBreak: Bool = false) -> [LintFinding] {
         do throws(PuzzleError) {
             let puzzle = try Puzzle(parsing: source)
+            if puzzle.isClosed, !mustBreak { return [try huntBuiltInComponent(in: puzzle)] }
             guard mustBreak || puzzle.hasSafeguards || !puzzle.solution.isEmpty else {
                 return [try checkThatRulesHold(in: puzzle)]
             }
@@ -100,6 +101,24 @@ package struct PuzzleLint {
                 : Phrase(
                     "note: none of {0} is shorter than \(par) moves", "注意：已尝试{0}，都不少于 \(par) 步",
                     result.tried))
+    }
+
+    private func huntBuiltInComponent(in puzzle: Puzzle) throws(PuzzleError) -> LintFinding {
+        guard !puzzle.needsProgram else {
+            return finding(
+                .remark,
+                Phrase(
+                    "note: no built-in component controls this kind; hunt a program with: race \(file) --hunt",
+                    "注意：没有内置组件控制这种对象；请这样搜索一个程序：race \(file) --hunt"))
+        }
+        let result = try Hunt(puzzle, program: nil, boot: boot).run()
+        let heading =
+            result.failure == nil
+            ? Phrase("note: the built-in component passes", "注意：内置的组件通过了")
+            : Phrase("the built-in component breaks a rule", "内置的组件打破了规则")
+        return finding(
+            result.failure == nil ? .remark : .puzzles,
+            result.lines(for: puzzle).reduce(heading) { $0 + "\n  " + $1 })
     }
 
     private func checkThatRulesHold(in puzzle: Puzzle) throws(PuzzleError) -> LintFinding {

@@ -185,7 +185,8 @@ struct Rehearser {
             }
         }
         guard step.trial.isEmpty, step.hunts.isEmpty else {
-            return OutcomeCheck(step, Texts(.english)).failure(in: console).map {
+            let hunt = step.requiredHunts.verdict(at: console)
+            return OutcomeCheck(step, Texts(.english), hunt: hunt).failure(in: console).map {
                 fail(step.line, Phrase($0))
             }
                 ?? ()

@@ -128,19 +128,19 @@ struct HelpEntry: Sendable {
                 "显示集群时间。`clock advance` 向前快进。节奏为 `instant` 时等待不占用你的时间；为 `real` 时集群跟随你的时钟；为 `step` 时调谐要等你输入 `step`。"
             ), example: "clock advance 5m"),
         HelpEntry(
-            "step [N | NAME [hear KIND | lose | crash] | --list]", .cluster, in: [],
+            "step [N | NAME [hear KIND | FAULT] | --list]", .cluster, in: [],
             Phrase("one reconcile, or one move", "执行一次调谐，或走一步"),
             Phrase(
-                "After `clock pace step`, runs the next reconcile, or the next N. `step NAME` moves one component: it sends the write that it has ready, and stops before the next. With `hear KIND` its cache gets the oldest event of that kind, with `lose` it gets no answer to its write, and with `crash` it starts again. `step --list` shows the possible moves. In a puzzle, `step --replay` begins again and plays the last order: with a number only so many moves, and with `--safe` with the safeguard.",
-                "在 `clock pace step` 之后，执行下一次（或接下来 N 次）调谐。`step NAME` 让一个组件走一步：它发出已准备好的写入，并停在下一次写入之前。加上 `hear KIND`，它的缓存收到该类对象最早的事件；加上 `lose`，它收不到这次写入的响应；加上 `crash`，它重新启动。`step --list` 列出可走的步。在谜题中，`step --replay` 重新开始并重放上一种顺序：加上数字则只走这么多步，加上 `--safe` 则恢复保护措施。"
+                "After `clock pace step`, runs the next reconcile, or the next N. `step NAME` moves one component: it sends the write that it has ready, and stops before the next. With `hear KIND` its cache gets the oldest event of that kind, and with `crash` it starts again. Its write can fail: `refuse` refuses the write, `lose` loses the answer, and `drop` loses the request. `expire KIND` replaces the events on their way by a new list. `step --list` shows the possible moves. In a puzzle, `step --replay` begins again and plays the last order: with a number only so many moves, and with `--safe` with the safeguard.",
+                "在 `clock pace step` 之后，执行下一次（或接下来 N 次）调谐。`step NAME` 让一个组件走一步：它发出已准备好的写入，并停在下一次写入之前。加上 `hear KIND`，它的缓存收到该类对象最早的事件；加上 `crash`，它重新启动。写入也可以失败：`refuse` 拒绝写入，`lose` 丢失响应，`drop` 丢失请求。`expire KIND` 用一次新的列出取代在途的事件。`step --list` 列出可走的步。在谜题中，`step --replay` 重新开始并重放上一种顺序：加上数字则只走这么多步，加上 `--safe` 则恢复保护措施。"
             ),
             example: "clock pace step; kubectl create deploy web --image=nginx; step"),
         HelpEntry(
             "race NAME... [--without SAFEGUARD] [--elect]", .cluster, in: [],
             Phrase("decide who acts next", "决定下一个由谁行动"),
             Phrase(
-                "Begins a race: the named components act only on your moves (`step NAME`), and the clock stops. NAME-2 is a second instance, and with `--elect` only the holder of a Lease works. `draw loop` shows what each one believes. `race --list` shows the names and safeguards, and `race --end` ends the race. `race FILE` begins a puzzle, or begins it again, and `race --hint` names the next move of its solution.",
-                "开始一场竞态：指定的组件只在你走棋（`step NAME`）时行动，时钟停止。NAME-2 是第二个实例；加上 `--elect` 后只有持有 Lease 的实例工作。`draw loop` 显示每个组件眼中的状态。`race --list` 列出名称和保护措施，`race --end` 结束竞态。`race FILE` 开始（或重新开始）一道谜题，`race --hint` 给出解法的下一步。"
+                "Begins a race: the named components act only on your moves (`step NAME`), and the clock stops. NAME-2 is a second instance, and with `--elect` only the holder of a Lease works. `draw loop` shows what each one believes. `race --list` shows the names and safeguards, and `race --end` ends the race. `race FILE` begins a puzzle, or begins it again, and `race --hint` names the next move of its solution. `race FILE --hunt` searches the puzzle for a bug of your own controller.",
+                "开始一场竞态：指定的组件只在你走棋（`step NAME`）时行动，时钟停止。NAME-2 是第二个实例；加上 `--elect` 后只有持有 Lease 的实例工作。`draw loop` 显示每个组件眼中的状态。`race --list` 列出名称和保护措施，`race --end` 结束竞态。`race FILE` 开始（或重新开始）一道谜题，`race --hint` 给出解法的下一步。`race FILE --hunt` 在谜题中寻找你自己的控制器的缺陷。"
             ), example: "race replicaset --without expectations,own-writes"),
         HelpEntry(
             "terminal [NAME]", .cluster, in: [.lab, .drill, .exam, .freePlay],
@@ -167,8 +167,8 @@ struct HelpEntry: Sendable {
             "controller [NAME FILE|--builtin|--input]", .cluster, in: [],
             Phrase("run your own controller", "运行你自己的控制器"),
             Phrase(
-                "Puts your program in the place of `replicaset`, `scheduler`, `endpointslice` or `deployment`, until `--builtin`. In each sync it reads one JSON document and prints its writes. Plain `controller` shows its last answer, and `--input` what it has read. Lab 49 teaches it.",
-                "让你的程序接替 `replicaset`、`scheduler`、`endpointslice` 或 `deployment`，直到你输入 `--builtin`。每次同步时，它读取一份 JSON 文档并打印要执行的写入。只输入 `controller` 显示它上一次的回答，`--input` 显示它读到的内容。实验 49 讲解它的用法。"
+                "Makes your program the `scheduler`, or the controller of a kind such as `replicaset`, until `--builtin`. For a kind of your own, `--watch KIND,...` fills its cache. In each sync it reads one JSON document and prints its writes. Plain `controller` shows its last answer, and `--input` what it has read. Labs 49 and 52 teach it.",
+                "让你的程序担任 `scheduler`，或者某种对象（例如 `replicaset`）的控制器，直到你输入 `--builtin`。对于你自己的类型，用 `--watch KIND,...` 指定缓存的内容。每次同步时，它读取一份 JSON 文档并打印要执行的写入。只输入 `controller` 显示它上一次的回答，`--input` 显示它读到的内容。实验 49 和 52 讲解它的用法。"
             ), example: "controller replicaset replicaset.sh"),
         HelpEntry(
             "disturb watches|conflict|delay|lose KIND", .cluster, in: [],

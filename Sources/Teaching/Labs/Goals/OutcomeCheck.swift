@@ -11,6 +11,7 @@ package import Simulation
 package struct OutcomeCheck {
     private let step: Lab.Step
     private let texts: Texts
+    private let hunt: HuntVerdict?
 
     /// The seconds to wait between checks of the goals. The sum exceeds the kubelet's longest
     /// back-off, so a repair counts even if the repaired pod has not restarted yet.
@@ -18,7 +19,9 @@ package struct OutcomeCheck {
     /// The pauses for a step with `live: yes`. They are shorter, because they may take real time.
     private static let livePauses = [1, 2, 3, 4]
 
-    package init(_ step: Lab.Step, _ texts: Texts) {
+    /// - Parameter hunt: The verdict of the step's `requiredHunts`. Without it, a step with hunts is not done.
+    package init(_ step: Lab.Step, _ texts: Texts, hunt: HuntVerdict? = nil) {
+        self.hunt = hunt
         self.step = step
         self.texts = texts
     }
@@ -91,9 +94,9 @@ package struct OutcomeCheck {
 
     private func failureOfTrial(in view: any ClusterView) -> Failure? {
         if let unmet = unmetStateAfterWaiting(in: view) { return unmet }
-        let hunt = hunt(in: view)
-        if !hunt.isPassed {
-            return Failure(lines: hunt.lines, rules: [hunt.lines.joined(separator: " ")])
+        if !step.hunts.isEmpty, hunt?.isPassed != true {
+            let lines = hunt?.lines.map { $0.text(in: texts.language) } ?? [texts.typeCheck]
+            return Failure(lines: lines, rules: [lines.joined(separator: " ")])
         }
         if step.trial.isEmpty { return nil }
         let problem = run(step.trial.joined(separator: "\n"), in: view)
@@ -105,17 +108,6 @@ package struct OutcomeCheck {
         return Failure(
             lines: unmet.lines + [texts.failedInTrial(of: step)],
             rules: unmet.rules.map { texts.failedCheck(of: step, $0) })
-    }
-
-    /// Plays the step's hunts until one fails, and returns the verdicts of all that were played.
-    func hunt(in view: any ClusterView) -> (isPassed: Bool, lines: [String]) {
-        var lines: [String] = []
-        for source in step.hunts {
-            let verdict = view.hunt(source)
-            lines += verdict.lines.map { $0.text(in: texts.language) }
-            if !verdict.isPassed { return (false, lines) }
-        }
-        return (true, lines)
     }
 
     /// Returns a sentence with the rule of the first cluster condition that does not hold now; nil

@@ -311,6 +311,9 @@ package struct Scorecard {
 
     // MARK: - Steps
 
+    /// The hunts whose verdict `check` needs now.
+    package var requiredHunts: RequiredHunts? { failedSetUp == nil ? step?.requiredHunts : nil }
+
     /// Which of the open step's goals are reached; nil once the lab is done.
     package func openGoals(_ texts: Texts, in view: any ClusterView) -> OpenGoals? {
         let view = midLine?.cluster(in: view) ?? view
@@ -369,13 +372,16 @@ package struct Scorecard {
     /// steps.
     ///
     /// - Parameter isAsked: Whether the learner has typed `check`.
+    /// - Parameter hunt: The verdict of ``requiredHunts``, which the caller has played for `check`.
     /// - Returns: The goals of the step that stays open; nil if the lab is done.
     @discardableResult
-    package mutating func settle(_ texts: Texts, in view: any ClusterView, isAsked: Bool = false)
+    package mutating func settle(
+        _ texts: Texts, in view: any ClusterView, isAsked: Bool = false, hunt: HuntVerdict? = nil
+    )
         -> OpenGoals?
     {
         if isAsked, failedSetUp == nil, let step, step.isJudgedOnRequest {
-            let outcomeCheck = OutcomeCheck(step, texts)
+            let outcomeCheck = OutcomeCheck(step, texts, hunt: hunt)
             if step.givesPartialCredit {
                 let marks = outcomeCheck.marks(in: view)
                 self.marks = marks
@@ -384,9 +390,10 @@ package struct Scorecard {
                 failedCheck = outcomeCheck.verdict(in: view)
             }
             if failedCheck == nil {
-                // The session remembers each verdict, so no hunt is played a second time.
-                let lines = outcomeCheck.hunt(in: view).lines
-                if !lines.isEmpty { sheet.foundValues.append(.survivedHunt(lines)) }
+                if let hunt {
+                    sheet.foundValues.append(
+                        .survivedHunt(hunt.lines.map { $0.text(in: texts.language) }))
+                }
                 finishStep(in: view)
             }
         }

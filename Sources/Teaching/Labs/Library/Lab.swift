@@ -198,6 +198,9 @@ package struct Lab: Sendable {
                 .filter { $0.wholeMatch(of: /[a-z][a-z0-9=-]*/) != nil && seen.insert($0).inserted }
         }
 
+        /// In the last required step with hunts: the hunts of the steps before it.
+        var earlierHunts: [String] = []
+
         /// Whether the step is judged only when the learner types `check`.
         package var isJudgedOnRequest: Bool { !trial.isEmpty || checker != nil || !hunts.isEmpty }
 

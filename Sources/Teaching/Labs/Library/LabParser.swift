@@ -49,11 +49,12 @@ package struct LabParser {
         }
         guard !body.title.isEmpty else { throw checks.error(1, "there is no title") }
         let listsGoals = try head.listsGoals
-        let blocks = try body.blocks.map { block throws(LabError) -> Lab.Block in
+        var blocks = try body.blocks.map { block throws(LabError) -> Lab.Block in
             guard case .step(var step) = block else { return block }
             step.listsGoals = listsGoals
             return .step(try checks.withPuzzles(step, from: files))
         }
+        Self.repeatHunts(in: &blocks[..<min(body.requiredCount ?? .max, blocks.count)])
         var lab = Lab(
             number: number, name: name, title: body.title, section: head.values["section"] ?? "",
             seed: try head.seed, points: try head.points,
@@ -87,6 +88,22 @@ package struct LabParser {
     }
 }
 
+extension LabParser {
+    /// Gives the last step with hunts the hunts of all steps before it.
+    fileprivate static func repeatHunts(in blocks: inout ArraySlice<Lab.Block>) {
+        let steps = blocks.indices.compactMap { index -> (index: Int, step: Lab.Step)? in
+            if case .step(let step) = blocks[index], !step.hunts.isEmpty {
+                (index, step)
+            } else {
+                nil
+            }
+        }
+        guard var last = steps.last else { return }
+        last.step.earlierHunts = steps.dropLast().flatMap(\.step.hunts)
+        blocks[last.index] = .step(last.step)
+    }
+}
+
 /// Checks that the parts of the lab in `file` fit together.
 private struct LabChecks {
     let file: String
@@ -104,7 +121,12 @@ private struct LabChecks {
             guard let bytes = files[state.name + ".yaml"] else {
                 throw error(step.line, "race/\(state.name) needs the file \(state.name).yaml")
             }
-            state.test = .puzzle(goal, source: String(decoding: bytes, as: UTF8.self))
+            do {
+                let source = try PuzzleGoal.source(of: String(decoding: bytes, as: UTF8.self)) {
+                    files[$0].map { String(decoding: $0, as: UTF8.self) }
+                }
+                state.test = .puzzle(goal, source: source)
+            } catch { throw self.error(step.line, "\(state.name).yaml: \(error)") }
             step.goals[index].rule = .state(state)
         }
         return step

@@ -110,8 +110,9 @@ package struct LabRunner {
         }
         let failure =
             step.isJudgedOnRequest
-            ? OutcomeCheck(step, texts).reasons(in: console, isPatient: true)?.joined(
-                separator: "; ")
+            ? OutcomeCheck(step, texts, hunt: step.requiredHunts.verdict(at: console)).reasons(
+                in: console, isPatient: true)?.joined(
+                    separator: "; ")
             : unmetCheck(of: step)
         if let failure { return Finding(line: step.line, message: failure, next: nil) }
         let next = lab.steps.prefix { $0.name != step.name }.count + 1

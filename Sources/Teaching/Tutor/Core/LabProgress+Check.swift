@@ -22,12 +22,12 @@ extension LabProgress {
     ///   goal is unmet.
     func report(
         _ texts: Texts, showsRules: Bool, hasNews: Bool, files: (String) -> String?,
-        causes: CauseFinder,
+        causes: CauseFinder, hunt: HuntVerdict?,
         slip: (Checklist.Gap, Lab.Step) -> Slip?, in view: any ClusterView
     ) -> (events: [TutorEvent], rules: [String]) {
         let before = stepIndex
         let isTrial = step?.isJudgedOnRequest == true
-        let settled = settle(texts, in: view, isAsked: true)
+        let settled = settle(texts, in: view, isAsked: true, hunt: hunt)
         if isTrial, stepIndex > before { return (settled, []) }
         guard let scorecard else { return (.note(texts.noLab), []) }
         guard let step = scorecard.step else {

@@ -313,15 +313,18 @@ package final class LabProgress: Sendable {
     /// Finishes each step whose goals are all met, and records the step's points in a `Receipt`.
     ///
     /// - Parameter isAsked: Whether the learner has typed `check`.
+    /// - Parameter hunt: The verdict of the hunts that `check` has played.
     /// - Parameter givesUp: Whether to end the open step although its goals are not met.
     package func settle(
-        _ texts: Texts, in view: any ClusterView, isAsked: Bool = false, givesUp: Bool = false
+        _ texts: Texts, in view: any ClusterView, isAsked: Bool = false, hunt: HuntVerdict? = nil,
+        givesUp: Bool = false
     ) -> [TutorEvent] {
-        settle(texts, in: view, isAsked: isAsked, givesUp: givesUp, advance: nil)
+        settle(texts, in: view, isAsked: isAsked, hunt: hunt, givesUp: givesUp, advance: nil)
     }
 
     private func settle(
-        _ texts: Texts, in view: any ClusterView, isAsked: Bool = false, givesUp: Bool = false,
+        _ texts: Texts, in view: any ClusterView, isAsked: Bool = false, hunt: HuntVerdict? = nil,
+        givesUp: Bool = false,
         advance: StepPresenter.Advance?
     ) -> [TutorEvent] {
         guard var scorecard = state.value.scorecard else { return [] }
@@ -330,7 +333,7 @@ package final class LabProgress: Sendable {
         let first = scorecard.stepIndex
         let earlyCount = scorecard.finishedEarly.count
         if givesUp { scorecard.giveUpStep(in: view) }
-        let goals = scorecard.settle(texts, in: view, isAsked: isAsked)
+        let goals = scorecard.settle(texts, in: view, isAsked: isAsked, hunt: hunt)
         let setUp = scorecard.takeOpeningLines(texts)
         let foundValues = (first...scorecard.stepIndex).map {
             scorecard.takeFoundValues(ofStep: $0)

@@ -115,6 +115,7 @@ extension TutorCore {
         let report = progress.active.report(
             texts, showsRules: showsRules, hasNews: hasNews, files: { terminal.text(ofFile: $0) },
             causes: CauseFinder(session: session, last: last, texts: texts),
+            hunt: progress.active.scorecard?.requiredHunts?.verdict(at: console),
             slip: { slips(at: terminal).slip(behind: $0, of: $1, after: last) }, in: console)
         rulesOfLastCheck = report.rules
         var events = report.events

@@ -7,12 +7,12 @@ package struct ControllerProgram: Sendable {
     package var name: String
     /// Changes when the program's file is edited. A replay has the same versions.
     package var version: String
-    /// Returns the answer to an input. During one search, equal inputs get equal answers.
-    package var ask: @Sendable ([UInt8]) -> ProgramAnswer
+    /// Returns the answer to an input.
+    package var ask: @Sendable (ProgramInput) -> ProgramAnswer
 
     package init(
         role: ProgramRole, name: String, version: String,
-        ask: @escaping @Sendable ([UInt8]) -> ProgramAnswer
+        ask: @escaping @Sendable (ProgramInput) -> ProgramAnswer
     ) {
         self.role = role
         self.name = name

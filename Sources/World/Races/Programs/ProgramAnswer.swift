@@ -1,3 +1,5 @@
+import API
+import Encoding
 import Phrases
 
 /// The output and the exit code of one run of a learner's program.
@@ -42,6 +44,9 @@ package struct ProgramAnswer: Hashable, Sendable, Codable {
         self.init(output: [], errors: errors)
         self.failure = failure
     }
+
+    /// Whether the program says that it can answer one line for each input, without being started again.
+    package var staysAlive: Bool { (try? JSONParser.parse(output))["staysAlive"].bool == true }
 
     /// The last lines of the error output, without control characters.
     package var errorLines: [String] {

@@ -1,6 +1,6 @@
 package import API
 package import Client
-import Cluster
+package import Cluster
 import Encoding
 package import Phrases
 import Simulation
@@ -8,44 +8,35 @@ import Simulation
 /// An ordinary controller whose decisions come from a learner's program.
 ///
 /// ```
-///   informers ──names──▶ work queue ──▶ input ──▶ program ──▶ writes ──▶ API server
-///                                         ▲          │          │
-///                                         └── note ──┘          │
-///                                         └────── results ──────┘
+///   watches ──names──▶ work queue ──▶ input ──▶ program ──▶ writes ──▶ API server
+///                                       ▲          │          │
+///                                       └── note ──┘          │
+///                                       └────── results ──────┘
 /// ```
-/// **Invariants**
-/// 1. The input has no time and nothing random of its own, so equal situations give equal bytes.
-/// 2. Each event in `heard`, and each entry of `results`, reaches the program in exactly one run that succeeds.
-/// 3. Notes are kept only here, so a crash of this controller erases them.
 package final class ProgramController: Reconciler {
     /// One run of the program.
     package struct Run: Sendable {
         /// The object that the program was asked about, such as `replicaset/web`.
         package var subject: String
-        package var input: [UInt8]
+        package var input: ProgramInput
         package var answer: ProgramAnswer
         package var problem: ProgramProblem?
         /// The API server's error for one of the run's writes.
         package var failedWrite: Status?
     }
 
-    /// The `note` and `results` of the program's next input.
-    private struct Memory {
-        var note = Value.null
-        var results: [Value] = []
-    }
-
     private struct State {
-        /// The key comes from `memoryKey(of:)`.
-        var memories: [NamespacedName?: Memory] = [:]
-        /// The events that concern each object, since its last run.
-        var heard: [NamespacedName: [Value]] = [:]
+        /// The objects of each resource, until every watch has sent its first list.
+        var firstLists: [APIResource: [Value]] = [:]
+        /// Nil until then.
+        var program: ProgramState?
         /// When the latest writes for each object were sent.
         var writeTimes: [NamespacedName: [SimulatedInstant]] = [:]
-        var hasListed = false
+        /// The tasks that queue an object when the program wants to run again.
+        var wakeUps: [NamespacedName: Task<Void, Never>] = [:]
         var lastRun: Run?
         var failedRuns: [NamespacedName: Run] = [:]
-        /// The run that exceeded `writesPerMinute`. After that run, the program is not asked again.
+        /// The run that exceeded `writeLimit(for:)`. After that run, the program is not asked again.
         var endlessRun: Run?
     }
 
@@ -53,57 +44,65 @@ package final class ProgramController: Reconciler {
     private static let retryLimit = Duration.seconds(10)
 
     private let program: ControllerProgram
+    private let cluster: Cluster
     private let client: KubeClient
-    private let informers: SharedInformers
-    private let subjects: WatchedKind
-    private let caches: [WatchedKind]
     private let queue: WorkQueue<NamespacedName>
     private let state: Confined<State>
 
+    /// Puts `program` in the place of its role on `cluster`. `onStart` gets each instance that starts.
+    package static func install(
+        _ program: ControllerProgram, on cluster: Cluster,
+        onStart: @escaping @Sendable (ProgramController) -> Void
+    ) {
+        let role = program.role
+        if role.user == nil, cluster.actors.host(of: role.name) == nil {
+            cluster.actors.offerPlace(role.name, client: cluster.admin)
+        }
+        cluster.actors.substitute(role.name, title: program.name) { client in
+            let controller = ProgramController(
+                program, on: cluster, client: role.user == nil ? cluster.admin : client)
+            onStart(controller)
+            await controller.run()
+        }
+    }
+
     /// Creates a controller that has the credentials of `client`, and the program's name as its user agent.
-    package init(_ program: ControllerProgram, client: KubeClient) {
+    private init(_ program: ControllerProgram, on cluster: Cluster, client: KubeClient) {
         var named = KubeClient(
             transport: client.transport, simulation: client.simulation, userAgent: program.name,
             headers: client.headers)
         named.limiter = client.limiter
-        let informers = SharedInformers(named)
-        let kinds = program.role.kinds
-        let caches = kinds.cached.map { WatchedKind($0, in: informers) }
         self.program = program
+        self.cluster = cluster
         self.client = named
-        self.informers = informers
-        self.caches = caches
-        subjects =
-            caches.first { $0.kind == kinds.subject.kind }
-            ?? WatchedKind(kinds.subject, in: informers)
         queue = WorkQueue(client.simulation, retryLimit: Self.retryLimit)
         state = Confined(client.simulation, State())
     }
 
     /// Works until the task is cancelled.
-    package func run() async {
+    private func run() async {
+        RaceActor.current?.remember { [self] in state.value.program?.remarks ?? [] }
         await withTaskGroup(of: Void.self) { group in
-            RaceActor.current?.remember { [self] in notes }
-            informers.run(in: &group)
-            do { try await informers.waitUntilSynced() } catch { return }
-            for cache in caches { cache.onChange { [self] in hear($0) } }
-            subjects.onChange { [self] in noteChange(ofSubject: $0) }
-            state.value.hasListed = true
+            for resource in program.role.watched {
+                group.addTask { [self] in
+                    await ResourceMonitor(client: client, resource: resource).run { [self] change in
+                        apply(change, of: resource)
+                    }
+                }
+            }
             await Controller(
-                program.name, of: program.role.kinds.subject.kind, simulation: client.simulation,
+                program.name, of: program.role.subject.kind, simulation: client.simulation,
                 reconciler: self, queue: queue
             ).run()
         }
+        for wakeUp in state.value.wakeUps.sorted(by: { $0.key < $1.key }) { wakeUp.value.cancel() }
     }
 
     /// Queues all objects, because the program has changed. A program that was stopped gets a new chance.
     package func syncAllAgain() {
-        guard state.value.hasListed else { return }
         state.value.endlessRun = nil
         state.value.writeTimes = [:]
-        for subject in subjects.list(nil) where program.role.serves(subject) {
-            queue.add(Self.name(of: subject))
-        }
+        for name in state.value.program?.subjects ?? [] { queue.add(name) }
     }
 
     // MARK: - The program's state
@@ -121,80 +120,73 @@ package final class ProgramController: Reconciler {
     /// The program's current failure, with its error output; nil if the program works.
     package var problem: Phrase? { notableRun?.problem?.text }
 
-    /// The program's notes, for the board.
-    private var notes: [Remark] {
-        state.value.memories.sorted { $0.key?.description ?? "" < $1.key?.description ?? "" }
-            .compactMap { key, memory in Self.remark(on: memory.note, of: key) }
-    }
-
-    private static func remark(on note: Value, of owner: NamespacedName?) -> Remark? {
-        let json = String(decoding: JSONWriter.compact(note, escapesHTML: false), as: UTF8.self)
-        return note.isNull ? nil : .programNote(json, owner: owner?.name)
-    }
-
     /// The notes, results and events that the next inputs will contain. A search compares positions by them.
-    var memory: [Value] {
-        let memories = state.value.memories.map { key, memory -> Value in
-            [.string(key?.description ?? ""), memory.note, .array(memory.results)]
-        }
-        let heard = state.value.heard.map { name, events -> Value in
-            [.string(name.description), .array(events)]
-        }
-        return (memories + heard).sorted { $0.precedes($1) }
-    }
+    var memory: [Value] { state.value.program?.memory ?? [] }
 
     // MARK: - Events
 
-    private func noteChange(ofSubject change: WatchedKind.Change) {
-        let name = Self.name(of: change.object)
-        let uid = change.object["metadata"]["uid"]
-        let isReplaced = change.old.map { $0["metadata"]["uid"] != uid } ?? false
-        let isServed = change.type != "DELETED" && program.role.serves(change.object)
-        if isReplaced || !isServed {
-            state.value.memories[name] = nil
-            state.value.heard[name] = nil
+    private func apply(
+        _ change: ResourceMonitor.Change, of resource: APIResource
+    ) {
+        switch change {
+        case .put(let object):
+            hear(WatchEvent(type: .modified, object: object), of: resource)
+        case .remove(let object): hear(WatchEvent(type: .deleted, object: object), of: resource)
+        case .replace(let objects):
+            Cause.$current.withValue(.list) { take(list: objects, of: resource) }
+        }
+    }
+
+    private func take(list: [Value], of resource: APIResource) {
+        if let events = state.value.program?.changes(to: list, of: resource) {
+            for event in events { hear(event, of: resource) }
+            return
+        }
+        state.value.firstLists[resource] = list
+        guard state.value.firstLists.count == program.role.watched.count else { return }
+        let lists = exchange(&state.value.firstLists, with: [:])
+        state.value.program = ProgramState(program.role) { lists[$0] ?? [] }
+        syncAllAgain()
+    }
+
+    private func hear(_ event: WatchEvent, of resource: APIResource) {
+        let name = NamespacedName(of: event.object)
+        guard let due = state.value.program?.hear(event, of: resource) else {
+            state.value.firstLists[resource]?.removeAll { NamespacedName(of: $0) == name }
+            if event.type != .deleted { state.value.firstLists[resource]?.append(event.object) }
+            return
+        }
+        if resource == program.role.subject, state.value.program?.subject(name) == nil {
             state.value.writeTimes[name] = nil
             state.value.failedRuns[name] = nil
         }
-        if isServed { queue.add(name) }
-    }
-
-    private func hear(_ change: WatchedKind.Change) {
-        guard state.value.hasListed else { return }
-        let role = program.role
-        let versions = [change.object, change.old].compactMap(\.self)
-        for subject in subjects.list(scope(of: Self.name(of: change.object)))
-        where role.serves(subject) && versions.contains(where: { role.concerns($0, subject) }) {
-            let name = Self.name(of: subject)
-            state.value.heard[name, default: []].append([
-                "type": .string(change.type), "object": change.object,
-            ])
-            queue.add(name)
-        }
+        for name in due { queue.add(name) }
     }
 
     // MARK: - One sync
 
     /// Asks the program about the object `name`, and sends the writes of its answer.
     package func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
-        guard let subject = subjects.get(name), program.role.serves(subject) else { return .done }
+        let simulation = client.simulation
+        guard let subject = state.value.program?.subject(name),
+            let input = state.value.program?.input(about: subject, at: simulation.now)
+        else { return .done }
         if let problem = state.value.endlessRun?.problem {
-            client.simulation.history.attach(ProgramReport(problem: problem.sentence))
+            simulation.history.attach(ProgramReport(problem: problem.sentence))
             return .done
         }
-        let input = input(about: subject)
         var run = Run(
             subject: "\(subject.text("kind").lowercased())/\(name.name)", input: input,
             answer: program.ask(input))
         defer { keep(run, for: name) }
         // A move's sentence quotes the first finding, which should not be a piece of a traceback.
-        if run.answer.exitCode != 0 {
-            client.simulation.history.found("exit code \(run.answer.exitCode)")
-        }
-        for line in run.answer.errorLines { client.simulation.history.found(line) }
+        if run.answer.exitCode != 0 { simulation.history.found("exit code \(run.answer.exitCode)") }
+        for line in run.answer.errorLines { simulation.history.found(line) }
         let plan: ProgramPlan
-        do { plan = try ProgramPlan(run.answer, of: program.name, namespace: name.namespace) } catch
-        {
+        do {
+            plan = try ProgramPlan(
+                run.answer, of: program.name, namespace: name.namespace, catalog: cluster.catalog)
+        } catch {
             run.problem = error
             throw Status(code: 500, reason: nil, message: error.sentence.text(in: .english))
         }
@@ -204,61 +196,45 @@ package final class ProgramController: Reconciler {
             state.value.endlessRun = run
             return .done
         }
-        state.value.heard[name] = nil
-        state.value.memories[memoryKey(of: name)] = Memory(note: plan.note)
-        report(run, note: plan.note, about: name)
-        guard let failure = await send(plan.writes, for: name) else { return .done }
+        state.value.program?.accept(plan, about: name, at: simulation.now)
+        wakeUp(name, after: plan.delay)
+        if let actor = RaceActor.current {
+            for remark in state.value.program?.remarks(on: run.answer, about: name) ?? [] {
+                actor.report(remark)
+            }
+        }
+        guard let (write, failure) = await send(plan.writes, for: name) else { return .done }
         run.failedWrite = failure
+        run.problem = await write.missingPermission(in: failure, of: program, with: client)
         throw failure
     }
 
-    private func input(about subject: Value) -> [UInt8] {
-        let name = Self.name(of: subject)
-        let memory = state.value.memories[memoryKey(of: name)] ?? Memory()
-        let cache = caches.map { ($0.resource, Value.array($0.list(scope(of: name)))) }
-        return JSONWriter.line([
-            "object": subject, "cache": .object(Object(cache)),
-            "heard": .array(state.value.heard[name] ?? []), "note": memory.note,
-            "results": .array(memory.results),
-        ])
+    /// Replaces the object's earlier timer. A nil `delay` only ends that timer.
+    private func wakeUp(_ name: NamespacedName, after delay: Duration?) {
+        state.value.wakeUps.removeValue(forKey: name)?.cancel()
+        guard let delay else { return }
+        client.simulation.history.waits(for: "its timer of \(delay.components.seconds) s")
+        state.value.wakeUps[name] = client.simulation.spawn("timer of \(program.name)") {
+            [self, cause = Cause.current] in
+            guard (try? await client.simulation.sleep(for: delay)) != nil else { return }
+            Cause.$current.withValue(cause) { queue.add(name) }
+        }
     }
 
-    /// Sends `writes` in order, until one fails, and notes the result of each. Returns that failure.
-    private func send(_ writes: [ProgramWrite], for name: NamespacedName) async -> Status? {
-        var failure: Status?
+    /// Sends `writes` in order, until one fails, and notes the result of each. Returns that write and its error.
+    private func send(_ writes: [ProgramWrite], for name: NamespacedName) async
+        -> (ProgramWrite, Status)?
+    {
+        var failure: (ProgramWrite, Status)?
         for write in writes {
-            var result: Value = ["write": write.asPrinted, "outcome": "skipped"]
-            if failure == nil {
-                if !write.isDeletion {
-                    state.value.writeTimes[name, default: []].append(client.simulation.now)
-                }
-                do {
-                    var stored = try await write.send(with: client)
-                    stored["metadata"]["managedFields"] = nil
-                    result["outcome"] = "done"
-                    result["object"] = stored
-                } catch {
-                    result["outcome"] = Self.isRefusal(error) ? "refused" : "unknown"
-                    result["code"] = Value(count: error.code)
-                    result["message"] = .string(error.message)
-                    failure = error
-                }
+            if failure == nil, !write.isDeletion {
+                state.value.writeTimes[name, default: []].append(client.simulation.now)
             }
-            state.value.memories[memoryKey(of: name)]?.results.append(result)
+            let result = failure == nil ? await write.send(with: client) : nil
+            state.value.program?.note(result, of: write, for: name)
+            if case .failure(let status)? = result { failure = (write, status) }
         }
         return failure
-    }
-
-    /// Whether the write was certainly not stored. After a timeout or a server error, that is unknown.
-    package static func isRefusal(_ failure: Status) -> Bool { failure.code < 499 }
-
-    /// In a race, adds the size of the cache, the last error line and the note to the move's sentence.
-    private func report(_ run: Run, note: Value, about name: NamespacedName) {
-        let cache = caches.first { $0.kind == Pod.kind } ?? caches.first
-        guard let actor = RaceActor.current, let cache else { return }
-        actor.report(.cached(count: cache.list(scope(of: name)).count, kind: cache.kind))
-        if let line = run.answer.errorLines.last { actor.report(.text(line)) }
-        if let remark = Self.remark(on: note, of: nil) { actor.report(remark) }
     }
 
     private func keep(_ run: Run, for name: NamespacedName) {
@@ -284,23 +260,8 @@ package final class ProgramController: Reconciler {
     private func endlessWrites(for subject: String, limit: Int) -> ProgramProblem {
         ProgramProblem(
             Phrase(
-                "\(program.name) is stopped, because it has asked for more than \(limit) writes for \(subject) within a minute. Check that it recognizes its own earlier writes. Then start it again: controller \(program.role.rawValue) \(program.name)",
-                "\(program.name) 已被停止，因为它在一分钟内要为 \(subject) 写入超过 \(limit) 次。请检查它能否认出自己先前的写入，然后重新启动它：controller \(program.role.rawValue) \(program.name)"
+                "\(program.name) is stopped, because it has asked for more than \(limit) writes for \(subject) within a minute. Check that it recognizes its own earlier writes. Then start it again: controller \(program.role.name) \(program.name)",
+                "\(program.name) 已被停止，因为它在一分钟内要为 \(subject) 写入超过 \(limit) 次。请检查它能否认出自己先前的写入，然后重新启动它：controller \(program.role.name) \(program.name)"
             ))
-    }
-
-    /// The object to which a note belongs; nil for a note that all objects share.
-    private func memoryKey(of name: NamespacedName) -> NamespacedName? {
-        program.role.isClusterWide ? nil : name
-    }
-
-    /// The namespace whose objects matter for the object `name`; nil for all namespaces.
-    private func scope(of name: NamespacedName) -> String? {
-        program.role.isClusterWide ? nil : name.namespace
-    }
-
-    private static func name(of object: Value) -> NamespacedName {
-        let metadata = ObjectMeta(object["metadata"] ?? [:])
-        return NamespacedName(namespace: metadata.namespace, name: metadata.name)
     }
 }

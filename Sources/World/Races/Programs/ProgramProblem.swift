@@ -36,12 +36,12 @@ extension ProgramAnswer.Failure {
         switch self {
         case .tookTooLong:
             Phrase(
-                "\(name) has not ended within \(ProgramAnswer.timeLimit) seconds. It must read one input, print one answer, and end. Kubarium runs it again at the next `check`, after you edit it, or if you type: controller NAME \(name)",
-                "\(name) 没有在 \(ProgramAnswer.timeLimit) 秒内结束。它应当读取一份输入，打印一份回答，然后退出。在你输入 `check`、修改它或输入下面的命令之后，Kubarium 才会再次运行它：controller NAME \(name)"
+                "\(name) has not ended within \(ProgramAnswer.timeLimit) seconds. It must print one answer and end, or with \"staysAlive\" flush one line for each line that it reads. Kubarium runs it again in the next `check`, after you edit it, or if you type: controller NAME \(name)",
+                "\(name) 没有在 \(ProgramAnswer.timeLimit) 秒内结束。它应当打印一份回答后退出；如果使用 \"staysAlive\"，则要为读到的每一行立即输出一行。在你输入 `check`、修改它或输入下面的命令之后，Kubarium 才会再次运行它：controller NAME \(name)"
             )
         case .interrupted:
             Phrase(
-                "Ctrl-C has ended \(name). Kubarium runs it again at the next `check`, after you edit it, or if you type: controller NAME \(name)",
+                "Ctrl-C has ended \(name). Kubarium runs it again in the next `check`, after you edit it, or if you type: controller NAME \(name)",
                 "Ctrl-C 已中止 \(name)。在你输入 `check`、修改它或输入下面的命令之后，Kubarium 才会再次运行它：controller NAME \(name)"
             )
         case .printedTooMuch:

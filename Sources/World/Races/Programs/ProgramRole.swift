@@ -1,39 +1,84 @@
-import API
+package import API
 import Encoding
 package import Phrases
 
-/// A built-in component whose place a program can take. The raw value is the component's name as an actor.
-package enum ProgramRole: String, CaseIterable, Sendable {
-    case replicaset, scheduler, endpointslice, deployment
+/// The place of a learner's program: which objects the program is asked about, and what its cache has.
+package struct ProgramRole: Hashable, Sendable {
+    /// A built-in component whose cache, wake-ups and permissions a program takes over.
+    private enum Component: String, CaseIterable {
+        case replicaset, scheduler, endpointslice, deployment
 
-    /// The component's name in a sentence.
-    package var title: Phrase {
-        switch self {
-        case .replicaset: Phrase("ReplicaSet controller", " ReplicaSet 控制器")
-        case .scheduler: Phrase("scheduler", "调度器")
-        case .endpointslice: Phrase("EndpointSlice controller", " EndpointSlice 控制器")
-        case .deployment: Phrase("Deployment controller", " Deployment 控制器")
+        /// The resource that the program is asked about, and then the resources in its cache.
+        var resources: [String] {
+            switch self {
+            case .replicaset: ["replicasets", "pods"]
+            case .scheduler: ["pods", "nodes", "pods"]
+            case .endpointslice: ["services", "pods", "endpointslices"]
+            case .deployment: ["deployments", "replicasets"]
+            }
         }
     }
 
-    /// The kind whose objects the program is asked about, and the kinds in its cache.
-    var kinds: (subject: any APIObject.Type, cached: [any APIObject.Type]) {
-        switch self {
-        case .replicaset: (ReplicaSet.self, [Pod.self])
-        case .scheduler: (Pod.self, [Node.self, Pod.self])
-        case .endpointslice: (Service.self, [Pod.self, EndpointSlice.self])
-        case .deployment: (Deployment.self, [ReplicaSet.self])
+    /// The name of the role as an actor, such as `scheduler` or `website`.
+    package let name: String
+    let subject: APIResource
+    /// The resources in the program's cache.
+    package private(set) var cached: [APIResource]
+    /// Nil for the controller of any other kind, which chooses its cache, and may write everything.
+    private let component: Component?
+
+    /// The role `scheduler`, or the controller of the kind that kubectl knows by `word`; nil if no such kind can be watched.
+    package init?(named word: String, in catalog: ResourceCatalog) {
+        let resource = catalog.resource(called: word.lowercased())
+        name = resource?.kind.lowercased() ?? word
+        component = Component(rawValue: name)
+        let resources = component?.resources.compactMap(catalog.resource(called:))
+        guard let subject = resources?.first ?? resource, subject.verbs.contains("watch") else {
+            return nil
+        }
+        self.subject = subject
+        cached = Array(resources?.dropFirst() ?? [])
+    }
+
+    /// The same role with `resources` in its cache; nil if the role has the cache of a built-in component.
+    package func watching(_ resources: [APIResource]) -> ProgramRole? {
+        var role = self
+        role.cached = resources.reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
+        return component == nil ? role : nil
+    }
+
+    /// The resources that need a watch, each once.
+    package var watched: [APIResource] { cached.contains(subject) ? cached : cached + [subject] }
+
+    /// The component's name in a sentence.
+    package var title: Phrase {
+        if component == .scheduler { return Phrase("scheduler", "调度器") }
+        let kind = component == .endpointslice ? "EndpointSlice" : subject.kind
+        return Phrase("\(kind) controller", " \(kind) 控制器")
+    }
+
+    /// The user whose permissions the program has; nil for an administrator's.
+    var user: String? {
+        component.map {
+            $0 == .scheduler
+                ? "system:kube-scheduler" : "system:serviceaccount:kube-system:\(name)-controller"
         }
     }
 
     /// Whether all objects share one note and one cache. Pods of all namespaces compete for the same nodes.
-    var isClusterWide: Bool { self == .scheduler }
+    var isClusterWide: Bool { component == .scheduler }
+
+    /// Whether the program's cache may have `object`. The cluster's own pods use room on the nodes, so a scheduler sees them.
+    func sees(_ object: Value) -> Bool { isClusterWide || !Self.isOfSystem(object) }
 
     /// Whether the component has work to do for `subject`.
     func serves(_ subject: Value) -> Bool {
+        if Self.isOfSystem(subject) { return false }
+        // Only a controller that may have a finalizer works on an object that is being deleted.
+        guard let component else { return true }
         guard subject["metadata"]["deletionTimestamp"] == nil else { return false }
         let spec = subject["spec"] ?? [:]
-        return switch self {
+        return switch component {
         case .replicaset, .deployment: true
         case .endpointslice: spec["selector"].object?.isEmpty == false
         case .scheduler:
@@ -44,14 +89,22 @@ package enum ProgramRole: String, CaseIterable, Sendable {
 
     /// Whether a change to `object` is a reason to ask the program about `subject`.
     func concerns(_ object: Value, _ subject: Value) -> Bool {
-        if isClusterWide { return true }
         let metadata = ObjectMeta(object["metadata"] ?? [:])
         if metadata.controller?.uid == subject["metadata"]["uid"].string { return true }
         let selector = subject["spec"]["selector"] ?? [:]
-        guard self == .endpointslice else { return LabelSelector(selector).selects(metadata) }
-        if let service = metadata.label("kubernetes.io/service-name") {
-            return service == subject["metadata"]["name"].string
+        switch component {
+        case .scheduler?: return true
+        case .replicaset?, .deployment?: return LabelSelector(selector).selects(metadata)
+        case .endpointslice?:
+            if let service = metadata.label("kubernetes.io/service-name") {
+                return service == subject["metadata"]["name"].string
+            }
+            return LabelSelector(matchLabels: selector.stringMap ?? [:]).selects(metadata)
+        case nil: return metadata.controller?.kind != self.subject.kind
         }
-        return LabelSelector(matchLabels: selector.stringMap ?? [:]).selects(metadata)
+    }
+
+    private static func isOfSystem(_ object: Value) -> Bool {
+        object["metadata"]["namespace"].string == "kube-system"
     }
 }

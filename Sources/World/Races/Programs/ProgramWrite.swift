@@ -9,14 +9,14 @@ struct ProgramWrite: Sendable {
 
     /// The write as the program has printed it.
     let asPrinted: Value
-    private let verb: Verb
-    private let resource: APIResource
+    private var verb: Verb
+    let resource: APIResource
     private var object: Value
 
     /// Reads a write. The object's namespace defaults to `namespace`, and its `apiVersion` to the kind's.
     ///
     /// - Throws: If the write is not valid. `ProgramPlan` adds the beginning of the error's sentence.
-    init(_ value: Value, namespace: String) throws(ProgramProblem) {
+    init(_ value: Value, namespace: String, catalog: ResourceCatalog) throws(ProgramProblem) {
         guard let members = value.object, members.count == 1,
             let verb = Verb(rawValue: members[0].name), members[0].value.object != nil
         else {
@@ -27,7 +27,7 @@ struct ProgramWrite: Sendable {
                     "每个写入都必须是 {\"VERB\": OBJECT}，可用的动词有：\(verbs)。"))
         }
         var object = members[0].value
-        let resource = ResourceCatalog.shared.resources.first {
+        let resource = catalog.resources.first {
             $0.kind == object.text("kind")
                 && ["", $0.groupVersionResource.groupVersion.description].contains(
                     object.text("apiVersion"))
@@ -47,11 +47,8 @@ struct ProgramWrite: Sendable {
         }
         object["apiVersion"] = .string(resource.groupVersionResource.groupVersion.description)
         if resource.isNamespaced, object["metadata"]["namespace"].string == nil {
-            object["metadata"]["namespace"] = .string(namespace)
-        }
-        guard object["metadata"]["namespace"].string != "kube-system" else {
-            throw ProgramProblem(
-                Phrase("a program may not write to kube-system.", "程序不能写入 kube-system。"))
+            object["metadata"]["namespace"] = .string(
+                namespace.isEmpty ? Defaults.namespace : namespace)
         }
         asPrinted = value
         self.verb = verb
@@ -61,24 +58,79 @@ struct ProgramWrite: Sendable {
 
     var isDeletion: Bool { verb == .delete }
 
-    /// Sends the write, and returns the API server's answer.
-    func send(with client: KubeClient) async throws(Status) -> Value {
-        switch verb {
-        case .create where resource.kind == Binding.kind:
-            return try await client.value("POST", path(in: "pods") + "/binding", body: object)
-        case .create: return try await client.value("POST", path(isNamed: false), body: object)
-        case .update: return try await client.value("PUT", path(), body: object)
-        case .status: return try await client.value("PUT", path() + "/status", body: object)
-        case .patch:
-            return try await client.value(
-                "PATCH", path(), body: object, contentType: MediaType.mergePatch)
-        case .delete:
-            // The uid keeps the request from deleting a newer object of the same name.
-            let options = object["metadata"]["uid"].map { uid -> Value in
-                ["preconditions": ["uid": uid]]
-            }
-            return try await client.value("DELETE", path(), body: options)
+    var isCreation: Bool { verb == .create && !isBinding }
+
+    private var isBinding: Bool { verb == .create && resource.kind == Binding.kind }
+
+    var name: NamespacedName { NamespacedName(of: object) }
+
+    /// The plural name of the resource whose object the write changes.
+    var changedResource: String { isBinding ? "pods" : resource.name }
+
+    /// The request that carries out the write.
+    func request(of client: KubeClient) -> APIRequest {
+        // The uid keeps a deletion from hitting a newer object of the same name.
+        let options = object["metadata"]["uid"].map { uid -> Value in
+            ["preconditions": ["uid": uid]]
         }
+        let (method, path) =
+            switch verb {
+            case .create: ("POST", isBinding ? path(in: "pods") + "/binding" : path(isNamed: false))
+            case .update: ("PUT", path())
+            case .status: ("PUT", path() + "/status")
+            case .patch: ("PATCH", path())
+            case .delete: ("DELETE", path())
+            }
+        return client.request(
+            method, path, body: isDeletion ? options : object,
+            contentType: verb == .patch ? MediaType.mergePatch : MediaType.json)
+    }
+
+    /// Sends the write, and returns the API server's answer.
+    func send(with client: KubeClient) async -> Result<Value, Status> {
+        do { return .success(try await client.value(of: request(of: client))) } catch {
+            return .failure(error)
+        }
+    }
+
+    /// Says what `program` may do instead, if `failure` is the refusal of a write that its role may not send.
+    func missingPermission(
+        in failure: Status, of program: ControllerProgram, with client: KubeClient
+    )
+        async -> ProgramProblem?
+    {
+        guard failure.code == 403, await !isAllowed(verb, for: client) else { return nil }
+        var allowed: [String] = []
+        for verb in Verb.allCases where await isAllowed(verb, for: client) {
+            allowed.append("\"\(verb.rawValue)\"")
+        }
+        let list = allowed.joined(separator: ", ")
+        let advice =
+            allowed.isEmpty
+            ? Phrase("It may not write that kind at all.", "它完全不能写入这种对象。")
+            : Phrase("For that kind, use: \(list).", "对这种对象请使用：\(list)。")
+        return ProgramProblem(
+            Phrase(
+                "\(program.name) may not use \"\(verb.rawValue)\" for the kind \(resource.kind), because it has the permissions of the built-in {0}. ",
+                "\(program.name) 不能对 \(resource.kind) 使用 \"\(verb.rawValue)\"，因为它只有内置的{0}的权限。",
+                program.role.title) + advice)
+    }
+
+    private func isAllowed(_ verb: Verb, for client: KubeClient) async -> Bool {
+        var write = self
+        write.verb = verb
+        let info = RequestInfo(write.request(of: client))
+        let attributes = Value(stringMap: [
+            "verb": info.verb, "group": info.group, "resource": info.resource,
+            "subresource": info.subresource, "namespace": info.namespace,
+        ])
+        let review = try? await client.value(
+            "POST", "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews",
+            body: [
+                "apiVersion": "authorization.k8s.io/v1", "kind": "SelfSubjectAccessReview",
+                "spec": ["resourceAttributes": attributes],
+            ])
+        return review["status"]["allowed"].bool != false
     }
 
     private func path(in otherResource: String? = nil, isNamed: Bool = true) -> String {

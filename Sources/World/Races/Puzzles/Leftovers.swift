@@ -44,7 +44,9 @@ package struct Leftovers: Sendable {
             if entries.isEmpty, !hasRunningContainer, !isKeptByKubelet(removed) { return }
             for entry in entries.filter({ !$0.isOwned }) + entries.filter(\.isOwned) {
                 removed.insert(entry.uid)
-                await delete(entry)
+                let name = NamespacedName(
+                    namespace: Defaults.namespace, name: entry.metadata.text("name"))
+                await cluster.deleteByForce(name, of: entry.resource)
             }
             try? await cluster.simulation.sleep(for: Defaults.removalPause)
         }
@@ -76,22 +78,8 @@ package struct Leftovers: Sendable {
             || entry.metadata.list("ownerReferences").contains { owners.contains($0.text("uid")) }
     }
 
-    /// Ignores errors, because the garbage collector may delete the same object meanwhile.
-    private func delete(_ entry: Entry) async {
-        let resource = entry.resource
-        let path =
-            (resource.group.isEmpty ? "/api/" : "/apis/\(resource.group)/") + resource.version
-            + (resource.isNamespaced ? "/namespaces/\(Defaults.namespace)" : "")
-            + "/\(resource.name)/\(entry.metadata.text("name"))"
-        let options: Value = ["gracePeriodSeconds": 0, "propagationPolicy": "Background"]
-        _ = try? await cluster.admin.value("DELETE", path, body: options)
-        _ = try? await cluster.admin.value(
-            "PATCH", path, body: ["metadata": ["finalizers": .null]],
-            contentType: MediaType.mergePatch)
-    }
-
     private static func entries(in cluster: Cluster) -> [Entry] {
-        ResourceCatalog.shared.resources
+        cluster.catalog.resources
             .filter { $0.isNamespaced ? $0.name != "events" : $0.name == "persistentvolumes" }
             .filter { $0.verbs.contains("delete") }
             .flatMap { resource in
@@ -99,5 +87,22 @@ package struct Leftovers: Sendable {
                     resource, namespace: resource.isNamespaced ? Defaults.namespace : ""
                 ).map { Entry(resource: resource, metadata: $0["metadata"] ?? [:]) }
             }
+    }
+}
+
+extension Cluster {
+    /// Deletes an object without regard to its grace period and finalizers.
+    ///
+    /// Errors are ignored, because the garbage collector may delete the same object meanwhile.
+    func deleteByForce(_ name: NamespacedName, of resource: APIResource) async {
+        let path =
+            (resource.group.isEmpty ? "/api/" : "/apis/\(resource.group)/") + resource.version
+            + (resource.isNamespaced ? "/namespaces/\(name.namespace)" : "")
+            + "/\(resource.name)/\(name.name)"
+        let options: Value = ["gracePeriodSeconds": 0, "propagationPolicy": "Background"]
+        _ = try? await admin.value("DELETE", path, body: options)
+        _ = try? await admin.value(
+            "PATCH", path, body: ["metadata": ["finalizers": .null]],
+            contentType: MediaType.mergePatch)
     }
 }

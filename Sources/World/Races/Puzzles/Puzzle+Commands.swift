@@ -6,7 +6,7 @@ extension Puzzle {
     /// `kubectl delete cm/shop` is the same command as `kubectl delete configmap shop`.
     package func command(typedAs line: String) -> String? {
         let typed = Self.meaning(of: line)
-        let commands = interventions.map(\.command) + rules.compactMap(\.probe)
+        let commands = (interventions + rules.compactMap(\.probe) + [.wait]).map(\.command)
         return commands.first { Self.meaning(of: $0) == typed }
     }
 

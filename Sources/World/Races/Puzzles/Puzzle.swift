@@ -1,18 +1,28 @@
+import API
 import Client
 package import Phrases
 
 /// A race with rules to break, as one YAML file describes it.
 ///
 /// An *order* is a sequence of turns. A learner plays orders by hand, and a ``Search`` plays them
-/// automatically. `docs/write/puzzles.md`
-/// describes the file.
+/// automatically. In a *closed* puzzle, the file gives every object and every change, and no
+/// component takes part but the API server and one actor. `docs/write/puzzles.md` describes the file.
 package struct Puzzle: Sendable {
     /// A command that the puzzle offers besides the actors' moves, such as a deletion.
     struct Intervention: Sendable {
         var command: String
         var text: Phrase
         /// How often one order may use the command.
-        var times: Int
+        var times = 1
+        /// In a closed puzzle, the writes that `command` stands for. Without a write, the command is not offered.
+        var writes: Rule.Expression?
+
+        /// How the command of a closed puzzle's intervention begins. Its name follows.
+        static let prefix = "step change "
+        /// Lets the timers of a program expire.
+        static let wait = Intervention(
+            command: "clock advance \(Defaults.waitMinutes)m",
+            text: Phrase("\(Defaults.waitMinutes) minutes pass", "\(Defaults.waitMinutes) 分钟过去了"))
     }
 
     /// A folder on a machine, whose entries the rules can read.
@@ -38,16 +48,32 @@ package struct Puzzle: Sendable {
     var directories: [Directory] = []
     var rules: [Rule] = []
     var interventions: [Intervention] = []
-    /// How many crashes one order may have.
-    var crashes = 0
-    /// How many answers one order may lose.
-    var lostAnswers = 0
+    /// How many faults of each kind one order may have.
+    var faultLimits: [Fault: Int] = [:]
+    /// The CustomResourceDefinitions of a closed puzzle.
+    var kinds: [Value] = []
+    /// The writes that create a closed puzzle's objects, and a sentence about each part of them.
+    var start: [Rule.Expression] = []
+    var startTexts: [Phrase] = []
+    var variations: [Variation] = []
+    /// What the author says that no variation tries.
+    var notVaried: [Phrase] = []
+    /// How many situations with several cases a hunt tries.
+    var combinations = Defaults.combinations
     /// The most orders that a search tries.
     package var orderLimit = Defaults.orderLimit
     /// The shortest known order that breaks a rule; empty if the file gives no solution.
     package var solution: [Turn] = []
     /// Whether the file claims that no order is shorter than `solution`. `kubarium lint` checks that.
     package var isShortest = false
+
+    /// Whether the file gives every object and every change.
+    package var isClosed: Bool { !start.isEmpty }
+
+    /// Whether an actor is the controller of one of the puzzle's own `kinds`, which only a program can be.
+    package var needsProgram: Bool {
+        kinds.contains { actors.contains($0["spec"]["names"]["kind"].string?.lowercased() ?? "") }
+    }
 
     /// The rules in words.
     package var ruleTexts: [Phrase] { rules.map(\.text) }
@@ -57,7 +83,7 @@ package struct Puzzle: Sendable {
 
     /// Returns the intervention that `command` carries out.
     func intervention(for command: String) -> Intervention? {
-        interventions.first { $0.command == command }
+        (interventions + rules.compactMap(\.probe) + [.wait]).first { $0.command == command }
     }
 }
 

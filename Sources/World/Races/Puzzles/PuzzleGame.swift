@@ -17,7 +17,11 @@ package final class PuzzleGame: Sendable {
 
     private struct State {
         var order: [Puzzle.Turn] = []
+        var tally = Tally()
         var story: [Phrase] = []
+        var enclosure: Enclosure?
+        /// Whether ``judge()`` has found that a rule for the end does not hold now.
+        var hasOpenRule = false
         var board = Board()
         /// The input of the rules now, and before the last turn.
         var input = Object()
@@ -36,6 +40,7 @@ package final class PuzzleGame: Sendable {
     private let race: Race
     private let simulation: Simulation
     private let ruleInput: RuleInput
+    private let readsPrevious: Bool
     private let shell: Shell
     private let state: Confined<State>
 
@@ -48,6 +53,7 @@ package final class PuzzleGame: Sendable {
         self.shell = shell
         simulation = cluster.simulation
         ruleInput = RuleInput(for: puzzle, on: cluster)
+        readsPrevious = puzzle.wordsInRules.contains("previous")
         state = Confined(cluster.simulation, State())
     }
 
@@ -61,10 +67,18 @@ package final class PuzzleGame: Sendable {
     /// Runs the puzzle's `setup` script, begins the race, and plays the `opening`.
     package func begin() async throws(PuzzleError) {
         try await run(puzzle.setup, as: "setup")
-        let setup = Race.Setup(
+        var setup = Race.Setup(
             actors: puzzle.actors, removedSafeguards: isSafe ? [] : puzzle.removedSafeguards,
             electsLeaders: puzzle.electsLeaders, resources: puzzle.resources)
-        do { try await race.begin(setup) } catch { throw PuzzleError(error.text) }
+        if puzzle.isClosed {
+            setup.namespace = Defaults.enclosureNamespace
+            setup.enclosure = try await Enclosure(for: puzzle, on: race.cluster)
+        }
+        state.value.enclosure = setup.enclosure
+        do { try await race.begin(setup) } catch {
+            await setup.enclosure?.remove()
+            throw PuzzleError(error.text)
+        }
         for turn in puzzle.opening {
             switch turn {
             case .command(let command):
@@ -102,25 +116,31 @@ package final class PuzzleGame: Sendable {
 
     /// The turns that the puzzle offers now.
     var choices: Choices {
-        var heard: [Puzzle.Turn] = []
-        var choices = Choices()
-        for move in state.value.board.moves {
-            switch move.action {
-            case .hear: heard.append(.move(move))
-            case .proceed: choices.moves.append(.move(move))
-            case .crash, .loseAnswer: if allows(move.action) { choices.faults.append(.move(move)) }
-            }
-        }
-        choices.moves = heard + choices.moves
-        choices.commands = interventionsLeft.map { .command($0.command) }
-        if choices.moves.isEmpty, choices.commands.isEmpty, !isProbing {
-            choices.commands = puzzle.rules.compactMap(\.probe).map(Puzzle.Turn.command)
-        }
-        return choices
+        tally.choices(
+            in: puzzle, state.value.board.moves, hasTimer: hasTimer, isPossible: isPossible)
     }
 
-    /// The next move if no event is delayed and nothing fails; nil if the actors are at rest.
-    package var ordinaryMove: Puzzle.Turn? { choices.moves.first }
+    /// The next turn if no event is delayed and nothing fails; nil if the actors are at rest.
+    package var ordinaryTurn: Puzzle.Turn? {
+        isAtEnd ? nil : choices.moves.first ?? .command(Puzzle.Intervention.wait.command)
+    }
+
+    private var tally: Tally { state.value.tally }
+
+    private var isAtEnd: Bool { tally.isAtEnd(state.value.board.moves, hasTimer: hasTimer) }
+
+    /// A built-in component does not show its timers. In a closed puzzle, it gets time while a rule is open.
+    private var hasTimer: Bool {
+        race.actors.contains { actor in
+            race.registry.title(of: actor.role.name) == nil
+                ? puzzle.isClosed && state.value.hasOpenRule : actor.memory.contains(.timer)
+        }
+    }
+
+    private func isPossible(_ intervention: Puzzle.Intervention) -> Bool {
+        // An expression that fails is offered, so that playing it shows the mistake.
+        intervention.writes.flatMap { try? state.value.enclosure?.writes(of: $0) }?.isEmpty != true
+    }
 
     /// Whether the puzzle still offers a move or a command.
     package var offersAnyTurn: Bool {
@@ -129,10 +149,7 @@ package final class PuzzleGame: Sendable {
     }
 
     /// Whether the puzzle offers `turn` now.
-    package func offers(_ turn: Puzzle.Turn) -> Bool {
-        let choices = choices
-        return (choices.moves + choices.commands + choices.faults).contains(turn)
-    }
+    package func offers(_ turn: Puzzle.Turn) -> Bool { choices.contains(turn) }
 
     /// Makes one turn. Returns the last line of output if the turn is a command that fails.
     ///
@@ -144,7 +161,12 @@ package final class PuzzleGame: Sendable {
             _ = try await play(move)
             return nil
         case .command(let command):
-            let failure = await shell(command)
+            let failure =
+                if let writes = puzzle.intervention(for: command)?.writes {
+                    try await state.value.enclosure?.send(writes)
+                } else {
+                    await shell(command)
+                }
             await add(command: command)
             return failure
         }
@@ -152,7 +174,7 @@ package final class PuzzleGame: Sendable {
 
     /// Makes an actor's move, and returns what the actor has done.
     package func play(_ move: Move) async throws(PuzzleError) -> Phrase {
-        guard allows(move.action) else {
+        guard tally.allows(move.action, in: puzzle) else {
             throw PuzzleError(
                 Phrase(
                     "this puzzle does not allow that move now; step --list shows the moves",
@@ -164,16 +186,18 @@ package final class PuzzleGame: Sendable {
         let sentence: Phrase
         do { sentence = try await race.play(move) } catch { throw PuzzleError(error.text) }
         readCluster()
-        if case .write(let write)? = step, isProbing, state.value.needlessWrite == nil {
+        if case .write(let write)? = step, tally.isProbing(in: puzzle),
+            state.value.needlessWrite == nil
+        {
             state.value.needlessWrite = NeedlessWrite(
                 write, by: race.title(of: move.actor), before: truth, after: state.value.board.truth
             )
         }
-        state.value.order.append(.move(move))
+        note(.move(move))
         state.value.story.append(state.value.board.story.last ?? sentence)
         if belief(of: move.actor)?.nextWrite == nil || move.action == .crash {
             state.value.cachesRead[move.actor] = nil
-        } else if [.proceed, .loseAnswer].contains(move.action),
+        } else if move.action == .proceed || move.action.writeFault != nil,
             state.value.cachesRead[move.actor]?.last != cache
         {
             state.value.cachesRead[move.actor, default: []].append(cache)
@@ -185,43 +209,23 @@ package final class PuzzleGame: Sendable {
     package func add(command: String) async {
         await race.settle()
         readCluster()
-        state.value.order.append(.command(command))
-        let probe = Phrase(
-            "All is at rest. Somebody makes a change that needs no reaction: \(command)",
-            "一切已静止。有人做了一个无需响应的修改：\(command)")
-        let isProbe = puzzle.rules.contains { $0.probe == command }
-        state.value.story.append(
-            puzzle.intervention(for: command)?.text ?? (isProbe ? probe : Phrase(command)))
+        note(.command(command))
+        state.value.story.append(puzzle.intervention(for: command)?.text ?? Phrase(command))
+    }
+
+    private func note(_ turn: Puzzle.Turn) {
+        state.value.order.append(turn)
+        state.value.tally.note(turn, in: puzzle)
     }
 
     private func readCluster() {
         state.value.board = race.board ?? Board()
         state.value.previousInput = state.value.input
-        state.value.input = ruleInput.read()
+        state.value.input = state.value.enclosure?.objects ?? ruleInput.read()
     }
 
     private func belief(of actor: String) -> Board.Belief? {
         state.value.board.actors.first { $0.name == actor }
-    }
-
-    private func allows(_ action: Move.Action) -> Bool {
-        let used = order.count { $0.action == action }
-        return switch action {
-        case .crash: used < puzzle.crashes && !isProbing
-        case .loseAnswer: used < puzzle.lostAnswers && !isProbing
-        case .proceed, .hear: true
-        }
-    }
-
-    private var interventionsLeft: [Puzzle.Intervention] {
-        puzzle.interventions.filter { intervention in
-            order.count { $0 == .command(intervention.command) } < intervention.times
-        }
-    }
-
-    /// Whether a rule's `quietAfter` command has run, so that no actor may write any more.
-    private var isProbing: Bool {
-        puzzle.rules.compactMap(\.probe).contains { order.contains(.command($0)) }
     }
 
     // MARK: - The rules
@@ -231,9 +235,7 @@ package final class PuzzleGame: Sendable {
 
     /// Ends the order, because the learner's program has failed with `problem`.
     func noteFailureOfProgram(_ problem: Phrase) {
-        state.value.breach = Breach(
-            rule: Phrase("The program answers every input", "程序对每个输入都给出回答"), finding: problem,
-            isFailureOfProgram: true)
+        state.value.breach = Breach(programHas: problem)
     }
 
     /// Checks the rules that are due now, and sets ``breach`` if one of them is broken.
@@ -242,25 +244,29 @@ package final class PuzzleGame: Sendable {
     package func judge() throws(PuzzleError) {
         guard breach == nil else { return }
         var members = state.value.input
-        if ruleInput.readsPrevious { members["previous"] = .object(state.value.previousInput) }
+        members["used"] = tally.used
+        if readsPrevious { members["previous"] = .object(state.value.previousInput) }
         let input = JQValue(object: .object(members))
         var rules: [Board.Rule] = []
         for rule in puzzle.rules { rules.append(try judge(rule, input)) }
+        state.value.hasOpenRule = rules.contains(where: \.isBroken)
+        for index in rules.indices where puzzle.rules[index].isForEnd && !isAtEnd {
+            rules[index].isJudged = !rules[index].isBroken
+            rules[index].isBroken = false
+        }
         let broken = rules.first(where: \.isBroken)
         state.value.shownRule = broken ?? rules.first
         state.value.breach = broken.map { Breach(rule: $0.text, finding: $0.finding) }
     }
 
+    /// Judges `rule` as if it were due.
     private func judge(_ rule: Rule, _ input: JQValue) throws(PuzzleError) -> Board.Rule {
         guard let condition = rule.condition else {
             let finding = state.value.needlessWrite?.finding
             return Board.Rule(text: rule.text, isBroken: finding != nil, finding: finding ?? "")
         }
         let verdict = try condition.judge(input, at: simulation.now)
-        let isDue = rule.isAlwaysDue || ordinaryMove == nil
-        return Board.Rule(
-            text: rule.text, isBroken: isDue && !verdict.holds, finding: verdict.finding,
-            isJudged: isDue || verdict.holds)
+        return Board.Rule(text: rule.text, isBroken: !verdict.holds, finding: verdict.finding)
     }
 
     /// Whether a rule is judged only when the actors are at rest.
@@ -271,8 +277,8 @@ package final class PuzzleGame: Sendable {
     /// The race's board with the puzzle's rule, par and interventions; nil once the race has ended.
     package var board: Board? {
         guard var board = race.board else { return nil }
-        board.moves.removeAll { !allows($0.action) }
-        board.interventions = interventionsLeft.map {
+        board.moves.removeAll { !tally.allows($0.action, in: puzzle) }
+        board.interventions = tally.interventionsLeft(in: puzzle).filter(isPossible).map {
             Board.Intervention(command: $0.command, text: $0.text)
         }
         board.story = story
@@ -309,13 +315,10 @@ package final class PuzzleGame: Sendable {
             fingerprint.add(objects: (state.cachesRead[actor.name] ?? []).map(Value.array))
         }
         fingerprint.add(objects: memory)
-        fingerprint.add(state.order.filter { $0.action == nil })
-        fingerprint.add(
-            [Move.Action.crash, .loseAnswer].map { fault in
-                state.order.count { $0.action == fault }
-            })
+        fingerprint.add(tally)
         fingerprint.add(state.breach != nil)
         return Position(
-            fingerprint: fingerprint.value, choices: choices, isBroken: state.breach != nil)
+            fingerprint: fingerprint.value, choices: choices, isBroken: state.breach != nil,
+            size: Position.size(of: state.board.truth.map(\.object)))
     }
 }

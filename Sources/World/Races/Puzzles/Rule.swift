@@ -1,4 +1,5 @@
 import API
+import Encoding
 import JQ
 package import Phrases
 import Simulation
@@ -12,33 +13,50 @@ struct Rule: Sendable {
         /// The condition holds whenever the actors are at rest: none can hear an event or go on.
         case inTheEnd(Condition)
         /// After all interventions, and with the actors at rest, this command makes no actor write.
-        case quiet(after: String)
+        case quiet(after: Puzzle.Intervention)
     }
 
     /// A named jq program over the objects of the cluster.
     struct Expression: Sendable {
         let name: String
         let source: String
+        /// The hash of `source`.
+        let hash: Int
         private let filter: JQFilter
 
-        init(_ name: String, _ source: String, variables: [String]) throws {
+        /// - Parameter definitions: The jq functions that `source` may call.
+        init(_ name: String, _ source: String, definitions: String, variables: [String]) throws {
             self.name = name
-            self.source = source
-            filter = try JQFilter(source, variables: variables)
+            self.source = definitions + source
+            hash = self.source.hashValue
+            filter = try JQFilter(self.source, variables: variables)
         }
 
-        /// Returns the program's first output, or null if the program has no output.
-        fileprivate func value(for input: JQValue, in context: JQContext) throws(PuzzleError)
-            -> JQValue
+        /// Returns the program's outputs.
+        func values(for input: JQValue, in context: JQContext = .ofPuzzle()) throws(PuzzleError)
+            -> [JQValue]
         {
-            var first: JQValue?
-            do { try filter.run(input, in: context) { value, _ in first = first ?? value } } catch {
+            var values: [JQValue] = []
+            do { try filter.run(input, in: context) { value, _ in values.append(value) } } catch {
                 throw PuzzleError(
                     Phrase(
-                        "the expression `\(name)` of a rule has failed: \(error)",
-                        "规则中的表达式 `\(name)` 执行失败：\(error)"))
+                        "the expression `\(name)` of the puzzle has failed: \(error)",
+                        "谜题中的表达式 `\(name)` 执行失败：\(error)"))
             }
-            return first ?? .null
+            return values
+        }
+
+        /// Returns the program's outputs, each read as a write. An object's namespace defaults to `namespace`.
+        func writes(for input: JQValue, namespace: String, catalog: ResourceCatalog)
+            throws(PuzzleError)
+            -> [ProgramWrite]
+        {
+            try values(for: input).map { output throws(PuzzleError) in
+                do throws(ProgramProblem) {
+                    let value = (try? JSONParser.parse(output.json)) ?? .null
+                    return try ProgramWrite(value, namespace: namespace, catalog: catalog)
+                } catch { throw PuzzleError(Phrase("\(name): ") + error.sentence) }
+            }
         }
     }
 
@@ -54,16 +72,16 @@ struct Rule: Sendable {
         func judge(_ input: JQValue, at now: SimulatedInstant) throws(PuzzleError) -> (
             holds: Bool, finding: Phrase
         ) {
-            let context = JQContext(now: CivilTime(now)) { time, _ in time.rfc3339 }
+            let context = JQContext.ofPuzzle(at: now)
             var finding = finding
             for fact in facts {
-                let value = try fact.value(for: input, in: context)
+                let value = try fact.values(for: input, in: context).first ?? .null
                 context.variables[fact.name] = value
                 finding = Phrase(
                     finding.english.replacing("{\(fact.name)}", with: value.plain),
                     finding.chinese.replacing("{\(fact.name)}", with: value.plain))
             }
-            return (try holds.value(for: input, in: context).isTruthy, finding)
+            return (try holds.values(for: input, in: context).first?.isTruthy == true, finding)
         }
     }
 
@@ -79,7 +97,9 @@ struct Rule: Sendable {
     }
 
     /// The command after which no actor may write; nil for any other rule.
-    var probe: String? { if case .quiet(let command) = demand { command } else { nil } }
+    var probe: Puzzle.Intervention? { if case .quiet(let probe) = demand { probe } else { nil } }
+
+    var isForEnd: Bool { if case .inTheEnd = demand { true } else { false } }
 
     var isAlwaysDue: Bool { if case .always = demand { true } else { false } }
 }
@@ -91,6 +111,21 @@ package struct Breach: Codable, Sendable {
     package var finding: Phrase
     /// Whether a learner's program has failed to answer. `finding` then has its error output.
     package var isFailureOfProgram = false
+}
+
+extension Breach {
+    /// The breach of a learner's program that has `problem`.
+    init(programHas problem: Phrase) {
+        self.init(
+            rule: Phrase("The program gives a valid answer to every input", "程序对每个输入都给出有效的回答"),
+            finding: problem, isFailureOfProgram: true)
+    }
+}
+
+extension JQContext {
+    static func ofPuzzle(at now: SimulatedInstant = .init(secondsSinceEpoch: 0)) -> JQContext {
+        JQContext(now: CivilTime(now)) { time, _ in time.rfc3339 }
+    }
 }
 
 extension JQValue {

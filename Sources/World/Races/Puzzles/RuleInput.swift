@@ -8,33 +8,28 @@ import Machine
 /// Only what the rules mention is read. For `.pods | length`, the input is `{"pods": [...]}`.
 struct RuleInput: Sendable {
     private let cluster: Cluster
-    private let resources: [APIResource]
+    /// The words that follow a dot in the rules.
+    private let words: [String]
     private let directories: [Puzzle.Directory]
-    private let readsContainers: Bool
-    /// Whether a rule compares the cluster with its state before the last turn.
-    let readsPrevious: Bool
 
     init(for puzzle: Puzzle, on cluster: Cluster) {
-        let expressions = puzzle.rules.compactMap(\.condition).flatMap { $0.facts + [$0.holds] }
-        let words = Set(
-            expressions.flatMap { $0.source.matches(of: /\.([a-z]+)/).map { String($0.1) } })
         self.cluster = cluster
-        resources = words.sorted().compactMap { word in
-            ResourceCatalog.shared.resources.first { $0.name == word }
-        }
+        words = puzzle.wordsInRules.sorted()
         directories = puzzle.directories
-        readsContainers = words.contains("containers")
-        readsPrevious = words.contains("previous")
     }
 
     /// Returns the lists of objects, running containers and directory entries, each under its name.
     func read() -> Object {
         var input = Object()
-        for resource in resources {
+        for resource in words.compactMap({ word in
+            cluster.catalog.resources.first { $0.name == word }
+        }) {
             let namespace = resource.isNamespaced ? Defaults.namespace : ""
             input[resource.name] = .array(cluster.cachedObjects(resource, namespace: namespace))
         }
-        if readsContainers { input["containers"] = .array(cluster.machines.flatMap(containers)) }
+        if words.contains("containers") {
+            input["containers"] = .array(cluster.machines.flatMap(containers))
+        }
         for directory in directories {
             let names = try? cluster.node(directory.host)?.files.list(directory.path)
             input[directory.name] = Value(texts: (names ?? []).sorted())
@@ -54,5 +49,14 @@ struct RuleInput: Sendable {
                 "uid": .string(pod.uid), "name": .string(container.name),
             ]
         }
+    }
+}
+
+extension Puzzle {
+    /// The words that follow a dot in the rules, such as `pods` or `previous`.
+    var wordsInRules: Set<String> {
+        let expressions = rules.compactMap(\.condition).flatMap { $0.facts + [$0.holds] }
+        let words = expressions.flatMap { $0.source.split(separator: ".") }
+        return Set(words.map { String($0.prefix { $0.isLowercase }) })
     }
 }

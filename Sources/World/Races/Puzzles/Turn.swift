@@ -39,8 +39,10 @@ extension Puzzle.Turn: Codable {
 struct Choices: Codable, Sendable {
     /// What the actors can do without a fault. Events to hear come first.
     var moves: [Puzzle.Turn] = []
-    /// The interventions that are left.
+    /// The wait for a timer, and the interventions that are left.
     var commands: [Puzzle.Turn] = []
-    /// The crashes and lost answers that the puzzle still allows.
+    /// The faults that the puzzle still allows.
     var faults: [Puzzle.Turn] = []
+
+    func contains(_ turn: Puzzle.Turn) -> Bool { (moves + commands + faults).contains(turn) }
 }

@@ -1,3 +1,5 @@
+import Simulation
+
 /// The positions of a puzzle that a search has seen, and the choice of the next order to try.
 ///
 /// The first order is the most ordinary one: each actor hears every event before it goes on. Each
@@ -33,19 +35,24 @@ struct OrderGraph {
     private struct UntriedTurn {
         let node: Int
         let turn: Puzzle.Turn
-        let deviations: Int
     }
 
     private var nodes: [Node] = []
     /// The index of each node, by the fingerprint of its position.
     private var indices: [Int: Int] = [:]
-    private var untried: [UntriedTurn] = []
+    /// By the number of deviations of the order that the turn begins.
+    private var untried: [[UntriedTurn]] = []
     private var brokenNodes: [Int] = []
     private let lengthLimit: Int
+    private let choosesRandomly: Bool
 
-    /// - Parameter lengthLimit: Only orders with at most this many turns are of interest.
-    init(start: Position, lengthLimit: Int = .max) {
+    /// - Parameters:
+    ///   - lengthLimit: Only orders with at most this many turns are of interest.
+    ///   - choosesRandomly: Whether a seeded random draw chooses among orders with equally many deviations, so that a few
+    ///     orders already reach early and late positions. Otherwise early positions come first.
+    init(start: Position, lengthLimit: Int = .max, choosesRandomly: Bool = false) {
         self.lengthLimit = lengthLimit
+        self.choosesRandomly = choosesRandomly
         add(Node(order: [], position: start, policy: TurnPolicy(), deviations: 0, distance: 0))
     }
 
@@ -54,8 +61,15 @@ struct OrderGraph {
     /// Returns the next order to try; nil if every order of interest has been tried.
     func nextPlan() -> Plan? {
         let longest = nearestBrokenNode.map { nodes[$0].distance - 1 } ?? lengthLimit
-        let next = untried.lazy.filter { nodes[$0.node].distance < longest }
-            .min { $0.deviations < $1.deviations }
+        var generator = SeededGenerator(seed: UInt64(nodes.count))
+        let draw = choosesRandomly ? Int(generator.next() >> 33) : 0
+        let next = untried.lazy.compactMap { turns -> UntriedTurn? in
+            let candidates = turns.indices.lazy.map { turns[($0 + draw) % turns.count] }
+                .filter { nodes[$0.node].distance < longest }
+            // A situation exists for its commands, so each gets its chance at every position.
+            let command = choosesRandomly ? candidates.first { $0.turn.action == nil } : nil
+            return command ?? candidates.first
+        }.first
         guard let next else { return nil }
         let node = nodes[next.node]
         return Plan(
@@ -66,7 +80,7 @@ struct OrderGraph {
     /// Records the steps that playing `plan` has produced.
     mutating func add(_ steps: [Plan.Step], of plan: Plan) {
         guard var source = indices[plan.start.fingerprint] else { return }
-        let deviations = untried.first { $0.node == source && $0.turn == plan.turn }?.deviations
+        let deviations = removeUntried(plan.turn, at: source)
         var order = plan.prefix
         for step in steps {
             order.append(step.turn)
@@ -76,7 +90,7 @@ struct OrderGraph {
                     Node(
                         order: order, position: step.position, policy: step.policy,
                         deviations: deviations ?? 0, distance: .max))
-            untried.removeAll { $0.node == source && $0.turn == step.turn }
+            if order.count > plan.prefix.count + 1 { removeUntried(step.turn, at: source) }
             nodes[source].edges.append((step.turn, target))
             updateDistances(from: source)
             source = target
@@ -112,11 +126,24 @@ struct OrderGraph {
         }
         let choices = node.position.choices
         let ordinary = node.policy.ordinaryTurn(among: choices)
-        untried += (choices.moves + choices.commands + choices.faults).map { turn in
-            UntriedTurn(
-                node: index, turn: turn, deviations: node.deviations + (turn == ordinary ? 0 : 1))
+        while untried.count < node.deviations + 2 { untried.append([]) }
+        for turn in choices.moves + choices.commands + choices.faults {
+            untried[node.deviations + (turn == ordinary ? 0 : 1)].append(
+                UntriedTurn(node: index, turn: turn))
         }
         return index
+    }
+
+    /// Returns the deviations of the order that the turn begins; nil if the turn has been tried.
+    @discardableResult
+    private mutating func removeUntried(_ turn: Puzzle.Turn, at node: Int) -> Int? {
+        for deviations in untried.indices.dropFirst(nodes[node].deviations).prefix(2) {
+            let index = untried[deviations].lastIndex { $0.node == node && $0.turn == turn }
+            guard let index else { continue }
+            untried[deviations].remove(at: index)
+            return deviations
+        }
+        return nil
     }
 
     private mutating func updateDistances(from first: Int) {

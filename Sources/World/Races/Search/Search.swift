@@ -1,9 +1,9 @@
 package import Cluster
 import Phrases
 
-/// Tries the orders of a puzzle on a whole cluster, and finds a short order that breaks a rule.
+/// Tries the orders of a puzzle, and finds a short order that breaks a rule.
 ///
-/// `OrderGraph` chooses the orders, and `OrderPlayer` plays each from the puzzle's start. A count of
+/// `OrderGraph` chooses the orders, and an `OrderPlayer` plays them. A count of
 /// orders bounds the search, and never a time, so the result is the same on every computer.
 package struct Search {
     /// A cluster that has just booted. Every stage of one search must be the same.
@@ -20,45 +20,55 @@ package struct Search {
     }
 
     /// The error of a search that Ctrl-C has ended.
-    package static let interruption = PuzzleError(
+    static let interruption = PuzzleError(
         Phrase("Ctrl-C has ended the search.", "Ctrl-C 已中止搜索。"))
 
     private let puzzle: Puzzle
-    private let player: OrderPlayer
+    private let player: any OrderPlayer
 
+    /// A search with the built-in components as the actors.
+    ///
     /// - Parameter isSafe: Whether the safeguards that the puzzle removes are in place.
-    /// - Parameter program: A learner's program, which takes the place of a built-in component.
     /// - Parameter boot: Makes a stage. The search shuts its cluster down.
-    package init(
-        _ puzzle: Puzzle, isSafe: Bool = false, program: ControllerProgram? = nil,
-        boot: @escaping () throws -> Stage
-    ) {
-        self.puzzle = puzzle
-        player = OrderPlayer(puzzle, isSafe: isSafe, program: program, boot: boot)
+    package init(_ puzzle: Puzzle, isSafe: Bool = false, boot: @escaping () throws -> Stage) {
+        self.init(puzzle, player: ClusterPlayer(puzzle, isSafe: isSafe, program: nil, boot: boot))
     }
 
-    /// Tries orders of at most `lengthLimit` turns, until none is left or the puzzle's limit is reached.
+    init(_ puzzle: Puzzle, player: any OrderPlayer) {
+        self.puzzle = puzzle
+        self.player = player
+    }
+
+    /// Tries orders of at most `lengthLimit` turns, until none is left or `orderLimit` is reached.
     ///
-    /// - Parameter isInterrupted: Is asked before each order, with the number of orders so far.
-    /// - Throws: If the puzzle cannot be played, the learner's program fails, or Ctrl-C ends the search.
-    package func run(lengthLimit: Int = .max, isInterrupted: (Int) -> Bool = { _ in false })
-        throws(PuzzleError) -> SearchResult
-    {
+    /// - Parameter orderLimit: Nil for the puzzle's own limit.
+    /// - Throws: If the puzzle cannot be played, the learner's program cannot run, or Ctrl-C ends the search.
+    package func run(
+        lengthLimit: Int = .max, orderLimit: Int? = nil, isInterrupted: () -> Bool = { false }
+    ) throws(PuzzleError) -> SearchResult {
         defer { player.shutDown() }
-        var graph = OrderGraph(start: try player.startPosition(), lengthLimit: lengthLimit)
+        let orderLimit = orderLimit ?? puzzle.orderLimit
+        var graph = OrderGraph(
+            start: try player.startPosition(), lengthLimit: lengthLimit,
+            choosesRandomly: player.reachesAnyPosition)
         var result = SearchResult()
         var commands: [Plan.Step] = []
-        while let plan = graph.nextPlan(), result.orders < puzzle.orderLimit {
-            if isInterrupted(result.orders) { throw Self.interruption }
-            let trial = try player.play(plan, isKnown: graph.knows)
-            let order = plan.prefix + trial.steps.map(\.turn)
-            result.count(order)
-            commands += trial.steps.filter { $0.turn.action == nil }
-            if trial.isEndless, graph.breakingOrders.isEmpty {
-                result.failure = try endlessFailure(of: order)
-                return result
+        while graph.nextPlan() != nil, result.orders < orderLimit {
+            if isInterrupted() { throw Self.interruption }
+            for outcome in try player.playNext(of: graph, limit: orderLimit - result.orders) {
+                guard let plan = graph.nextPlan() else { break }
+                let order = plan.prefix + outcome.steps.map(\.turn)
+                result.count(order)
+                if outcome.steps.contains(where: \.policy.delaysEvent) {
+                    result.hasLateEvent = true
+                }
+                commands += outcome.steps.filter { $0.turn.action == nil }
+                if outcome.isEndless, graph.breakingOrders.isEmpty {
+                    result.failure = try endlessFailure(of: order, movesInRow: outcome.movesInRow)
+                    return result
+                }
+                graph.add(outcome.steps, of: plan)
             }
-            graph.add(trial.steps, of: plan)
         }
         result.hasTriedAll = graph.nextPlan() == nil
         let candidates = graph.breakingOrders
@@ -109,14 +119,15 @@ package struct Search {
     }
 
     /// Reports an endless order as a failure, with only the first turns of that order.
-    private func endlessFailure(of order: [Puzzle.Turn]) throws(PuzzleError) -> SearchResult.Failure
+    private func endlessFailure(of order: [Puzzle.Turn], movesInRow: Int) throws(PuzzleError)
+        -> SearchResult.Failure
     {
-        let beginning = Array(order.dropLast(Defaults.movesToRest - Defaults.shownEndlessMoves))
+        let beginning = Array(order.dropLast(movesInRow - Defaults.shownEndlessMoves))
         let breach = Breach(
             rule: Phrase("The actors finish their work", "工作总会结束"),
             finding: Phrase(
-                "the actors still have work after \(Defaults.movesToRest) moves",
-                "如此持续了 \(Defaults.movesToRest) 步，仍未停下"))
+                "the actors still have work after \(movesInRow) moves",
+                "如此持续了 \(movesInRow) 步，仍未停下"))
         return SearchResult.Failure(
             breach: breach, order: beginning, story: try player.narrate(beginning).story)
     }

@@ -12,9 +12,10 @@ package struct SearchResult: Sendable {
 
     /// The number of orders that were played.
     package private(set) var orders = 0
-    private var ordersWithCrash = 0
-    private var ordersWithLostAnswer = 0
-    private var ordersWithBoth = 0
+    /// How many of them have each kind of fault.
+    private(set) var faults: [Fault: Int] = [:]
+    /// Whether an order has delayed an event.
+    var hasLateEvent = false
     /// Whether the search was complete: no order breaks a rule, or none is shorter than
     /// ``failure``.
     package internal(set) var hasTriedAll = false
@@ -23,28 +24,13 @@ package struct SearchResult: Sendable {
 
     mutating func count(_ order: [Puzzle.Turn]) {
         orders += 1
-        let hasCrash = order.contains { $0.action == .crash }
-        let hasLostAnswer = order.contains { $0.action == .loseAnswer }
-        if hasCrash { ordersWithCrash += 1 }
-        if hasLostAnswer { ordersWithLostAnswer += 1 }
-        if hasCrash, hasLostAnswer { ordersWithBoth += 1 }
+        for fault in Set(order.compactMap { $0.action?.fault }) { faults[fault, default: 0] += 1 }
     }
 
     /// The orders that were tried, as in "150 orders of events (40 with a crash)".
     package var tried: Phrase {
-        var faults: [Phrase] = []
-        if ordersWithCrash > 0 {
-            faults.append(Phrase("\(ordersWithCrash) with a crash", "\(ordersWithCrash) 种含崩溃"))
-        }
-        if ordersWithLostAnswer > 0 {
-            faults.append(
-                Phrase(
-                    "\(ordersWithLostAnswer) with a lost answer", "\(ordersWithLostAnswer) 种含丢失的响应")
-            )
-        }
-        if ordersWithBoth > 0 {
-            faults.append(
-                Phrase("\(ordersWithBoth) of these with both", "其中 \(ordersWithBoth) 种两者都有"))
+        let faults = Fault.allCases.compactMap { fault in
+            self.faults[fault].map { Phrase("\($0) with {0}", "\($0) 种含{0}", fault.text) }
         }
         let count = Phrase(
             "\(orders) \(orders == 1 ? "order" : "orders") of events", " \(orders) 种事件顺序")
@@ -74,14 +60,20 @@ package struct SearchResult: Sendable {
                 "Kubarium has tried {0}, and this one breaks the rule:",
                 "Kubarium 已尝试{0}，下面这种打破了规则：",
                 tried)
-        let turns = failure.story.enumerated().map { index, sentence in
+        return ["✗ " + failure.breach.rule, introduction] + failure.lines
+    }
+}
+
+extension SearchResult.Failure {
+    /// The numbered turns, and then what is wrong.
+    var lines: [Phrase] {
+        let turns = story.enumerated().map { index, sentence in
             Phrase((index < 9 ? "   " : "  ") + "\(index + 1)  ") + sentence
         }
-        let finding = failure.breach.finding
-        let result =
-            failure.breach.isFailureOfProgram
-            ? finding.lines : [Phrase("Result: {0}.", "结果：{0}。", finding)]
-        return ["✗ " + failure.breach.rule, introduction] + turns + result
+        let finding = breach.finding
+        return turns
+            + (breach.isFailureOfProgram
+                ? finding.lines : [Phrase("Result: {0}.", "结果：{0}。", finding)])
     }
 }
 

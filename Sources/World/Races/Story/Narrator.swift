@@ -35,17 +35,20 @@ struct Narrator {
         switch action {
         case .proceed: return intent ?? ""
         case .loseAnswer: return Phrase("{0}, and get no answer", "{0}，但收不到响应", intent ?? "")
+        case .loseRequest: return Phrase("{0}, but the request is lost", "{0}，但请求丢失", intent ?? "")
+        case .refuse: return Phrase("{0}, and be refused", "{0}，但被拒绝", intent ?? "")
+        case .expire: return Phrase("miss these events, and list again", "错过这些事件，并重新列出")
         case .crash: return Phrase("start again with no memory", "重新启动，丢失全部记忆")
         case .hear(let resource):
             let pending = actor.pendingEvents.first { $0.watch.resource.resource == resource }
-            return pending.map { Self.news(in: $0) } ?? ""
+            return pending.map { MoveWording.news(in: $0.watch.lane) } ?? ""
         }
     }
 
     // MARK: - Syncs and writes
 
     /// Describes a move in which the actor has taken `step`, and has done `deeds`.
-    func account(of step: RaceActor.Step, _ deeds: [RaceActor.Deed], isAnswerLost: Bool)
+    func account(of step: RaceActor.Step, _ deeds: [RaceActor.Deed], fault: WriteFault?)
         -> MoveAccount
     {
         var remarks: [Remark] = []
@@ -70,7 +73,8 @@ struct Narrator {
                 deed: remarks.reduce(round) { $0 + $1.clause },
                 outlook: verdict(after: remarks) + outlook)
         case .write(let write):
-            let sent = outcome(of: write, result, isAnswerLost: isAnswerLost)
+            let words = wording(of: write, answer: try? result?.get())
+            let sent = MoveWording.outcome(of: words, result, fault: fault)
             return MoveAccount(deed: remarks.reduce(sent) { $0 + $1.clause }, outlook: outlook)
         case .exit:
             return MoveAccount(
@@ -112,21 +116,8 @@ struct Narrator {
 
     private func isMarkedForDeletion(_ subject: History.Subject) -> Bool {
         let watch = actor.watches.first { $0.resource.singular == subject.kind.lowercased() }
-        let object = watch?[NamespacedName(namespace: subject.namespace, name: subject.name)]
+        let object = watch?.lane[NamespacedName(namespace: subject.namespace, name: subject.name)]
         return object["metadata"]["deletionTimestamp"].string != nil
-    }
-
-    /// The API server's message, in fewer words for the conflicts whose text fills several lines.
-    private static func reason(in status: Status) -> Phrase {
-        if status.message.contains("the object has been modified")
-            || status.message.contains("the ResourceVersion in the precondition")
-        {
-            return Phrase("the object has a newer resourceVersion", "对象已有更新的 resourceVersion")
-        }
-        if status.message.contains("the UID in the precondition") {
-            return Phrase("the object of that name has another UID", "同名对象的 UID 已经不同")
-        }
-        return Phrase(status.message)
     }
 
     /// The sentence for a sync that has ended without a write; empty after any other sync.
@@ -135,23 +126,6 @@ struct Narrator {
         let waits = remarks.contains { if case .expects = $0 { true } else { false } }
         return waits
             ? Phrase("It waits. ", "它选择等待。") : Phrase("It writes nothing. ", "它没有写入任何内容。")
-    }
-
-    private func outcome(
-        of write: RaceActor.Write, _ result: Result<Value?, Status>?, isAnswerLost: Bool
-    ) -> Phrase {
-        let words = wording(of: write, answer: try? result?.get())
-        let outcome: Phrase
-        switch result {
-        case .success?: outcome = words.deed
-        case .failure(let status)?:
-            outcome = Phrase(
-                "tries to {0}, and fails with \(status.code): {1}",
-                "尝试{0}，但以 \(status.code) 失败：{1}", words.intent, Self.reason(in: status))
-        case nil:
-            return Phrase("tries to {0}, and has no answer yet", "尝试{0}，还没有收到响应", words.intent)
-        }
-        return isAnswerLost ? outcome + Phrase(", but the answer is lost", "，但响应丢失了") : outcome
     }
 
     /// What the actor's next move does; nil if it has nothing to do.
@@ -181,20 +155,18 @@ struct Narrator {
     private func wording(of write: RaceActor.Write, answer: Value? = nil) -> WriteWording {
         let watch = actor.watches.first { $0.resource.resource == write.info.resource }
         return WriteWording(
-            write, cached: watch?[write.name], answer: answer,
+            write, cached: watch?.lane[write.name], answer: answer,
             isKubelet: actor.role.component.hasPrefix("kubelet-"))
     }
 
     // MARK: - Hearing
 
-    /// Describes a move in which the actor has heard `pending`. `news` is that event in words.
-    func account(ofHearing pending: PendingEvent, _ news: Phrase, queueBefore: [History.Subject])
-        -> MoveAccount
-    {
-        let news = Phrase("hears that ", "得知 ") + news
+    /// Describes a move in which the actor has heard the oldest event of `lane`.
+    func account(ofHearingFrom lane: EventLane, queueBefore: [History.Subject]) -> MoveAccount {
+        let news = MoveWording.hearing(from: lane)
         let queue = actor.queue
         let added = queue.filter { !queueBefore.contains($0) }
-        let heardName = NamespacedName(of: pending.event.object).name
+        let heardName = lane.events.first.map { NamespacedName(of: $0.object).name }
         if added.isEmpty {
             let keys = queue.map(\.name)
             let outlook =
@@ -206,13 +178,13 @@ struct Narrator {
             return MoveAccount(deed: news, outlook: outlook)
         }
         // A key with the heard object's name but another kind needs its kind, as in "queues service/web".
-        let heardKind = ResourceCatalog.shared.resource(pending.watch.resource)?.kind
+        let heardKind = ResourceCatalog.shared.resource(lane.resource)?.kind
         let names = added.map { key in
             key.name == heardName && key.kind != (heardKind ?? key.kind)
                 ? key.description : key.name
         }
         let queued =
-            names == [heardName]
+            names.count == 1 && names.first == heardName
             ? Phrase(", and queues it", "，并把它放入队列")
             : Phrase(
                 ", and queues \(names.joined(separator: ", "))",
@@ -220,34 +192,12 @@ struct Narrator {
         return MoveAccount(deed: news + queued)
     }
 
-    /// Describes an event that is still on its way, such as "pod/web is gone".
-    static func news(in pending: PendingEvent) -> Phrase {
-        let object = pending.event.object
-        let previous = pending.watch[NamespacedName(of: object)]
-        let name = pending.watch.resource.singular + "/" + NamespacedName(of: object).name
-        func isNew(_ part: String, _ field: String) -> Bool {
-            object[part][field].string != nil && previous[part][field].string == nil
-        }
-        if pending.event.type == .added { return Phrase("\(name) exists", "\(name) 已创建") }
-        if pending.event.type == .deleted {
-            return Phrase("\(name) is gone", "\(name) 已不存在")
-        }
-        if isNew("metadata", "deletionTimestamp") {
-            return Phrase("\(name) is marked for deletion", "\(name) 已被标记为待删除")
-        }
-        if isNew("spec", "nodeName"), let node = object["spec"]["nodeName"].string {
-            return Phrase("\(name) is bound to \(node)", "\(name) 已绑定到 \(node)")
-        }
-        return Phrase("\(name) has changed", "\(name) 有变化")
-    }
-
     // MARK: - Crashing
 
     /// Describes a crash. Read it before the crash, because it names the write that is lost.
     var accountOfCrash: MoveAccount {
         MoveAccount(
-            deed: nextWrite.map { Phrase("crashes before it can {0}", "还没来得及{0}，就崩溃了", $0) }
-                ?? Phrase("crashes", "崩溃了"),
+            deed: MoveWording.crash(before: nextWrite),
             outlook: actor.role.leaseClient == nil
                 ? Phrase(
                     "It starts again with a new list and no memory.", "它重新启动：重新列出对象，之前的记忆全部丢失。")

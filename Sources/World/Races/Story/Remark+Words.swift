@@ -53,6 +53,7 @@ extension Remark {
         case .programNote(let note, let owner?):
             Phrase("note on \(owner): \(note)", "关于 \(owner) 的 note：\(note)")
         case .programNote(let note, nil): Phrase("note: \(note)", "note：\(note)")
+        case .timer: Phrase("asks to run again later", "要求稍后再次运行")
         case .text(let text): Phrase(text)
         }
     }

@@ -17,7 +17,7 @@ struct WriteWording {
     init(_ write: RaceActor.Write, cached: Value?, answer: Value?, isKubelet: Bool) {
         let info = write.info
         let body = write.body
-        let kind = info.groupVersionResource.singular
+        let kind = info.groupVersionResource.singular(of: body)
         let name = write.name.name
         let object = "\(kind)/\(name)"
         let replicas = body["spec"]["replicas"].int
@@ -51,15 +51,26 @@ struct WriteWording {
         } else if let replicas, replicas != cached["spec"]["replicas"].int {
             self.init(
                 "scale", "scaled", "\(name) to \(replicas)", "把 \(name) 的副本数改为", " \(replicas)")
-        } else if info.verb == "patch", body["metadata"]["finalizers"].array?.isEmpty == false {
-            self.init("set", "set", "a finalizer on \(name)", "给 \(name) 设置", "终结器")
-        } else if info.verb == "patch",
-            body["metadata"].object?.names.contains(where: { $0.hasSuffix("finalizers") }) == true
-        {
-            self.init("remove", "removed", "a finalizer from \(name)", "移除", " \(name) 的终结器")
+        } else if let sets = Self.setsFinalizer(write, cached: cached) {
+            self =
+                sets
+                ? Self("set", "set", "a finalizer on \(name)", "给 \(name) 设置", "终结器")
+                : Self("remove", "removed", "a finalizer from \(name)", "移除", " \(name) 的终结器")
         } else {
             self.init("update", "updated", object, "更新", " \(object)")
         }
+    }
+
+    /// Whether `write` adds a finalizer, or removes one; nil if the write is not about finalizers.
+    private static func setsFinalizer(_ write: RaceActor.Write, cached: Value?) -> Bool? {
+        let metadata = write.body["metadata"]
+        let after = metadata["finalizers"].array?.count ?? 0
+        let before = cached["metadata"]["finalizers"].array?.count ?? 0
+        if write.info.verb == "update" {
+            return cached == nil || after == before ? nil : after > before
+        }
+        let isNamed = metadata.object?.names.contains { $0.hasSuffix("finalizers") } == true
+        return isNamed ? after > 0 : nil
     }
 
     private init(intent: Phrase, deed: Phrase) {
@@ -82,4 +93,9 @@ struct WriteWording {
 extension GroupVersionResource {
     /// `pod` for `pods`. A custom resource keeps its plural name, which kubectl also accepts.
     var singular: String { ResourceCatalog.shared.resource(self)?.kind.lowercased() ?? resource }
+
+    /// Like ``singular``, but a custom resource gets the kind of `object`.
+    func singular(of object: Value?) -> String {
+        singular == resource ? object["kind"].string?.lowercased() ?? resource : singular
+    }
 }

@@ -340,11 +340,16 @@ struct BoardMap {
                 state: index == 0 ? .plain : .open, hue: 0
             ).with { $0.command = index == 0 ? watch.move?.description ?? "" : "" }
         }
-        return events + [
+        let expiry = watch.expiry.map {
+            button(
+                $0.description, Rect(lane.maxX - 74, lane.y - 29, 60, 16), Phrase("Expire", "过期"),
+                command: $0.description)
+        }
+        return events + [expiry].compactMap(\.self) + [
             Shape(wire: "watch \(id)", Path(lane.left, lane.right)),
             Shape(
                 .text, "watch \(id) label",
-                Rect(lane.x + 8, lane.y - (count > 0 ? 28 : 17), lane.width - 24, 14), label,
+                Rect(lane.x + 8, lane.y - (count > 0 ? 28 : 17), lane.width - 90, 14), label,
                 state: .faint),
         ]
     }
@@ -353,18 +358,27 @@ struct BoardMap {
         let name = actor.belief.name
         let write = actor.belief.nextWrite
         let text = BoardReading.nextWrite + Phrase(": ", "：") + (write ?? Phrase("none", "无"))
-        let lose = actor.move(.loseAnswer).map {
-            button(
-                "lose \(name)", Rect(around: lane.centre, 220, 20),
-                Phrase("Write, and lose the answer", "写入，但丢失响应"), command: $0.description)
+        let labels: [(action: Move.Action, text: Phrase)] = [
+            (.loseAnswer, Phrase("Lose answer", "丢失响应")),
+            (.loseRequest, Phrase("Lose request", "丢失请求")),
+            (.refuse, Phrase("Refuse", "拒绝")),
+        ]
+        let width = (lane.width - 24) / 3
+        let faults = labels.enumerated().compactMap { index, label in
+            actor.move(label.action).map {
+                button(
+                    $0.description, Rect(lane.x + 14 + width * index, lane.y - 10, width - 4, 20),
+                    label.text,
+                    command: $0.description)
+            }
         }
         return [
             Shape(
                 wire: "write \(name)", Path(lane.right, lane.left), write == nil ? .faint : .busy),
             Shape(
                 .tag, "write \(name) label",
-                Rect(lane.x + 8, lane.y - (lose == nil ? 18 : 26), lane.width - 16, 14), text,
+                Rect(lane.x + 8, lane.y - (faults.isEmpty ? 18 : 26), lane.width - 16, 14), text,
                 state: write == nil ? .plain : .busy),
-        ] + (lose.map { [$0] } ?? [])
+        ] + faults
     }
 }

@@ -54,6 +54,8 @@ struct BoardReading {
         let events: [(version: String, text: Phrase)]
         /// The move that delivers the oldest event; nil if that is not possible now.
         let move: Move?
+        /// The move that replaces the events by a new list; nil if it is not offered.
+        let expiry: Move?
     }
 
     /// What both pictures show of one actor.
@@ -182,7 +184,8 @@ struct BoardReading {
         }
         return Watch(
             resource: resource, events: events,
-            move: moves.first { $0.action == .hear(resource: resource) })
+            move: moves.first { $0.action == .hear(resource: resource) },
+            expiry: moves.first { $0.action == .expire(resource: resource) })
     }
 }
 

@@ -18,14 +18,22 @@ package protocol ProgramSource {
 
     /// Runs the program once. Returns nil if the program is not allowed.
     func run(_ name: String, input: [UInt8]) -> ProgramAnswer?
+
+    /// Whether the program's process is waiting for a further input.
+    func isAlive(_ name: String) -> Bool
+
+    /// Ends the programs that have stayed alive after a run, so that their next run starts them again.
+    func endRuns()
 }
 
 /// The programs that a learner has put in the place of built-in components.
 ///
-/// | file | runs | its answers |
+/// | file | runs | its answers on the session's cluster |
 /// | --- | --- | --- |
 /// | `NAME.sh` | in a `ScriptSandbox` | are computed again in a replay |
 /// | any other | on the learner's computer, through a ``ProgramSource`` | are entries of the session |
+///
+/// Of a hunt, the session records only the result.
 ///
 /// Only a live session with `--allow-program` has a source, so a replay runs no real program.
 ///
@@ -33,6 +41,7 @@ package protocol ProgramSource {
 /// until the session's next input, such as a typed command.
 package final class LearnerPrograms: Sendable {
     private struct Installation {
+        var role: ProgramRole
         var path: String
         /// The machine that has the file.
         var machine: SimulatedMachine
@@ -50,12 +59,11 @@ package final class LearnerPrograms: Sendable {
         var isLive = false
         /// The name of the open lab.
         var lab: String?
-        var installations: [ProgramRole: Installation] = [:]
+        /// By the name of the role.
+        var installations: [String: Installation] = [:]
         var installationCount = 0
-        /// By the digest of the script and the input.
-        var scriptAnswers: [String: ProgramAnswer] = [:]
         /// The answer of each version that the time limit or Ctrl-C has ended. Such a version is not run again
-        /// before the next installation or hunt.
+        /// on the session's cluster before the next installation.
         var hangs: [String: ProgramAnswer] = [:]
         var isCourseTyping = false
     }
@@ -85,28 +93,37 @@ package final class LearnerPrograms: Sendable {
         state.value.isLive = false
     }
 
-    /// Whether a real program may answer differently after the next input of the session.
-    var mayAnswerDifferently: Bool {
-        state.value.isLive || answers.expectsAnswers || answers.isFull
+    /// Whether the session takes its inputs from a learner, and not from a recording.
+    var isLive: Bool { state.value.isLive }
+
+    /// Calls `hunt` with the program in the place of `role`, whose answers are then not recorded.
+    ///
+    /// A version that has hung before runs again in `hunt`. Returns nil if no program has that place.
+    func withUnrecordedProgram<Result>(in role: String, _ hunt: (ControllerProgram) -> Result)
+        -> Result?
+    {
+        guard let installation = state.value.installations[role] else { return nil }
+        let program = program(installation, isRecorded: false)
+        let earlierHang = state.value.hangs.removeValue(forKey: program.version)
+        defer {
+            // A replay does not repeat the hunt, so a hang in it must not affect the session's cluster.
+            state.value.hangs[program.version] = earlierHang
+            state.value.source?.endRuns()
+        }
+        return hunt(program)
     }
 
-    /// Lets the real program `program` run again, even if it has hung before.
-    ///
-    /// - Throws: If the session cannot record what the program answers now.
-    func prepareHunt(against program: ControllerProgram) throws(PuzzleError) {
-        if answers.isFull, let problem = ProgramProblem(refusal, of: program.name) {
-            throw PuzzleError(problem.text)
-        }
-        state.value.hangs[program.version] = nil
-    }
+    /// Whether the real program `name` has stayed alive after its last run.
+    func staysAlive(_ name: String) -> Bool { state.value.source?.isAlive(name) == true }
 
     func noteLab(_ name: String) { state.value.lab = name }
 
     /// Syncs all objects again for each program whose file has changed, as soon as the cluster runs.
     func lookForEdits() {
+        state.value.source?.endRuns()
         if state.value.installations.isEmpty { return }
         cluster.simulation.spawn("edits of programs") { [self] in
-            for role in ProgramRole.allCases {
+            for role in roles {
                 guard let version = installed(role)?.version,
                     version != state.value.installations[role]?.syncedVersion
                 else { continue }
@@ -132,7 +149,7 @@ package final class LearnerPrograms: Sendable {
     {
         state.value.installationCount += 1
         let installation = Installation(
-            path: path, machine: machine, number: state.value.installationCount)
+            role: role, path: path, machine: machine, number: state.value.installationCount)
         if Self.isScript(path) {
             if (try? machine.files.read(path)) == nil { return ProgramAnswer(.missing) }
         } else {
@@ -141,49 +158,49 @@ package final class LearnerPrograms: Sendable {
             }
             if version.isEmpty { return ProgramAnswer(.missing) }
         }
-        state.value.installations[role] = installation
+        state.value.installations[role.name] = installation
         state.value.hangs = [:]
         // Each sync looks up the file's current version, so an edit takes effect at once.
-        var current = program(installation, as: role)
-        state.value.installations[role]?.syncedVersion = current.version
+        var current = program(installation)
+        state.value.installations[role.name]?.syncedVersion = current.version
         current.ask = { [self] input in
-            installed(role)?.ask(input) ?? ProgramAnswer(.missing)
+            installed(role.name)?.ask(input) ?? ProgramAnswer(.missing)
         }
-        cluster.actors.substitute(role.rawValue, title: current.name) {
-            [self, current] client in
-            let controller = ProgramController(current, client: client)
-            state.value.installations[role]?.controller = controller
-            await controller.run()
+        ProgramController.install(current, on: cluster) { [self] in
+            state.value.installations[role.name]?.controller = $0
         }
         return nil
     }
 
-    /// Gives `role` back to the built-in component.
-    func remove(_ role: ProgramRole) {
+    /// Removes the program in the place of `role`. The built-in component, if there is one, works again.
+    func remove(_ role: String) {
         guard state.value.installations.removeValue(forKey: role) != nil else { return }
-        cluster.actors.substitute(role.rawValue, by: nil)
+        cluster.actors.substitute(role, by: nil)
     }
 
     // MARK: - Installed programs
 
-    /// The program in the place of `role`, in its present version; nil if the built-in component works.
-    package func installed(_ role: ProgramRole) -> ControllerProgram? {
-        state.value.installations[role].map { program($0, as: role) }
+    /// The names of the roles that have a program, in alphabetical order.
+    var roles: [String] { state.value.installations.keys.sorted() }
+
+    /// The program in the place of `role`, in its present version; nil if there is none.
+    func installed(_ role: String) -> ControllerProgram? {
+        state.value.installations[role].map { program($0) }
     }
 
     /// The name of the file in the place of `role`.
-    func name(in role: ProgramRole) -> String? {
+    func name(in role: String) -> String? {
         state.value.installations[role].map { Self.name(of: $0.path) }
     }
 
     /// The controller that asks the program in the place of `role`; nil until it has started.
-    func controller(in role: ProgramRole) -> ProgramController? {
+    func controller(in role: String) -> ProgramController? {
         state.value.installations[role]?.controller
     }
 
     /// Returns the problems of the installed programs that have arisen since the last call.
     package func takeProblems() -> [Phrase] {
-        ProgramRole.allCases.compactMap { role in
+        roles.compactMap { role in
             let problem = controller(in: role)?.problem
             defer { state.value.installations[role]?.reportedProblem = problem }
             return problem == state.value.installations[role]?.reportedProblem ? nil : problem
@@ -192,7 +209,7 @@ package final class LearnerPrograms: Sendable {
 
     /// Says for each installed program that may not run now how to allow it.
     package var missingPermissions: [Phrase] {
-        ProgramRole.allCases.compactMap(name(in:))
+        roles.compactMap(name(in:))
             .filter { !Self.isScript($0) && state.value.source?.version(of: $0) == nil }
             .compactMap { ProgramProblem(refusal, of: $0)?.text }
     }
@@ -202,56 +219,50 @@ package final class LearnerPrograms: Sendable {
 
     // MARK: - The two runners
 
-    private func program(_ installation: Installation, as role: ProgramRole) -> ControllerProgram {
+    private func program(_ installation: Installation, isRecorded: Bool = true) -> ControllerProgram
+    {
         Self.isScript(installation.path)
-            ? script(installation, as: role) : realProgram(installation, as: role)
+            ? script(installation) : realProgram(installation, isRecorded: isRecorded)
     }
 
-    private func script(_ installation: Installation, as role: ProgramRole) -> ControllerProgram {
+    private func script(_ installation: Installation) -> ControllerProgram {
         let name = Self.name(of: installation.path)
         guard let text = try? installation.machine.files.read(installation.path) else {
-            return ControllerProgram(role: role, name: name, version: "") { _ in
+            return ControllerProgram(role: installation.role, name: name, version: "") { _ in
                 ProgramAnswer(.missing)
             }
         }
         let version = Digest.sha256.hex(Array(name.utf8) + text)
         let sandbox = ScriptSandbox(programsFrom: installation.machine.programs)
-        return ControllerProgram(
-            role: role, name: name, version: version,
-            ask: { [self] input in
-                let key = version + Digest.sha256.hex(input)
-                if let kept = state.value.scriptAnswers[key] { return kept }
-                let answer = unlessHanging(version) {
-                    sandbox.run(text, named: Path.name(name), input: input)
-                }
-                state.value.scriptAnswers[key] = answer
-                return answer ?? ProgramAnswer(.missing)
-            })
+        return ControllerProgram(role: installation.role, name: name, version: version) {
+            [self] input in
+            unlessHanging(version) { sandbox.run(text, named: Path.name(name), input: input.bytes) }
+                ?? ProgramAnswer(.missing)
+        }
     }
 
-    private func realProgram(_ installation: Installation, as role: ProgramRole)
-        -> ControllerProgram
-    {
+    private func realProgram(_ installation: Installation, isRecorded: Bool) -> ControllerProgram {
         let name = Self.name(of: installation.path)
         let version = "\(installation.number) \(fileVersion(of: installation) ?? "")"
         let prefix = Array("\(version) \(name)\n".utf8)
-        return ControllerProgram(
-            role: role, name: name, version: version,
-            ask: { [self] input in
-                let question = prefix + input
-                let bytes = answers.answer(to: question, mayChange: true) {
-                    guard let source = state.value.source,
-                        let new = unlessHanging(version, { source.run(name, input: input) })
-                    else { return nil }
-                    let last = answers.lastAnswer(to: question).flatMap(Self.answer)
-                    return new.repeats(last) ? nil : Self.bytes(of: new)
-                }
-                return bytes.flatMap(Self.answer) ?? refusal
-            })
+        return ControllerProgram(role: installation.role, name: name, version: version) {
+            [self] input in
+            func run() -> ProgramAnswer? {
+                unlessHanging(version) { state.value.source?.run(name, input: input.bytes) }
+            }
+            guard isRecorded else { return run() ?? refusal }
+            let question = prefix + input.question
+            let bytes = answers.answer(to: question, mayChange: true) {
+                guard state.value.source != nil, let new = run() else { return nil }
+                let last = answers.lastAnswer(to: question).flatMap(Self.answer)
+                return new.repeats(last) ? nil : Self.bytes(of: new)
+            }
+            return bytes.flatMap(Self.answer) ?? refusal
+        }
     }
 
     /// The answer of a real program that cannot be asked. Its error output is the command that allows it.
-    private var refusal: ProgramAnswer {
+    var refusal: ProgramAnswer {
         if answers.isFull { return ProgramAnswer(.sessionIsFull) }
         let start = state.value.lab.map { "kubarium run \($0) --continue" } ?? "kubarium"
         return ProgramAnswer(

@@ -22,12 +22,7 @@ struct ScriptSandbox: Sendable {
 
     /// Runs `script` with bash, under the file name `name`.
     func run(_ script: [UInt8], named name: String, input: [UInt8]) -> ProgramAnswer {
-        // The caller is a task of a cluster, whose task-local values must not reach the other simulation.
-        TypedWork.$current.withValue(nil) {
-            Cause.$current.withValue(nil) {
-                Peek.$current.withValue(nil) { simulate(script, named: name, input: input) }
-            }
-        }
+        Simulation.apartFromCaller { simulate(script, named: name, input: input) }
     }
 
     private func simulate(_ script: [UInt8], named name: String, input: [UInt8]) -> ProgramAnswer {
@@ -69,6 +64,15 @@ struct ScriptSandbox: Sendable {
             simulation: simulation, files: files,
             network: SimulatedNetwork(simulation).makeHost("controller", addresses: []),
             hostname: "controller", programs: programs)
+    }
+}
+
+extension Simulation {
+    /// Runs `body`, which drives a simulation of its own, without the task-local values of the caller's cluster.
+    static func apartFromCaller<Result>(_ body: () -> Result) -> Result {
+        TypedWork.$current.withValue(nil) {
+            Cause.$current.withValue(nil) { Peek.$current.withValue(nil, operation: body) }
+        }
     }
 }
 

@@ -40,9 +40,6 @@ package final class RecordedAnswers: Sendable {
             || state.value.recordedCount >= Defaults.answerCount
     }
 
-    /// Whether a replay reaches a new answer before its next input.
-    var expectsAnswers: Bool { !state.value.expected.isEmpty }
-
     /// Returns the answer to `question`; nil if nothing answers, or the recording is full.
     ///
     /// - Parameters:

@@ -130,6 +130,8 @@ final class PuzzleDesk: Sendable {
     {
         guard let attempt = state.value.attempt, let game else { return [] }
         let words = line.split(separator: " ").map(String.init)
+        // `step` adds its own turns.
+        if words.first == "step" { return [] }
         let isWait = words.starts(with: ["clock", "advance"]) || words.first == "sleep"
         let own = game.puzzle.command(typedAs: line)
         let isChange = own != nil || isWait || Self.faultWords.contains(words.first ?? "")

@@ -10,6 +10,14 @@ package enum PuzzleGoal: String, Sendable {
     /// `check` has found no order in which the learner's program breaks a rule.
     case survives
 
+    /// Returns `text`, preceded by the text of each file that the puzzle extends.
+    ///
+    /// - Parameter read: Returns the text of a file in the puzzle's folder; nil if there is no such file.
+    package static func source(of text: String, reading read: (String) -> String?) throws -> String
+    {
+        try Puzzle.source(of: text, reading: read)
+    }
+
     /// The word before the slash in a goal such as `race/twice is broken`.
     static let kind = "race"
 
@@ -39,6 +47,11 @@ package enum PuzzleGoal: String, Sendable {
 package struct HuntVerdict: Sendable {
     package var isPassed: Bool
     package var lines: [Phrase]
+
+    package init(isPassed: Bool, lines: [Phrase]) {
+        self.isPassed = isPassed
+        self.lines = lines
+    }
 }
 
 extension HuntVerdict {

@@ -69,10 +69,11 @@ enum PuzzleText {
     static func skipped(_ move: Move) -> Phrase {
         let reason =
             switch move.action {
-            case .hear(let resource):
+            case .hear(let resource), .expire(let resource):
                 Phrase("has no event of \(resource) to hear", "没有 \(resource) 的事件可接收")
             case .proceed: Phrase("has nothing to do", "无事可做")
-            case .loseAnswer, .crash: Phrase("cannot make that move", "走不了那一步")
+            case .loseAnswer, .loseRequest, .refuse, .crash:
+                Phrase("cannot make that move", "走不了那一步")
             }
         return Phrase(
             "This time \(move.actor) {0}, so the next move is left out.",
@@ -88,15 +89,28 @@ enum PuzzleText {
 
     static let playingOn = Phrase("The actors go on until they are at rest:", "各参与者继续行动，直到静止：")
 
-    static func held(_ finding: Phrase) -> Phrase {
-        finding.isEmpty
+    /// `finding` has the facts that the rule compares; nil for the rules of a hunt.
+    static func held(_ finding: Phrase?) -> Phrase {
+        guard let finding else { return Phrase("✓ The rules have held.", "✓ 规则都成立。") }
+        return finding.isEmpty
             ? Phrase("✓ The rule has held.", "✓ 规则成立。")
             : Phrase("✓ The rule has held: {0}.", "✓ 规则成立：{0}。", finding)
     }
 
+    static let howToReplayHunt = Phrase(
+        "To go through these moves on your cluster: step --replay", "要在你的集群上重走这些步：step --replay")
+
+    static let howToStayAlive = Phrase(
+        "Your program was started again for each input. The hunt is much faster if it answers line after line, with \"staysAlive\": true.",
+        "每个输入都重新启动了一次你的程序。如果它逐行回答，并带上 \"staysAlive\": true，搜索会快得多。")
+
     static let beforeReplayOfHunt = Phrase(
         "The moves that check has listed, now on your cluster, where generated names differ:",
         "下面在你的集群上重走 check 列出的步骤；自动生成的名称会有所不同：")
+
+    static let inEnclosure = Phrase(
+        "The objects are in the namespace hunt. All other components stand still until: race --end",
+        "这些对象位于命名空间 hunt。其他组件都静止不动，直到你输入：race --end")
 
     /// Where the learner finds the run that has failed in `check`.
     static func lastRun(of actor: String) -> Phrase {

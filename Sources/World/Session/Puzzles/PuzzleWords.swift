@@ -15,18 +15,26 @@ struct PuzzleWords {
 
     /// Begins the puzzle in `file`, or begins it again.
     func begin(file: String, isSafe: Bool) async throws {
+        let (puzzle, folder) = try read(file)
+        let entry = PuzzleDesk.Entry(puzzle: puzzle, file: file, folder: folder)
+        try await say(PuzzleText.introduction(to: try await begin(entry, isSafe: isSafe)))
+    }
+
+    /// Returns the puzzle in `file`, and the folder of that file.
+    func read(_ file: String) throws -> (puzzle: Puzzle, folder: String) {
+        func text(at path: String) -> String? {
+            (try? call.process.files.read(path)).map { String(decoding: $0, as: UTF8.self) }
+        }
         let path = call.process.resolve(file)
-        guard let bytes = try? call.process.files.read(path) else {
+        let folder = "/" + path.split(separator: "/").dropLast().joined(separator: "/")
+        guard let own = text(at: path) else {
             throw failure(
                 Phrase("cannot read \(file); ls shows the files", "无法读取 \(file)；ls 可以列出文件"))
         }
-        let puzzle: Puzzle
-        do { puzzle = try Puzzle(parsing: String(decoding: bytes, as: UTF8.self)) } catch {
-            throw failure(Phrase("\(file): ") + error.text)
-        }
-        let folder = "/" + path.split(separator: "/").dropLast().joined(separator: "/")
-        let entry = PuzzleDesk.Entry(puzzle: puzzle, file: file, folder: folder)
-        try await say(PuzzleText.introduction(to: try await begin(entry, isSafe: isSafe)))
+        do {
+            let source = try Puzzle.source(of: own) { text(at: folder + "/" + $0) }
+            return (try Puzzle(parsing: source), folder)
+        } catch { throw failure(Phrase("\(file): ") + error.text) }
     }
 
     func hint() async throws { try await say([desk.hint]) }
@@ -68,16 +76,18 @@ struct PuzzleWords {
             return try await say([PuzzleText.lastRun(of: actor), PuzzleText.afterReplayOfHunt])
         }
         if game.hasRuleForEnd { try await playUntilRest(game) }
-        if game.breach == nil, !game.hasRuleForEnd || game.ordinaryMove == nil {
+        if game.breach == nil, !game.hasRuleForEnd || game.ordinaryTurn == nil {
             desk.noteHeld()
-            try await say([PuzzleText.held(game.board?.rule?.finding ?? "")])
+            // The finding of a hunt's rule describes only a failure.
+            let hasFinding = entry.file != nil && !game.puzzle.isClosed
+            try await say([PuzzleText.held(hasFinding ? game.board?.rule?.finding ?? "" : nil)])
         }
         if entry.file == nil { try await say([PuzzleText.afterReplayOfHunt]) }
     }
 
     private func playUntilRest(_ game: PuzzleGame) async throws {
         for index in 0..<Defaults.movesAfterReplay {
-            guard game.breach == nil, let turn = game.ordinaryMove else { return }
+            guard game.breach == nil, let turn = game.ordinaryTurn else { return }
             try Task.checkCancellation()
             if index == 0 { try await say([PuzzleText.playingOn]) }
             try await play(turn, in: game)
@@ -90,9 +100,12 @@ struct PuzzleWords {
         control.pace = .instant
         defer { control.pace = pace }
         let shell = PuzzleShell(machine: call.process.machine, folder: entry.folder)
-        do { return try await desk.begin(entry, isSafe: isSafe, shell: shell) } catch {
+        let game: PuzzleGame
+        do { game = try await desk.begin(entry, isSafe: isSafe, shell: shell) } catch {
             throw failure(error.text)
         }
+        if entry.puzzle.isClosed { try await say([PuzzleText.inEnclosure]) }
+        return game
     }
 
     private func say(_ lines: [Phrase]) async throws {

@@ -6,19 +6,20 @@ import Userland
 
 /// `race NAME...`: makes components the actors of a race; `race --end` ends the race.
 ///
-/// `race FILE` begins a puzzle.
+/// `race FILE` begins a puzzle, and `race FILE --hunt` searches it with the learner's program as the actor.
 struct RaceProgram: Applet {
     static let usage =
-        "NAME... [--without SAFEGUARD] [--elect] [-n NAMESPACE] | FILE [--safe] | --hint | --list | --end, as in: race replicaset"
+        "NAME... [--without SAFEGUARD] [--elect] [-n NAMESPACE] | FILE [--safe | --hunt] | --hint | --list | --end, as in: race replicaset"
 
     let cluster: Cluster
     let control: SessionControl
+    let hunter: Hunter
 
     private var race: Race { control.race }
 
     func main(_ call: Call) async throws -> Int32 {
         let options = try Options(
-            call.arguments, table: "without= elect n,namespace= list end safe hint")
+            call.arguments, table: "without= elect n,namespace= list end safe hint hunt")
         if call.arguments == ["--list"] { return try await list(call) }
         if call.arguments == ["--end"] { return try await end(call) }
         let puzzleWords = PuzzleWords(control: control, call: call)
@@ -26,12 +27,17 @@ struct RaceProgram: Applet {
             try await puzzleWords.hint()
             return 0
         }
+        if options.has("hunt"), call.arguments.count == 2, let file = options.operands.first {
+            let verdict = hunter.hunt(try puzzleWords.read(file).puzzle.source)
+            for line in verdict.lines { try await say(line, call) }
+            return verdict.isPassed ? 0 : 1
+        }
         let words = call.arguments.filter { $0 != "--safe" }
         if words.count == 1, PuzzleWords.isFile(words[0]) {
             try await puzzleWords.begin(file: words[0], isSafe: options.has("safe"))
             return 0
         }
-        let hasOtherOption = ["list", "end", "safe", "hint"].contains { options.has($0) }
+        let hasOtherOption = ["list", "end", "safe", "hint", "hunt"].contains { options.has($0) }
         guard !options.operands.isEmpty, !hasOtherOption else {
             throw AppletFailure("", status: 2, showsUsage: true)
         }

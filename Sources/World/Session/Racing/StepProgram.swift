@@ -11,11 +11,12 @@ import Userland
 /// | --- | --- |
 /// | `step [COUNT]` | at the pace `step`, the oldest reconcile that compares or writes something runs |
 /// | `step NAME ...` | an actor of a race makes a move; at the pace `step`, NAME becomes an actor first |
+/// | `step change NAME` | an intervention of a closed puzzle happens |
 /// | `step --list` | nothing; the possible moves are listed |
 /// | `step --replay` | a puzzle begins again, and its last order is played |
 struct StepProgram: Applet {
     static let usage =
-        "[COUNT] | NAME [hear KIND | lose | crash] | --list | --replay [COUNT] [--safe]"
+        "[COUNT] | NAME [hear KIND | refuse | lose | drop | expire KIND | crash] | --list | --replay [COUNT] [--safe]"
 
     let control: SessionControl
 
@@ -29,6 +30,11 @@ struct StepProgram: Applet {
         if words.contains("--replay") { return try await replay(call) }
         if words.count <= 1, let count = Int(words.first ?? "1"), count > 0 {
             return try await runReconciles(count, call)
+        }
+        let turn = Puzzle.Turn((["step"] + words).joined(separator: " "))
+        if case .command = turn, let game = control.puzzles.game, game.offers(turn) {
+            try await PuzzleWords(control: control, call: call).play(turn, in: game)
+            return 0
         }
         guard let move = Move(words: words) else {
             throw AppletFailure("", status: 2, showsUsage: true)

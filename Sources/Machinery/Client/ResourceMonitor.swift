@@ -1,13 +1,17 @@
-import API
-import Client
+package import API
 import Simulation
 
 /// Watches all objects of one resource, of any kind, as untyped values.
-struct ResourceMonitor: Sendable {
-    let client: KubeClient
-    let resource: APIResource
+package struct ResourceMonitor: Sendable {
+    private let client: KubeClient
+    package let resource: APIResource
 
-    enum Change: Sendable {
+    package init(client: KubeClient, resource: APIResource) {
+        self.client = client
+        self.resource = resource
+    }
+
+    package enum Change: Sendable {
         case replace([Value])
         case put(Value)
         case remove(Value)
@@ -19,8 +23,9 @@ struct ResourceMonitor: Sendable {
     }
 
     /// Follows until the task is cancelled; a resource that is not served is asked for again.
-    func run(_ apply: @escaping @Sendable (Change) -> Void) async {
+    package func run(_ apply: @escaping @Sendable (Change) -> Void) async {
         let deliver: RaceWatch.Delivery = { event in
+            if event.type == .bookmark { return }
             Cause.$current.withValue(event.cause) {
                 apply(event.type == .deleted ? .remove(event.object) : .put(event.object))
             }
@@ -32,7 +37,7 @@ struct ResourceMonitor: Sendable {
         while !Task.isCancelled {
             do {
                 let list = try await client.value("GET", path)
-                let objects = list["items"].array ?? []
+                let objects = (list["items"].array ?? []).filter { held?.hides($0) != true }
                 held?.noteList(objects)
                 apply(.replace(objects))
                 backoff.reset()

@@ -4,11 +4,11 @@ import TestSupport
 import Testing
 
 @Suite("A real program with an input and limits", .contained)
-struct PipedRunTests {
-    private func run(_ script: String, input: [UInt8] = [], seconds: Int = 30) -> PipedRun {
-        PipedRun(
-            ["/bin/sh", "-c", script], in: "/usr", input: input, seconds: seconds,
-            outputLimit: 1 << 20)
+struct PipedProgramTests {
+    private func run(_ script: String, input: [UInt8] = [], seconds: Int = 30) -> PipedProgram.Reply
+    {
+        PipedProgram(["/bin/sh", "-c", script], in: "/usr")
+            .ask(input, isLast: true, seconds: seconds, outputLimit: 1 << 20)
     }
 
     @Test("an input that is larger than a pipe comes back whole, apart from the error output")
@@ -18,6 +18,19 @@ struct PipedRunTests {
         #expect(result.output == input)
         #expect(result.errors == Array("/usr\n".utf8))
         #expect(result.ending == .exited(3))
+    }
+
+    @Test("one process answers line after line, each with its own error output")
+    func lines() {
+        let script = "n=0; while read x; do n=$((n + 1)); echo \"log $x\" >&2; echo $n; done"
+        let program = PipedProgram(["/bin/sh", "-c", script], in: "/usr")
+        for (word, count) in [("a", 1), ("b", 2)] {
+            let reply = program.ask(
+                Array("\(word)\n".utf8), isLast: false, seconds: 30, outputLimit: 100)
+            #expect(reply.ending == .answered)
+            #expect(reply.output == Array("\(count)\n".utf8))
+            #expect(reply.errors == Array("log \(word)\n".utf8))
+        }
     }
 
     @Test("a program need not read its input")

@@ -1,0 +1,27 @@
+import Phrases
+
+/// A kind of move in which something goes wrong. The raw value is the word after the actor's name in `step`.
+enum Fault: String, CaseIterable, Sendable, Codable {
+    case crash, refuse, lose, drop, expire
+
+    /// The key of a puzzle's file that says how many of these faults one order may have.
+    var key: String {
+        switch self {
+        case .crash: "crashes"
+        case .refuse: "refusals"
+        case .lose: "lostAnswers"
+        case .drop: "lostRequests"
+        case .expire: "expiredWatches"
+        }
+    }
+
+    var text: Phrase {
+        switch self {
+        case .crash: Phrase("a crash", "崩溃")
+        case .refuse: Phrase("a refused write", "写入被拒绝")
+        case .lose: Phrase("a lost answer", "响应丢失")
+        case .drop: Phrase("a lost request", "请求丢失")
+        case .expire: Phrase("an expired watch", "监听过期")
+        }
+    }
+}

@@ -1,0 +1,20 @@
+import API
+import Encoding
+
+/// The document that a learner's program reads in one run.
+package struct ProgramInput: Sendable {
+    let document: Value
+    /// Whether the program has asked for a later run, so that its answer may depend on the time alone.
+    var isTimed = true
+
+    /// One line of JSON.
+    package var bytes: [UInt8] { JSONWriter.line(document) }
+
+    /// What identifies this input in a session's recording. It has the time only if the input `isTimed`,
+    /// so that the retries of a failing run share one answer.
+    package var question: [UInt8] {
+        var document = document
+        if !isTimed { document["time"] = nil }
+        return JSONWriter.line(document)
+    }
+}

@@ -1,0 +1,77 @@
+import API
+
+/// What one order has used up of the faults, interventions and waits that its puzzle allows.
+struct Tally: Hashable, Sendable {
+    private var faults: [Fault: Int] = [:]
+    private var commands: [String] = []
+    /// How often time has passed since the last fault or other command.
+    private var waits = 0
+
+    mutating func note(_ turn: Puzzle.Turn, in puzzle: Puzzle) {
+        switch turn {
+        case .command(let command)
+        where command == Puzzle.Intervention.wait.command
+            && !puzzle.interventions.contains(where: { $0.command == command }):
+            waits += 1
+        case .command(let command):
+            commands.append(command)
+            waits = 0
+        case .move(let move):
+            guard let fault = move.action.fault else { return }
+            faults[fault, default: 0] += 1
+            waits = 0
+        }
+    }
+
+    /// What a rule reads as `.used`: the words of the faults, and the names of the interventions.
+    var used: Value {
+        let names = commands.map { String($0.trimmingPrefix(Puzzle.Intervention.prefix)) }
+        return Value(texts: (faults.keys.map(\.rawValue) + names).sorted())
+    }
+
+    /// Whether the command of a rule's `quietAfter` has run, so that no actor may write any more.
+    func isProbing(in puzzle: Puzzle) -> Bool {
+        puzzle.rules.contains { $0.probe.map { commands.contains($0.command) } == true }
+    }
+
+    func allows(_ action: Move.Action, in puzzle: Puzzle) -> Bool {
+        guard let fault = action.fault else { return true }
+        return faults[fault, default: 0] < puzzle.faultLimits[fault, default: 0]
+            && !isProbing(in: puzzle)
+    }
+
+    func interventionsLeft(in puzzle: Puzzle) -> [Puzzle.Intervention] {
+        puzzle.interventions.filter { intervention in
+            commands.count { $0 == intervention.command } < intervention.times
+        }
+    }
+
+    /// Whether the rules for the end are due: no actor has anything to do, now or after a wait.
+    ///
+    /// - Parameter hasTimer: Whether an actor may do something just because time passes.
+    func isAtEnd(_ moves: [Move], hasTimer: Bool) -> Bool {
+        moves.allSatisfy { $0.action.fault != nil } && (!hasTimer || waits >= Defaults.waitsInRow)
+    }
+
+    /// The turns that `puzzle` offers now.
+    ///
+    /// - Parameter isPossible: Whether an intervention has something to change.
+    func choices(
+        in puzzle: Puzzle, _ moves: [Move], hasTimer: Bool,
+        isPossible: (Puzzle.Intervention) -> Bool
+    ) -> Choices {
+        let ordinary = moves.filter { $0.action.fault == nil }
+        var commands = interventionsLeft(in: puzzle).filter(isPossible)
+        if ordinary.isEmpty, !isAtEnd(moves, hasTimer: hasTimer) { commands.insert(.wait, at: 0) }
+        if ordinary.isEmpty, commands.isEmpty, !isProbing(in: puzzle) {
+            commands = puzzle.rules.compactMap(\.probe).filter(isPossible)
+        }
+        let heardFirst =
+            ordinary.filter { $0.action != .proceed } + ordinary.filter { $0.action == .proceed }
+        return Choices(
+            moves: heardFirst.map(Puzzle.Turn.move),
+            commands: commands.map { .command($0.command) },
+            faults: moves.filter { $0.action.fault != nil && allows($0.action, in: puzzle) }
+                .map(Puzzle.Turn.move))
+    }
+}

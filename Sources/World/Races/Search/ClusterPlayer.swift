@@ -1,0 +1,211 @@
+import API
+import Client
+import Cluster
+import Encoding
+import Forking
+import FoundationEssentials
+import Phrases
+import Simulation
+
+/// Plays orders of one puzzle on a whole cluster.
+///
+/// A built-in component is a set of suspended tasks, which only a fork can copy. So the player begins
+/// the puzzle once. A forked copy walks along an order, and forks again at each position where another
+/// order branches off. A process that cannot fork boots a new cluster for each order, with the same result.
+///
+/// A copy never runs a learner's program, but hands each input to its parent.
+final class ClusterPlayer: OrderPlayer {
+    /// What a forked copy sends to its parent.
+    private enum Reply<Answer: Codable>: Codable {
+        case answer(Answer)
+        case failure(PuzzleError)
+    }
+
+    /// A puzzle that has begun on a cluster of its own.
+    private struct RunningPuzzle {
+        let cluster: Cluster
+        let game: PuzzleGame
+        /// The running instance of the learner's program.
+        let controller: Confined<ProgramController?>
+
+        func run<Answer: Sendable>(_ body: @escaping @Sendable () async throws -> Answer)
+            throws(PuzzleError) -> Answer
+        {
+            do { return try cluster.simulation.run(limit: Defaults.turnLimit, body) } catch {
+                throw error as? PuzzleError
+                    ?? PuzzleError(Phrase("a command of the puzzle does not end", "谜题中有一条命令无法结束"))
+            }
+        }
+
+        /// Like ``PuzzleGame/play(_:)``, but a failure of the learner's program breaks the order.
+        ///
+        /// - Throws: Also if the program could not run to its end, which says nothing about the order.
+        @discardableResult
+        func play(_ turn: Puzzle.Turn) throws(PuzzleError) -> String? {
+            let failure = try run { [game] in try await game.play(turn) }
+            guard let problem = controller.value?.problem else { return failure }
+            guard controller.value?.notableRun?.answer.failure == nil else {
+                throw PuzzleError(problem)
+            }
+            game.noteFailureOfProgram(problem)
+            return failure
+        }
+
+        /// Plays `plan` from the position that it starts at.
+        func play(_ plan: Plan, isKnown: (Position) -> Bool) throws(PuzzleError) -> Plan.Outcome {
+            try plan.playFromStart(isKnown: isKnown) {
+                (turn: Puzzle.Turn) throws(PuzzleError) -> Position in
+                let failure = try play(turn)
+                var position = try position()
+                position.commandFailure = failure
+                return position
+            }
+        }
+
+        func position() throws(PuzzleError) -> Position {
+            try game.judge()
+            return game.position(memory: controller.value?.memory ?? [])
+        }
+    }
+
+    private let puzzle: Puzzle
+    private let isSafe: Bool
+    private let program: ControllerProgram?
+    private let boot: () throws -> Search.Stage
+    /// Nil unless this process is a forked copy.
+    private let lineToParent = Locked<ParentLine?>(nil)
+    /// A puzzle that has begun, and in which no turn has been made.
+    private var unplayed: RunningPuzzle?
+
+    init(
+        _ puzzle: Puzzle, isSafe: Bool, program: ControllerProgram?,
+        boot: @escaping () throws -> Search.Stage
+    ) {
+        self.puzzle = puzzle
+        self.isSafe = isSafe
+        self.program = program
+        self.boot = boot
+    }
+
+    func shutDown() {
+        unplayed?.cluster.shutDown()
+        unplayed = nil
+    }
+
+    // MARK: - Orders
+
+    let reachesAnyPosition = false
+
+    func startPosition() throws(PuzzleError) -> Position { try begin().position() }
+
+    func playNext(of graph: OrderGraph, limit: Int) throws(PuzzleError) -> [Plan.Outcome] {
+        let limit = ForkPool.canFork ? min(limit, Defaults.ordersInCopy) : 1
+        return try fromStart { (running: RunningPuzzle) throws(PuzzleError) -> [Plan.Outcome] in
+            var graph = graph
+            var walked: [Puzzle.Turn] = []
+            var outcomes: [Plan.Outcome] = []
+            while outcomes.count < limit, outcomes.last?.isEndless != true,
+                let plan = graph.nextPlan(), plan.prefix.starts(with: walked)
+            {
+                for turn in plan.prefix.dropFirst(walked.count) { try running.play(turn) }
+                walked = plan.prefix
+                let outcome = try inCopy { () throws(PuzzleError) -> Plan.Outcome in
+                    try running.play(plan, isKnown: graph.knows)
+                }
+                graph.add(outcome.steps, of: plan)
+                outcomes.append(outcome)
+            }
+            return outcomes
+        }
+    }
+
+    func narrate(_ order: [Puzzle.Turn]) throws(PuzzleError) -> Narration {
+        try fromStart { (running: RunningPuzzle) throws(PuzzleError) -> Narration in
+            let game = running.game
+            try game.judge()
+            for turn in order where game.breach == nil && game.offers(turn) {
+                try running.play(turn)
+                try game.judge()
+            }
+            return Narration(order: game.order, story: game.story, breach: game.breach)
+        }
+    }
+
+    // MARK: - Clusters and forked copies
+
+    private func begin() throws(PuzzleError) -> RunningPuzzle {
+        if let unplayed { return unplayed }
+        let stage: Search.Stage
+        do { stage = try boot() } catch { throw PuzzleError(Phrase("\(error)")) }
+        let cluster = stage.cluster
+        let game = PuzzleGame(
+            puzzle, isSafe: isSafe, race: stage.race, cluster: cluster, shell: stage.shell)
+        let running = RunningPuzzle(
+            cluster: cluster, game: game, controller: Confined(cluster.simulation, nil))
+        unplayed = running
+        if let program = program.map(askedThroughParent) {
+            ProgramController.install(program, on: cluster) { [instance = running.controller] in
+                instance.value = $0
+            }
+        }
+        try running.run {
+            try await game.cleanUp()
+            try await game.begin()
+        }
+        if let problem = running.controller.value?.problem { throw PuzzleError(problem) }
+        return running
+    }
+
+    private func askedThroughParent(_ original: ControllerProgram) -> ControllerProgram {
+        var program = original
+        program.ask = { [lineToParent] input in
+            guard let line = lineToParent.withLock({ $0 }) else { return original.ask(input) }
+            return line.ask(input.bytes).flatMap { Self.decoded($0) } ?? ProgramAnswer(.missing)
+        }
+        return program
+    }
+
+    private func fromStart<Answer: Codable>(_ body: (RunningPuzzle) throws(PuzzleError) -> Answer)
+        throws(PuzzleError) -> Answer
+    {
+        let running = try begin()
+        defer { if !ForkPool.canFork { shutDown() } }
+        return try inCopy { () throws(PuzzleError) -> Answer in try body(running) }
+    }
+
+    /// Runs `body` in a forked copy, or in this process if it cannot fork.
+    private func inCopy<Answer: Codable>(_ body: () throws(PuzzleError) -> Answer)
+        throws(PuzzleError) -> Answer
+    {
+        guard ForkPool.canFork else { return try body() }
+        let line = ParentLine()
+        let pool = ForkPool(limits: ForkPool.Limits(seconds: Defaults.secondsPerOrder), width: 1)
+        let ending = pool.run(line: line) { bytes in
+            let input = ProgramInput(document: (try? JSONParser.parse(bytes)) ?? .null)
+            return Self.encoded(program.map(askedThroughParent)?.ask(input))
+        } work: {
+            lineToParent.withLock { $0 = line }
+            do throws(PuzzleError) { return Self.encoded(Reply.answer(try body())) } catch {
+                return Self.encoded(Reply<Answer>.failure(error))
+            }
+        }
+        guard case .bytes(let bytes) = ending, let reply: Reply<Answer> = Self.decoded(bytes) else {
+            throw PuzzleError(
+                Phrase(
+                    "one order has crashed, or has needed too much time or memory",
+                    "有一种顺序崩溃了，或者耗用了过多的时间或内存"))
+        }
+        switch reply {
+        case .answer(let answer): return answer
+        case .failure(let error): throw error
+        }
+    }
+
+    private static func encoded(_ message: some Encodable) -> [UInt8] {
+        (try? Array(JSONEncoder().encode(message))) ?? []
+    }
+
+    private static func decoded<Message: Decodable>(_ bytes: [UInt8]) -> Message? {
+        try? JSONDecoder().decode(Message.self, from: Data(bytes))
+    }
+}
