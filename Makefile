@@ -87,7 +87,7 @@ soak: dev ## run the random tests with many seeds
 	@.build/release/kubarium lint --tasks --drills $(or $(TASKS),1000)
 	@.build/release/kubarium lint --puzzles Tests/CommandLine/testdata/races/*.yaml
 	@FAILOVER_SEEDS=$(or $(FAILOVER_SEEDS),60) ONLY=Session Scripts/test.sh --filter SessionTests.FailoverTests/faults
-	@CONTROLLER_SEEDS=$(or $(CONTROLLER_SEEDS),20) KUBARIUM=$(CURDIR)/.build/release/kubarium \
+	@HUNT_ORDERS=$(or $(HUNT_ORDERS),1500) KUBARIUM=$(CURDIR)/.build/release/kubarium \
 		$(PYTHON) -B -m unittest discover -s Tests/CommandLine -p test_hunts.py
 
 ## Install and release

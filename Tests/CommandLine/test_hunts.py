@@ -1,23 +1,31 @@
-"""The hunts of labs 49 to 51 catch planted bugs, and pass correct programs of different designs.
+"""The hunts of labs 49 to 52 catch planted bugs, and pass correct programs and the built-in components.
 
-`make soak` sets CONTROLLER_SEEDS. The hunts fork, which they cannot do inside a Swift test.
+`make soak` sets HUNT_ORDERS, so that the built-in components get as many orders as a learner's program.
 """
 
 import os
 import re
+import shutil
 from typing import NamedTuple
 
 from teacher import ROOT, InFolder
 
-SEEDS = range(1, int(os.environ.get("CONTROLLER_SEEDS", "1")) + 1)
+ORDERS_OF_BUILT_IN = int(os.environ.get("HUNT_ORDERS", "40"))
 PROMPT = "[root@server4-master ~]$ "
 DESIGNS = ROOT / "Tests/CommandLine/testdata/controllers"
+ROLES = {49: "replicaset", 50: "scheduler", 51: "endpointslice", 52: "website"}
 TOO_MANY = "Never more pods than wanted"
-WRONG_NUMBER = "The right number of pods in the end"
+WRONG_NUMBER = "The right number of active pods"
+OVERFULL = "No node gets more than it has room for"
+WAITS = "No pod waits in the end"
+WRONG_TRAFFIC = "Traffic goes to exactly"
+NOT_SELECTED = "Only selected pods are listed"
+OUTLIVES = "Never a record without its Website"
+BUSY = "No writes at rest"
 
 
 class Bug(NamedTuple):
-    """A replacement in the lab's own solution, and the rule that it breaks in a step."""
+    """A replacement in the lab's own solution, and the rule that it breaks in a step's hunt."""
 
     step: str
     correct: str
@@ -25,27 +33,98 @@ class Bug(NamedTuple):
     rule: str
 
 
-REPLICASET_BUGS = [
-    Bug("count", " + $deletes", "", WRONG_NUMBER),
-    Bug("own", " and is_owned_by($set)", "", "Each ReplicaSet has its own pod in the end"),
-    Bug("stale", "(.note // 0)", "0", TOO_MANY),
-    Bug("crash", '"refused", ', '"refused", "unknown", ', TOO_MANY),
-    Bug("crash", ', "skipped"', "", WRONG_NUMBER),
-    # Without a note, it believes that it has created no pod yet.
-    Bug("crash", "- ($pods | length) -", "- (if .note then $pods | length else 0 end) -", TOO_MANY),
-    Bug("status", "select($has_changed)", "select(true)", "No writes at rest"),
-]
-SCHEDULER_BUGS = [
-    Bug("taints", "select(is_tainted | not)", ".", "No pod on a tainted node"),
-    Bug("room", "$used + ", "", "No node gets more than it has room for"),
-    Bug("room", "$used + ($pod | request) <= capacity", "$used == 0", "A small pod shares a node with a large one"),
-    Bug("assume", ".note // {}", "{}", "No node gets more than it has room for"),
-]
-ENDPOINTS_BUGS = [
-    Bug("select", "$labels + $service.spec.selector", "$service.spec.selector", "The endpoints are the Service's pods"),
-    Bug("ready", " and .metadata.deletionTimestamp == null", "", "The ready endpoints are the Service's ready pods"),
-    Bug("rest", "name, labels:", 'generateName: "web-", labels:', "Never two slices for one Service"),
-]
+FAILED = '.outcome != "done"'
+MINE = "select(is_active and is_owned_by($set))"
+BUGS = {
+    49: [
+        Bug("count", " + $deletes", "", WRONG_NUMBER),
+        Bug("count", "$pods[$wanted:][]", "select($pods | length > $wanted) | $pods[]", "Only surplus pods"),
+        Bug("count", ' and .status.phase != "Failed"', "", WRONG_NUMBER),
+        Bug("count", ".metadata.deletionTimestamp == null and ", "", WRONG_NUMBER),
+        Bug("own", MINE, "select(is_active)", ""),
+        Bug("own", ".uid == $set.metadata.uid", ".name == $set.metadata.name", WRONG_NUMBER),
+        Bug("own", ", controller: true", "", "Each new pod names its ReplicaSet"),
+        Bug("stale", "(.note // 0)", "0", TOO_MANY),
+        Bug("stale", " and (.object | is_owned_by($set))", "", TOO_MANY),
+        Bug("stale", '.type == "ADDED" and ', "", TOO_MANY),
+        Bug("crash", FAILED, '(.outcome | IN("refused", "skipped"))', WRONG_NUMBER),
+        Bug("crash", FAILED, '(.outcome | IN("unknown", "skipped"))', WRONG_NUMBER),
+        Bug("crash", FAILED, '(.outcome | IN("unknown", "refused"))', WRONG_NUMBER),
+        Bug("crash", "- ($pods | length) -", "- (if .note then $pods | length else 0 end) -", TOO_MANY),
+        Bug("status", '.type == "Ready" and ', "", "The status is true"),
+        Bug("status", "select($has_changed)", "select(true)", BUSY),
+        # This is the lab's own solution, which behaves like the built-in controller.
+        Bug("safer", FAILED, FAILED, TOO_MANY),
+    ],
+    50: [
+        Bug("taints", "select(is_tainted | not)", ".", "No pod goes to a node with"),
+        Bug("taints", '.effect != "PreferNoSchedule"', "true", WAITS),
+        Bug("room", "| add // 0) as $used", "| max // 0) as $used", OVERFULL),
+        Bug("room", "<= capacity", "< capacity", WAITS),
+        Bug("room", ".spec.containers[] |", ".spec.containers[0] |", OVERFULL),
+        Bug("room", ".spec.initContainers[]?", "empty", OVERFULL),
+        Bug("room", ".status.allocatable", ".status.capacity", OVERFULL),
+        Bug("room", '.status.phase != "Succeeded" and ', "", WAITS),
+        Bug("room", ".cache.pods[] |", '.cache.pods[] | select(.metadata.namespace == "default") |', OVERFULL),
+        Bug("assume", "($pod.metadata | {name, uid})", "{name: $pod.metadata.name}", OVERFULL),
+        Bug("assume", ".note // {}", "{}", OVERFULL),
+        Bug("assume", "if $node == null then", "if $node == null or $assumed[$pod.metadata.uid] then", WAITS),
+    ],
+    51: [
+        Bug("select", "$labels + $service.spec.selector", "$service.spec.selector", WRONG_TRAFFIC),
+        Bug(
+            "select",
+            "$labels + $service.spec.selector == $labels",
+            "$labels.app == $service.spec.selector.app",
+            NOT_SELECTED,
+        ),
+        Bug("select", "(.metadata.labels // {})", "(.metadata.labels | map_values(.))", "The program gives a valid"),
+        Bug("ready", " and .metadata.deletionTimestamp == null", "", WRONG_TRAFFIC),
+        Bug("ready", '.status == "True"', '.status != "False"', WRONG_TRAFFIC),
+        Bug("rest", "name, labels:", 'generateName: "web-", labels:', ""),
+        Bug("rest", "($old.endpoints // [])", "$old.endpoints", BUSY),
+        Bug("rest", "($old.endpoints // []) == $endpoints", "($old.endpoints | length) == ($endpoints | length)", ""),
+    ],
+    52: [
+        Bug("own", ", controller: true", "", "Each new object has its Website's name"),
+        Bug("own", "select($service == null)", "select($deployment == null)", "Each Website has a Deployment"),
+        Bug(
+            "follow", "[$deployment | select(is_owned_by($site))", "[$deployment | values", "An object that the Website"
+        ),
+        Bug(
+            "follow",
+            "containers[0].image = $site.spec.image",
+            'containers = [{name: "main", image: $site.spec.image}]',
+            "",
+        ),
+        Bug("follow", "containers[0].image =", "containers[].image =", "What others have added"),
+        Bug("status", "select(is_owned_by($site)) | .status", ".status", "The status is true"),
+        Bug(
+            "finalizer",
+            "record($name; null), {update",
+            "(select($dns.data[$name]) | record($name; null)), {update",
+            OUTLIVES,
+        ),
+        Bug(
+            "finalizer",
+            "elif $has_finalizer | not then {writes: [",
+            "elif $has_finalizer | not then {writes: [record($name; $site.spec.host), ",
+            OUTLIVES,
+        ),
+        Bug(
+            "finalizer",
+            '.metadata.finalizers -= ["example.com/dns"]',
+            ".metadata.finalizers = []",
+            "The records and finalizers of others",
+        ),
+        Bug(
+            "finalizer",
+            "{update: ($site | .metadata.finalizers +=",
+            "{patch: ($site | del(.metadata.resourceVersion) | .metadata.finalizers +=",
+            "The records and finalizers",
+        ),
+    ],
+}
 
 
 def sections(lab: int) -> dict[str, str]:
@@ -64,60 +143,98 @@ def model_script(lab: int) -> str:
     return "".join(sections(lab).values()).split(PROMPT + "vi ")[-1].split("\n", 1)[1].split(PROMPT)[0]
 
 
+def steps_with_hunts(lab: int) -> list[str]:
+    return [step for step, text in sections(lab).items() if "check" in commands(text)]
+
+
 class HuntTests(InFolder):
-    def finish(self, lab: int, role: str, name: str, text: str, bugs: list[Bug]) -> None:
-        """Does the whole lab with the program `text`. In each step, that step's bugs are tried first."""
-        steps = sections(lab)
-        files = {name: text}
-        typed = [f"controller {role} {name}", *commands(steps.pop("start"))[1:]]
-        rollout = commands(steps.pop("rollout"))
-        for step in steps:
-            for number, bug in enumerate(bugs):
-                if bug.step == step:
-                    self.assertIn(bug.correct, text)
-                    files[f"bug{number}.sh"] = text.replace(bug.correct, bug.wrong)
-                    typed += [f"controller {role} bug{number}.sh", "check"]
-            typed += [f"controller {role} {name}", "check"]
-        for seed in SEEDS:
-            with self.subTest(seed=seed):
-                work = f"work{seed}"
-                self.write({f"{work}/{file}": content for file, content in files.items()})
-                options = ["--seed", seed, "--no-state", "--workspace", work]
-                if not name.endswith(".sh"):
-                    options += ["--allow-program", name]
-                shown = self.kubarium("run", lab, *options, typed=typed + rollout, code=None)
-                count = len(steps) + 2
-                self.assertIn(f"done ({count} of {count}", shown)
-                for number, bug in enumerate(bugs):
-                    verdict = shown.split(f"bug{number}.sh has taken")[1].split(PROMPT + "controller")[0]
-                    self.assertIn("✗ " + bug.rule, verdict)
+    def play(self, lab: int, files: dict[str, str], typed: list[str]) -> str:
+        """Does the lab's first step, and then types `typed`."""
+        self.write({f"work/{name}": text for name, text in files.items()})
+        options = ["--no-state", "--workspace", "work", "--allow-program", "."]
+        return self.kubarium("run", lab, *options, typed=commands(sections(lab)["start"]) + typed, code=None)
 
-    def finish_with_design(self, lab: int, role: str, name: str) -> None:
-        self.finish(lab, role, name, (DESIGNS / name).read_text(), [])
+    def catch_bugs(self, lab: int) -> None:
+        script, files, typed = model_script(lab), {}, []
+        for number, bug in enumerate(BUGS[lab]):
+            self.assertIn(bug.correct, script)
+            files[f"bug{number}.sh"] = script.replace(bug.correct, bug.wrong)
+            typed += [f"controller {ROLES[lab]} bug{number}.sh", f"race hunt-{bug.step}.yaml --hunt"]
+        verdicts = self.play(lab, files, typed).split(" --hunt\n")[1:]
+        for bug, verdict in zip(BUGS[lab], verdicts, strict=True):
+            with self.subTest(bug):
+                self.assertTrue(verdict.startswith("✗ " + bug.rule), verdict)
 
-    def test_replicaset_bugs_are_caught_and_expectations_pass(self) -> None:
-        self.finish(49, "replicaset", "model.sh", model_script(49), REPLICASET_BUGS)
+    def finish(self, lab: int, name: str) -> None:
+        """Does the whole lab with one of the DESIGNS."""
+        *earlier, last = sections(lab).values()
+        typed = [f"controller {ROLES[lab]} {name}", *["check"] * len(steps_with_hunts(lab)), *commands(last)]
+        count = len(earlier) + 1
+        self.assertIn(f"done ({count} of {count}", self.play(lab, {name: (DESIGNS / name).read_text()}, typed))
+
+    def hunt_built_in_component(self, lab: int, step: str) -> str:
+        (folder,) = ROOT.glob(f"labs/{lab}-*")
+        shutil.copytree(folder, self.folder / "lab", dirs_exist_ok=True)
+        limits = f"orders: {ORDERS_OF_BUILT_IN}\ncombinations: {ORDERS_OF_BUILT_IN // 100}\n"
+        self.write({"lab/short.yaml": f"extends: hunt-{step}.yaml\n{limits}"})
+        return self.kubarium("lint", "--puzzles", "lab/short.yaml")
+
+    def test_bugs_of_a_replicaset_controller_are_caught(self) -> None:
+        self.catch_bugs(49)
+
+    def test_bugs_of_a_scheduler_are_caught(self) -> None:
+        self.catch_bugs(50)
+
+    def test_bugs_of_an_endpoints_controller_are_caught(self) -> None:
+        self.catch_bugs(51)
+
+    def test_bugs_of_an_operator_are_caught(self) -> None:
+        self.catch_bugs(52)
+
+    def test_the_built_in_components_pass_every_hunt_that_gives_points(self) -> None:
+        for lab in 49, 50, 51:
+            for step in steps_with_hunts(lab):
+                with self.subTest(lab=lab, step=step):
+                    self.assertIn("The rules have held", self.hunt_built_in_component(lab, step))
+
+    def test_the_built_in_components_fail_the_steps_that_are_safer_than_kubernetes(self) -> None:
+        orders = {
+            49: ["", "lose", "", "hear replicasets", "", "", ""],
+            50: ["", "lose", "", "", "", ""],
+        }
+        for lab, moves in orders.items():
+            typed = ["race hunt-safer.yaml", *(f"step {ROLES[lab]} {move}" for move in moves)]
+            self.assertIn("You have broken the rule", self.kubarium("run", lab, "--no-state", typed=typed, code=None))
+
+    def test_the_hint_of_the_first_step_works_although_the_input_is_larger_than_a_pipe(self) -> None:
+        typed = [
+            "controller scheduler scheduler.sh",
+            "kubectl run first --image=nginx; controller scheduler --input | head",
+        ]
+        self.assertIn("done (1 of 6", self.kubarium("run", 50, "--no-state", typed=typed, code=None))
+
+    def test_the_last_check_repeats_the_earlier_hunts(self) -> None:
+        script = model_script(51)
+        files = {"right.sh": script, "wrong.sh": script.replace('.status == "True"', '.status != "False"')}
+        typed = ["controller endpointslice right.sh", "check", "check", "controller endpointslice wrong.sh", "check"]
+        shown = self.play(51, files, typed)
+        self.assertRegex(shown, r"(?s)done \(3 of 5.*earlier\s+(## +)?step.*✗ " + WRONG_TRAFFIC)
+        self.assertNotIn("done (4 of 5", shown)
 
     def test_replicaset_with_fixed_names_passes(self) -> None:
-        self.finish_with_design(49, "replicaset", "replicaset-fixed-names.py")
+        self.finish(49, "replicaset-fixed-names.py")
 
     def test_replicaset_with_one_write_at_a_time_passes(self) -> None:
-        self.finish_with_design(49, "replicaset", "replicaset-one-at-a-time.sh")
-
-    def test_scheduler_bugs_are_caught_and_assumed_pods_pass(self) -> None:
-        self.finish(50, "scheduler", "model.sh", model_script(50), SCHEDULER_BUGS)
+        self.finish(49, "replicaset-one-at-a-time.sh")
 
     def test_scheduler_that_takes_the_oldest_pod_first_passes(self) -> None:
-        self.finish_with_design(50, "scheduler", "scheduler-oldest-first.py")
+        self.finish(50, "scheduler-oldest-first.py")
 
     def test_scheduler_with_one_binding_at_a_time_passes(self) -> None:
-        self.finish_with_design(50, "scheduler", "scheduler-one-at-a-time.sh")
-
-    def test_endpoints_bugs_are_caught_and_a_fixed_name_passes(self) -> None:
-        self.finish(51, "endpointslice", "model.sh", model_script(51), ENDPOINTS_BUGS)
+        self.finish(50, "scheduler-one-at-a-time.sh")
 
     def test_endpoints_that_list_only_ready_pods_pass(self) -> None:
-        self.finish_with_design(51, "endpointslice", "endpoints-only-ready.py")
+        self.finish(51, "endpoints-only-ready.py")
 
     def test_endpoints_with_an_expectation_pass(self) -> None:
-        self.finish_with_design(51, "endpointslice", "endpoints-expectation.sh")
+        self.finish(51, "endpoints-expectation.sh")

@@ -34,10 +34,10 @@ class ProgramTests(InFolder):
 
     def test_check_says_so_when_a_continued_attempt_may_not_run_the_program(self) -> None:
         self.write({"work/own.py": "#!/usr/bin/env python3\nprint('{}')\n"})
-        self.assertIn("✗ Each pod has a node", self.kubarium("run", 50, *ALLOWED, typed=[*START, "check"]))
+        self.assertIn("✗ No pod waits in the end", self.kubarium("run", 50, *ALLOWED, typed=[*START, "check"]))
         opening, shown = self.kubarium("run", 50, "--continue", typed=["check"], code=None).rsplit("$ check", 1)
         self.assertIn("--allow-program .", opening)
-        self.assertNotIn("✗ Each pod has a node", shown)
+        self.assertNotIn("✗ No pod waits in the end", shown)
         self.assertIn("kubarium run 50-own-scheduler --continue --workspace . --allow-program .", shown)
 
     def test_only_the_named_file_of_the_workspace_runs(self) -> None:
@@ -71,10 +71,10 @@ class ProgramTests(InFolder):
         self.write({"work/right.txt": SOLUTION})
         self.kubarium("run", 50, *ALLOWED, typed=[*START, "check"])
         answers = self.recorded_answers("first.proof")
-        self.assertIn("✗ Each pod has a node", self.kubarium("run", 50, "--continue", *ALLOWED, typed=["check"]))
+        self.assertIn("✗ No pod waits in the end", self.kubarium("run", 50, "--continue", *ALLOWED, typed=["check"]))
         self.assertEqual(self.recorded_answers("second.proof"), answers)
         shown = self.kubarium("run", 50, "--continue", *ALLOWED, typed=["check", "cp right.txt lib/logic.py", "check"])
-        self.assertRegex(shown, r"(?s)✗ Each pod has a node.*done \(2 of")
+        self.assertRegex(shown, r"(?s)✗ No pod waits in the end.*done \(2 of")
         (self.folder / "in").mkdir()
         self.kubarium("submit", 50, "in/a.proof", code=None)
         self.assertRegex(self.kubarium("grade", "in", who="other", code=None), r"\b5/20")

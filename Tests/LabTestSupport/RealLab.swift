@@ -21,14 +21,6 @@ package enum RealLab {
         }
     }()
 
-    /// The chosen labs that a test plays in its own process.
-    ///
-    /// A test's process cannot fork, so there each order of a hunt needs a new cluster. Lab 51 therefore
-    /// stands for the three labs with hunts. `CheckCommandTests` and `test_hunts.py` play all three with the built program.
-    package static let playedInProcess = chosen.filter {
-        !["49-own-replicaset", "50-own-scheduler"].contains($0)
-    }
-
     /// The folder of the package, or the checkout that `LABS_ROOT` names.
     package static let root = ProcessInfo.processInfo.environment["LABS_ROOT"] ?? BuiltProgram.root
 

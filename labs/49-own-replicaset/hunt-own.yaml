@@ -1,60 +1,41 @@
-# Two ReplicaSets use the same label. Does each get pods of its own?
-actors: [replicaset]
-cleanup: |
-  kubectl delete deployments,replicasets,pods --all --force --grace-period=0
-setup: |
-  kubectl create -f - <<'END'
-  apiVersion: apps/v1
-  kind: ReplicaSet
-  metadata: {name: web}
-  spec:
-    replicas: 0
-    selector: {matchLabels: {app: web}}
-    template:
-      metadata: {labels: {app: web}}
-      spec: {schedulerName: none, containers: [{name: main, image: nginx}]}
-  END
-  kubectl create -f - <<'END'
-  apiVersion: apps/v1
-  kind: ReplicaSet
-  metadata: {name: twin}
-  spec:
-    replicas: 0
-    selector: {matchLabels: {app: web}}
-    template:
-      metadata: {labels: {app: web}}
-      spec: {schedulerName: none, containers: [{name: main, image: nginx}]}
-  END
-opening:
-  - kubectl scale replicaset web --replicas=1
-  - step replicaset hear replicasets
-  - kubectl scale replicaset twin --replicas=1
-  - step replicaset hear replicasets
+# Does the controller tell its own pods from all others?
+extends: hunt-base.yaml
 rules:
-  - text:
-      en: Each pod names its ReplicaSet as its controller
-      zh: 每个 Pod 都把它的 ReplicaSet 记为 controller
-    when: always
+  - text: {en: Each new pod names its ReplicaSet as its controller, zh: 每个新 Pod 都把它的 ReplicaSet 记为 controller}
     facts:
-      orphans: '[.pods[] | select(any(.metadata.ownerReferences[]?; .controller) | not)] | length'
-    holds: $orphans == 0
+      names: >-
+        [.replicasets[] | {apiVersion, kind, name: .metadata.name, uid: .metadata.uid, controller: true}] as $owners
+        | [.pods[] | select((is_other or any(.metadata.ownerReferences[]?; {apiVersion, kind, name, uid, controller} | IN($owners[]))) | not)
+        | .metadata.name] | join(", ")
+    holds: $names == ""
     finding:
-      en: 'pods without such an owner reference: {orphans}'
-      zh: '没有这种属主引用的 Pod 有 {orphans} 个'
-  - text:
-      en: Each ReplicaSet has its own pod in the end
-      zh: 最终每个 ReplicaSet 都有自己的 Pod
-    when: in the end
-    facts:
-      web: '[.pods[].metadata.ownerReferences[]? | select(.controller and .name == "web")] | length'
-      twin: '[.pods[].metadata.ownerReferences[]? | select(.controller and .name == "twin")] | length'
-    holds: $web == 1 and $twin == 1
-    finding:
-      en: 'each wants 1, but web owns {web} and twin owns {twin}'
-      zh: '两者各期望 1 个，但 web 拥有 {web} 个，twin 拥有 {twin} 个'
-interventions:
-  - command: kubectl delete pods --all --wait=false
-    text:
-      en: Somebody deletes all pods
-      zh: 有人删除了所有 Pod
-orders: 10
+      en: '{names} has no owner reference with the apiVersion, kind, name and uid of its ReplicaSet, and controller: true'
+      zh: '{names} 没有写明其 ReplicaSet 的 apiVersion、kind、name、uid 以及 controller: true 的属主引用'
+  - text: {en: The pods of others stay, zh: 别人的 Pod 不受影响}
+    holds: >-
+      web as $set | any(.pods[]; is_other)
+      or (any(.previous.pods[]; is_other and (is_owned_by($set) | not)) | not)
+    finding: {en: the pod other is gone, zh: Pod other 不见了}
+variations:
+  - text: {en: owners, zh: 属主}
+    cases:
+      - text: {en: The ReplicaSet twin uses the same labels, zh: ReplicaSet twin 使用相同的标签}
+        start: replicaset("twin"; 1)
+      - text: {en: The pod other has other labels and no owner, zh: Pod other 的标签不同，也没有属主}
+        start: 'other_pod({app: "db"}; null)'
+      - text: {en: The pod other has web's labels and no owner, zh: Pod other 带有 web 的标签，但没有属主}
+        start: 'other_pod({app: "web", tier: "front"}; null)'
+      - text: {en: The pod other belongs to an earlier ReplicaSet that was also called web, zh: Pod other 属于先前一个同样名为 web 的 ReplicaSet}
+        start: 'other_pod({app: "web", tier: "front"}; [owner("ReplicaSet"; "earlier")])'
+      - text: {en: The pod other has web's labels and belongs to a StatefulSet, zh: Pod other 带有 web 的标签，但属于一个 StatefulSet}
+        start: 'other_pod({app: "web", tier: "front"}; [owner("StatefulSet"; "another")])'
+        interventions:
+          - {name: scale-down, text: {en: Somebody scales web to 0, zh: 有人把 web 的副本数改为 0}, writes: scale(0)}
+      - interventions:
+          - name: second-owner
+            text: {en: A pod of web gets a second owner reference in front of the first, zh: web 的一个 Pod 在原有属主引用之前又多了一个属主引用}
+            writes: >-
+              active[:1][] | change({metadata: {ownerReferences:
+              ([{apiVersion: "v1", kind: "ConfigMap", name: "notes", uid: "notes"}] + .metadata.ownerReferences)}})
+combinations: 15
+orders: 150

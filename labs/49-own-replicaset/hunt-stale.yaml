@@ -1,52 +1,24 @@
 # Does the controller survive a cache that hears of its pods late?
-actors: [replicaset]
-cleanup: |
-  kubectl delete deployments,replicasets,pods --all --force --grace-period=0
-setup: |
-  kubectl create -f - <<'END'
-  apiVersion: apps/v1
-  kind: ReplicaSet
-  metadata: {name: web}
-  spec:
-    replicas: 0
-    selector: {matchLabels: {app: web}}
-    template:
-      metadata: {labels: {app: web}}
-      spec: {schedulerName: none, containers: [{name: main, image: nginx}]}
-  END
-opening:
-  - kubectl scale replicaset web --replicas=1
-  - step replicaset hear replicasets
+extends: hunt-surplus.yaml
 rules:
-  - text:
-      en: Never more pods than wanted
-      zh: Pod 数量从不超过期望值
-    when: always
+  - text: {en: 'Never more pods than wanted', zh: Pod 数量从不超过期望值}
     facts:
-      wanted: '.replicasets[0].spec.replicas'
-      pods: '[.pods[] | select(.metadata.deletionTimestamp == null)] | length'
-    holds: $pods <= $wanted
-    finding:
-      en: 'web wants {wanted} and has {pods}'
-      zh: 'web 期望 {wanted} 个 Pod，实际有 {pods} 个'
-  - text:
-      en: The right number of pods in the end
-      zh: 最终 Pod 数量正确
-    when: in the end
-    facts:
-      wanted: '.replicasets[0].spec.replicas'
-      pods: '[.pods[] | select(.metadata.deletionTimestamp == null)] | length'
-    holds: $pods == $wanted
-    finding:
-      en: 'web wants {wanted} and has {pods}'
-      zh: 'web 期望 {wanted} 个 Pod，实际有 {pods} 个'
-interventions:
-  - command: kubectl label replicaset web color=blue
-    text:
-      en: Somebody adds a label to the ReplicaSet
-      zh: 有人给 ReplicaSet 加了一个标签
-  - command: kubectl delete pods --all --wait=false
-    text:
-      en: Somebody deletes all pods
-      zh: 有人删除了所有 Pod
-orders: 40
+      wanted: web.spec.replicas
+      pods: active | length
+    holds: is_surplus | not
+    finding: {en: 'web wants {wanted} and has {pods}', zh: 'web 期望 {wanted} 个 Pod，实际有 {pods} 个'}
+variations:
+  - text: {en: events that are no new pod of web, zh: 并非 web 新 Pod 的事件}
+    cases:
+      - interventions:
+          - name: other-pod
+            text: {en: Somebody creates a pod with web's labels and another owner, zh: 有人创建了一个带有 web 的标签、但属主不同的 Pod}
+            writes: 'other_pod({app: "web", tier: "front"}; [owner("ReplicaSet"; "earlier")])'
+      - interventions:
+          - name: other-pod
+            text: {en: 'Somebody creates a pod with the labels of web and no owner', zh: '有人创建了一个带有 web 的标签、但没有属主的 Pod'}
+            writes: 'other_pod({app: "web", tier: "front"}; null)'
+      - interventions:
+          - {name: label-pod, text: {en: Somebody adds a label to a pod of web, zh: 有人给 web 的一个 Pod 加了标签}, writes: 'active[:1][] | change({metadata: {labels: {color: "blue"}}})'}
+combinations: 10
+orders: 900

@@ -1,57 +1,44 @@
 # Does the controller report its pods, and rest afterwards?
-actors: [replicaset]
-cleanup: |
-  kubectl delete deployments,replicasets,pods --all --force --grace-period=0
-setup: |
-  kubectl create -f - <<'END'
-  apiVersion: apps/v1
-  kind: ReplicaSet
-  metadata: {name: web}
-  spec:
-    replicas: 0
-    selector: {matchLabels: {app: web}}
-    template:
-      metadata: {labels: {app: web}}
-      spec: {containers: [{name: main, image: nginx}]}
-  END
-opening:
-  - kubectl scale replicaset web --replicas=1
-  - step replicaset hear replicasets
+extends: hunt-base.yaml
+definitions: |
+  def is_ready: any(.status.conditions[]?; .type == "Ready" and .status == "True");
+  def set_ready($ready): {status: (.status.phase = "Running" | .status.conditions = [
+    {type: "Initialized", status: "True"}, {type: "Ready", status: $ready}, {type: "ContainersReady", status: "True"}])};
 rules:
-  - text:
-      en: Never more pods than wanted
-      zh: Pod 数量从不超过期望值
-    when: always
-    facts:
-      wanted: '.replicasets[0].spec.replicas'
-      pods: '[.pods[] | select(.metadata.deletionTimestamp == null)] | length'
-    holds: $pods <= $wanted
-    finding:
-      en: 'web wants {wanted} and has {pods}'
-      zh: 'web 期望 {wanted} 个 Pod，实际有 {pods} 个'
-  - text:
-      en: The status is true in the end
-      zh: 最终 status 与事实相符
+  - text: {en: The status is true in the end, zh: 最终 status 与事实相符}
     when: in the end
     facts:
-      status: >-
-        .replicasets[0].status
-        | [.replicas, .readyReplicas, .availableReplicas, .observedGeneration]
-        | map(. // 0) | join(", ")
-      truth: >-
-        ([.pods[] | select(.status.containerStatuses[0].ready)] | length)
-        as $ready | [(.pods | length), $ready, $ready, .replicasets[0].metadata.generation] | join(", ")
+      status: web.status | [.replicas, .readyReplicas, .availableReplicas, .observedGeneration] | map(. // 0) | join(", ")
+      truth: (active | map(select(is_ready)) | length) as $ready | [(active | length), $ready, $ready, web.metadata.generation] | join(", ")
     holds: $status == $truth
     finding:
       en: 'replicas, readyReplicas, availableReplicas and observedGeneration are {status}, and should be {truth}'
       zh: 'replicas、readyReplicas、availableReplicas 和 observedGeneration 是 {status}，应当是 {truth}'
-  - text:
-      en: No writes at rest
-      zh: 静止时不写入
-    quietAfter: kubectl label replicaset web color=blue
-interventions:
-  - command: sleep 10
-    text:
-      en: Ten seconds pass, in which a pod can become ready
-      zh: 十秒钟过去了，足够一个 Pod 就绪
-orders: 10
+  - text: {en: No writes at rest, zh: 静止时不写入}
+    quietAfter: 'web | change({metadata: {annotations: {note: "hello"}}})'
+variations:
+  - text: {en: readiness, zh: 就绪状态}
+    cases:
+      - interventions:
+          - {name: ready, text: {en: A pod of web becomes ready, zh: web 的一个 Pod 就绪了}, writes: 'active[:1][] | set_ready("True")'}
+          - {name: unready, text: {en: The ready pod fails its probe, zh: 就绪的 Pod 探针失败了}, writes: 'active[] | select(is_ready) | set_ready("False")'}
+      - interventions:
+          - {name: ready, text: {en: All pods of web become ready, zh: web 的所有 Pod 都就绪了}, writes: 'active[] | set_ready("True")'}
+          - name: terminate
+            text: {en: 'Somebody deletes a ready pod, which stays Terminating', zh: 有人删除了一个就绪的 Pod，它停留在 Terminating 状态}
+            writes: '[active[] | select(is_ready)][:1][] | change({metadata: {finalizers: ["example.com/slow"]}}), {delete: .}'
+      - text: {en: The pod other is ready and has another owner, zh: Pod other 已就绪，但属主不同}
+        start:
+          - 'other_pod({app: "web", tier: "front"}; [owner("StatefulSet"; "another")])'
+          - .pods[] | set_ready("True")
+  - text: {en: generations, zh: generation}
+    cases:
+      - interventions:
+          - name: template
+            text: {en: Somebody adds an annotation to web's template, zh: 有人给 web 的模板加了一个注解}
+            writes: 'web | change({spec: {template: {metadata: {annotations: {note: "hello"}}}}})'
+crashes: 1
+refusals: 1
+lostRequests: 1
+combinations: 10
+orders: 300

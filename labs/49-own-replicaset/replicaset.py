@@ -14,24 +14,34 @@ from typing import Any
 
 Json = dict[str, Any]
 
-seen = json.load(sys.stdin)
-replicaset = seen["object"]
-wanted = replicaset["spec"]["replicas"]
-
 
 def is_ready(pod: Json) -> bool:
     conditions = pod["status"].get("conditions", [])
     return any(c["type"] == "Ready" and c["status"] == "True" for c in conditions)
 
 
-def new_pod() -> Json:
-    template = replicaset["spec"]["template"]
-    metadata = {**template["metadata"], "generateName": replicaset["metadata"]["name"] + "-"}
-    return {"kind": "Pod", "metadata": metadata, "spec": template["spec"]}
+def is_active(pod: Json) -> bool:
+    has_finished = pod["status"].get("phase") in ("Succeeded", "Failed")
+    return not has_finished and "deletionTimestamp" not in pod["metadata"]
 
 
-pods = [pod for pod in seen["cache"]["pods"] if "deletionTimestamp" not in pod["metadata"]]
-writes: list[Json] = []
-note = None
+def reconcile(seen: Json) -> Json:
+    replicaset = seen["object"]
+    wanted = replicaset["spec"]["replicas"]
 
-json.dump({"writes": writes, "note": note}, sys.stdout)
+    def new_pod() -> Json:
+        template = replicaset["spec"]["template"]
+        metadata = {**template["metadata"], "generateName": replicaset["metadata"]["name"] + "-"}
+        return {"kind": "Pod", "metadata": metadata, "spec": template["spec"]}
+
+    pods = [pod for pod in seen["cache"]["pods"] if is_active(pod)]
+    writes: list[Json] = []
+    note = None
+
+    return {"writes": writes, "note": note}
+
+
+# With "staysAlive", Kubarium sends each further input as a line, and need not start Python again.
+# Keep nothing in global variables: `check` asks about many different clusters in turn.
+for line in sys.stdin:
+    print(json.dumps({**reconcile(json.loads(line)), "staysAlive": True}), flush=True)

@@ -1,89 +1,78 @@
-# Each worker has room only for a small pod. Does the pod c wait, and take the first room that becomes free?
-actors: [scheduler]
-cleanup: |
-  kubectl delete deployments,replicasets,pods --all --force --grace-period=0
-  kubectl taint nodes --all closed- || true
-setup: |
-  kubectl create -f - <<'END'
-  apiVersion: v1
-  kind: Pod
-  metadata: {name: a}
-  spec:
-    nodeName: server5-node1
-    containers: [{name: main, image: nginx, resources: {requests: {cpu: 3}}}]
-  END
-  kubectl create -f - <<'END'
-  apiVersion: v1
-  kind: Pod
-  metadata: {name: b}
-  spec:
-    nodeName: server6-node2
-    containers: [{name: main, image: nginx, resources: {requests: {cpu: 3}}}]
-  END
-  kubectl wait --for=condition=Ready pod/a pod/b
-opening:
-  - >-
-    kubectl create -f - <<< '{apiVersion: v1, kind: Pod, metadata: {name: c},
-    spec: {containers: [{name: main, image: nginx, resources: {requests: {cpu: 3}}}]}}'
-  - >-
-    kubectl create -f - <<< '{apiVersion: v1, kind: Pod, metadata: {name: small},
-    spec: {containers: [{name: main, image: nginx, resources: {requests: {cpu: 500m}}}]}}'
+# node-b is full. Does the pod go to node-a exactly if it fits there?
+extends: hunt-filters.yaml
+definitions: |
+  def old($cpus; $more): pod("old"; $cpus; on("node-a") * $more);
+  def phase($phase): named("old") | {status: (.status.phase = $phase)};
+  def new($cpus; $more): (named("new") | {delete: .}), pod("new"; $cpus; $more);
+  def init($cpu): {spec: {initContainers: [containers([$cpu])[] | .name = "init"]}};
+start:
+  - pod("big"; ["2"]; on("node-b")), pod("new"; ["1"])
+text:
+  - {en: 'node-b is full, and the pod new requests 1 CPU', zh: node-b 已满，Pod new 请求 1 个 CPU}
 rules:
-  - text:
-      en: No pod on a tainted node
-      zh: 没有 Pod 落在带污点的节点上
-    when: always
+  - text: {en: 'No node gets more than it has room for', zh: 节点上的 Pod 不超过它的容量}
     facts:
-      nodes: >-
-        [.nodes[] | select(any(.spec.taints[]?; .effect == "NoSchedule")) | .metadata.name]
-        as $tainted | [.pods[].spec.nodeName | select(IN($tainted[]))] | unique | join(", ")
-    holds: $nodes == ""
-    finding:
-      en: 'a pod is bound to {nodes}, which has a NoSchedule taint'
-      zh: '有 Pod 被绑定到了带 NoSchedule 污点的 {nodes}'
-  - text:
-      en: No node gets more than it has room for
-      zh: 节点上的 Pod 不超过它的容量
-    when: always
-    facts:
-      nodes: >-
-        [.pods[] | select(.metadata.name != "small") | .spec.nodeName // empty]
-        | group_by(.) | map(select(length > 1)[0]) | join(", ")
-    holds: $nodes == ""
-    finding:
-      en: '{nodes} has 4 CPUs, and two pods that request 3 each'
-      zh: '{nodes} 只有 4 个 CPU，却有两个各请求 3 个 CPU 的 Pod'
-  - text:
-      en: No pod waits in the end while a node can take it
-      zh: 只要有节点能接收，最终就没有 Pod 在等待
-    when: in the end
-    facts:
-      waiting: '[.pods[] | select(.spec.nodeName == null) | .metadata.name] | join(", ")'
-      free: >-
-        [.nodes[].metadata.name] - [.pods[] | select(.metadata.name != "small") | .spec.nodeName]
-        - [.nodes[] | select(any(.spec.taints[]?; .effect == "NoSchedule")) | .metadata.name]
-        | join(", ")
-    holds: $waiting == "" or $free == ""
-    finding:
-      en: '{waiting} still waits, although {free} could take it'
-      zh: '{waiting} 仍在等待，而 {free} 可以接收它'
-  - text:
-      en: A small pod shares a node with a large one
-      zh: 小 Pod 可以和大 Pod 共用一个节点
-    when: in the end
-    facts:
-      node: '.pods[] | select(.metadata.name == "small") | .spec.nodeName'
-    holds: $node != null
-    finding:
-      en: the pod small requests 500m and still waits, although each worker has a CPU left
-      zh: Pod small 只请求 500m，每个工作节点都还剩 1 个 CPU，它却仍在等待
-interventions:
-  - command: kubectl delete pod a --force --grace-period=0
-    text:
-      en: Somebody deletes the pod a, which has 3 CPUs of server5-node1
-      zh: 有人删除了在 server5-node1 上占用 3 个 CPU 的 Pod a
-  - command: kubectl delete pod b --force --grace-period=0
-    text:
-      en: Somebody deletes the pod b, which has 3 CPUs of server6-node2
-      zh: 有人删除了在 server6-node2 上占用 3 个 CPU 的 Pod b
-orders: 12
+      node: overfull.node
+      used: overfull.used
+      capacity: overfull.capacity
+    holds: $node == null
+    finding: {en: 'the pods on {node} request {used}m, and it has {capacity}m', zh: '{node} 上的 Pod 请求了 {used}m，而它只有 {capacity}m'}
+variations:
+  - text: {en: 'what uses a node', zh: '占用节点的 Pod'}
+    cases:
+      - text: {en: 'The pod old on node-a requests 1 CPU', zh: 'node-a 上的 Pod old 请求 1 个 CPU'}
+        start: 'old(["1"]; {})'
+      - text: {en: 'The pod old on node-a requests 1001m', zh: 'node-a 上的 Pod old 请求 1001m'}
+        start: 'old(["1001m"]; {})'
+        interventions:
+          - name: delete
+            text: {en: 'Somebody deletes the pod old', zh: '有人删除了 Pod old'}
+            writes: 'named("old") | {delete: .}'
+      - text: {en: 'The running pod old on node-a requests 1500m', zh: 'node-a 上正在运行的 Pod old 请求 1500m'}
+        start: ['old(["1500m"]; {})', 'phase("Running")']
+        interventions:
+          - name: finish
+            text: {en: 'The pod old gets the phase Succeeded', zh: 'Pod old 进入 Succeeded 阶段'}
+            writes: 'phase("Succeeded")'
+      - text: {en: 'The pod old on node-a requests 1500m, and has the phase Failed', zh: 'node-a 上的 Pod old 请求 1500m，且处于 Failed 阶段'}
+        start: ['old(["1500m"]; {})', 'phase("Failed")']
+      - text: {en: 'The pod old on node-a requests 1500m, and is Terminating', zh: 'node-a 上的 Pod old 请求 1500m，且处于 Terminating 状态'}
+        start: ['old(["1500m"]; {metadata: {finalizers: ["example.com/slow"]}})', 'named("old") | {delete: .}']
+      - text: {en: 'Two pods on node-a request 600m each', zh: 'node-a 上的两个 Pod 各请求 600m'}
+        start: 'pod("old", "older"; ["600m"]; on("node-a"))'
+      - text: {en: 'The pod old on node-a has two containers that request 600m each', zh: 'node-a 上的 Pod old 有两个各请求 600m 的容器'}
+        start: 'old(["600m", "600m"]; {})'
+      - text: {en: 'The pod old on node-a has an init container that requests 1500m', zh: 'node-a 上的 Pod old 有一个请求 1500m 的 init 容器'}
+        start: 'old(["100m"]; init("1500m"))'
+      - text: {en: 'The pod old on node-a requests 500m, and has a limit of 2 CPUs', zh: 'node-a 上的 Pod old 请求 500m，上限为 2 个 CPU'}
+        start: 'old(["500m"]; {}) | .create.spec.containers[0].resources.limits.cpu = "2"'
+      - text: {en: 'Three pods on node-a request nothing', zh: 'node-a 上的三个 Pod 都没有请求'}
+        start: 'pod("old", "older", "oldest"; [null]; on("node-a"))'
+      - text: {en: 'A pod of kube-system on node-a requests 1500m', zh: 'node-a 上一个 kube-system 的 Pod 请求 1500m'}
+        start: 'old(["1500m"]; {metadata: {namespace: "kube-system"}})'
+      - text: {en: 'The pod old requests 2 CPUs, and waits for another scheduler', zh: 'Pod old 请求 2 个 CPU，正在等待另一个调度器'}
+        start: 'pod("old"; ["2"]; {spec: {schedulerName: "another"}})'
+  - text: {en: 'requests', zh: '请求'}
+    cases:
+      - text: {en: 'Instead, new requests 2 CPUs', zh: '但 new 请求的是 2 个 CPU'}
+        start: 'new(["2"]; {})'
+      - text: {en: 'Instead, new requests 2100m', zh: '但 new 请求的是 2100m'}
+        start: 'new(["2100m"]; {})'
+      - text: {en: 'Instead, new has two containers that request 1200m each', zh: '但 new 有两个各请求 1200m 的容器'}
+        start: 'new(["1200m", "1200m"]; {})'
+      - text: {en: 'new also has an init container that requests 1500m', zh: 'new 还有一个请求 1500m 的 init 容器'}
+        start: 'new(["1"]; init("1500m"))'
+      - text: {en: 'Instead, new requests nothing, and node-a is tainted', zh: '但 new 没有请求，且 node-a 带有污点'}
+        start: 'new([null]; {}), taint("node-a"; [closed("NoSchedule")])'
+  - text: {en: 'nodes', zh: '节点'}
+    cases:
+      - text: {en: 'Instead, node-a has only 900m', zh: '但 node-a 只有 900m'}
+        start: '.nodes[0] | {status: (.status.allocatable.cpu = "900m")}'
+      - text: {en: 'node-a is tainted', zh: 'node-a 带有污点'}
+        start: 'taint("node-a"; [closed("NoSchedule")])'
+        interventions:
+          - name: free
+            text: {en: 'Somebody deletes the pod that fills node-b', zh: '有人删除了占满 node-b 的 Pod'}
+            writes: 'named("big") | {delete: .}'
+combinations: 20
+orders: 150

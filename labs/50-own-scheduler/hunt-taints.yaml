@@ -1,46 +1,33 @@
-# All nodes are tainted at first. Does the pod wait, and take the first node that opens?
-actors: [scheduler]
-cleanup: |
-  kubectl delete deployments,replicasets,pods --all --force --grace-period=0
-  kubectl taint nodes --all closed- || true
-setup: |
-  kubectl taint nodes server5-node1 server6-node2 closed=yes:NoSchedule
-opening:
-  - kubectl run a --image=nginx
-rules:
-  - text:
-      en: No pod on a tainted node
-      zh: 没有 Pod 落在带污点的节点上
-    when: always
-    facts:
-      nodes: >-
-        [.nodes[] | select(any(.spec.taints[]?; .effect == "NoSchedule")) | .metadata.name]
-        as $tainted | [.pods[].spec.nodeName | select(IN($tainted[]))] | unique | join(", ")
-    holds: $nodes == ""
-    finding:
-      en: 'a pod is bound to {nodes}, which has a NoSchedule taint'
-      zh: '有 Pod 被绑定到了带 NoSchedule 污点的 {nodes}'
-  - text:
-      en: No pod waits in the end while a node can take it
-      zh: 只要有节点能接收，最终就没有 Pod 在等待
-    when: in the end
-    facts:
-      waiting: '[.pods[] | select(.spec.nodeName == null) | .metadata.name] | join(", ")'
-      free: >-
-        [.nodes[].metadata.name]
-        - [.nodes[] | select(any(.spec.taints[]?; .effect == "NoSchedule")) | .metadata.name]
-        | join(", ")
-    holds: $waiting == "" or $free == ""
-    finding:
-      en: '{waiting} still waits, although {free} could take it'
-      zh: '{waiting} 仍在等待，而 {free} 可以接收它'
-interventions:
-  - command: kubectl taint node server5-node1 closed-
-    text:
-      en: Somebody removes the taint of server5-node1
-      zh: 有人去掉了 server5-node1 的污点
-  - command: kubectl taint node server6-node2 closed-
-    text:
-      en: Somebody removes the taint of server6-node2
-      zh: 有人去掉了 server6-node2 的污点
-orders: 12
+# Does a pod wait while all nodes are tainted, and take the first node that opens?
+extends: hunt-filters.yaml
+start:
+  - taint("node-a", "node-b"; [closed("NoSchedule")]), pod("a"; [null])
+text:
+  - {en: 'Both have a NoSchedule taint, and the pod a waits', zh: 两者都带有 NoSchedule 污点，Pod a 在等待}
+variations:
+  - text: {en: 'taints', zh: '污点'}
+    cases:
+      - text: {en: 'Instead, node-a has no taint', zh: '但 node-a 没有污点'}
+        start: 'taint("node-a"; null)'
+      - text: {en: 'Instead, node-a has only a PreferNoSchedule taint', zh: '但 node-a 只有一个 PreferNoSchedule 污点'}
+        start: 'taint("node-a"; [closed("PreferNoSchedule")])'
+      - text: {en: 'Instead, node-a has a NoExecute taint', zh: '但 node-a 带的是 NoExecute 污点'}
+        start: 'taint("node-a"; [closed("NoExecute")])'
+      - text: {en: 'node-a also has a PreferNoSchedule taint, which comes first', zh: 'node-a 还有一个排在前面的 PreferNoSchedule 污点'}
+        start: 'taint("node-a"; [closed("PreferNoSchedule", "NoSchedule")])'
+      - text: {en: 'node-a also has a PreferNoSchedule taint, which comes last', zh: 'node-a 还有一个排在后面的 PreferNoSchedule 污点'}
+        start: 'taint("node-a"; [closed("NoSchedule", "PreferNoSchedule")])'
+      - text: {en: 'node-a is cordoned', zh: 'node-a 已被封锁'}
+        start: '.nodes[0] | change({spec: {unschedulable: true, taints: [{key: "node.kubernetes.io/unschedulable", effect: "NoSchedule"}]}})'
+  - text: {en: 'nodes that open', zh: '开放的节点'}
+    cases:
+      - interventions:
+          - name: open
+            text: {en: 'Somebody removes the taint of node-b', zh: '有人去掉了 node-b 的污点'}
+            writes: 'taint("node-b"; null)'
+      - interventions:
+          - name: join
+            text: {en: 'The node node-c joins without a taint', zh: '没有污点的节点 node-c 加入了集群'}
+            writes: 'node("node-c"; "2")'
+combinations: 6
+orders: 80

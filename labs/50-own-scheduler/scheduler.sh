@@ -2,10 +2,11 @@
 # `"text" | debug` prints to standard error, which the command `controller` shows.
 jq '
 def millicores: if endswith("m") then rtrimstr("m") | tonumber else tonumber * 1000 end;
-def request: [.spec.containers[].resources.requests.cpu // "0" | millicores] | add;
+def cpu: .resources.requests.cpu // "0" | millicores;
+def request: [([.spec.containers[] | cpu] | add), (.spec.initContainers[]? | cpu)] | max;
 def capacity: .status.allocatable.cpu | millicores;
 def binding($pod; $node):
-  {kind: "Binding", metadata: {name: $pod.metadata.name}, target: {name: $node}};
+  {kind: "Binding", metadata: ($pod.metadata | {name, uid}), target: {name: $node}};
 
 .object as $pod
 | [.cache.pods[] | select(.status.phase != "Succeeded" and .status.phase != "Failed")] as $pods

@@ -1,51 +1,26 @@
 # Does traffic go only to pods that are ready, and are not being deleted?
-actors: [endpointslice]
-cleanup: |
-  kubectl delete all -l '!provider' --wait=false
-  kubectl delete pods --all --force --grace-period=0
-setup: |
-  # The node does not exist, so only this file changes the status of these pods.
-  pod() {
-    kubectl run $1 --image=nginx --labels=$2 --overrides='{"spec": {"nodeName": "ghost"}}'
-    [ -z "$3" ] || kubectl patch pod $1 --subresource=status --type=merge -p "status: {
-      phase: Running, podIP: $3, conditions: [{type: Ready, status: '$4'}]}"
-  }
-  pod a app=web 10.244.9.1 True
-  pod b app=web 10.244.9.2 False
-opening:
-  - kubectl create service clusterip web --tcp=80
-  - step endpointslice hear services
-rules:
-  - text:
-      en: The ready endpoints are the Service's ready pods in the end
-      zh: 最终就绪的端点正是 Service 已就绪的 Pod
-    when: in the end
-    facts:
-      listed: >-
-        [.endpointslices[] | select(.metadata.labels["kubernetes.io/service-name"] == "web")
-        | .endpoints[]? | select(.conditions.ready != false) | .addresses[0]] | unique | tojson
-      serving: >-
-        [.pods[] | select(.metadata.labels.app == "web" and .metadata.deletionTimestamp == null)
-        | select(any(.status.conditions[]?; .type == "Ready" and .status == "True"))
-        | .status.podIP] | unique | tojson
-      pods: >-
-        [.pods[] | select(.status.podIP) | "\(.status.podIP) = \(.metadata.name) ("
-        + (if .metadata.deletionTimestamp then "Terminating"
-           elif any(.status.conditions[]?; .type == "Ready" and .status == "True") then "Ready"
-           else "NotReady" end) + ", app=\(.metadata.labels.app // ""))"] | join("; ")
-    holds: $listed == $serving
-    finding:
-      en: 'traffic goes to {listed}, and should go to {serving}. The pods: {pods}'
-      zh: '流量发往 {listed}，应当发往 {serving}。各个 Pod：{pods}'
-interventions:
-  - command: >-
-      kubectl patch pod b --subresource=status
-      -p 'status: {conditions: [{type: Ready, status: "True"}]}'
-    text:
-      en: The pod b becomes ready
-      zh: Pod b 就绪了
-  - command: kubectl delete pod a --wait=false
-    text:
-      en: Somebody deletes the pod a, which takes its time to stop
-      zh: 有人删除了 Pod a，它需要一段时间才能停止
-orders: 10
+extends: hunt-readiness.yaml
+variations:
+  - text: {en: 'conditions', zh: '状况'}
+    cases:
+      - text: {en: 'The selected pod e (10.244.9.6) has no conditions yet', zh: '选中的 Pod e（10.244.9.6）还没有任何状况'}
+        start: 'pod("e"; front; "10.244.9.6"; null)'
+      - text: {en: 'The selected pod e (10.244.9.6) has the condition Ready with the status Unknown', zh: '选中的 Pod e（10.244.9.6）的 Ready 状况为 Unknown'}
+        start: 'pod("e"; front; "10.244.9.6"; conditions("Unknown"))'
+      - text: {en: 'The selected pod e (10.244.9.6) has only the condition PodScheduled', zh: '选中的 Pod e（10.244.9.6）只有 PodScheduled 这一个状况'}
+        start: 'pod("e"; front; "10.244.9.6"; [{type: "PodScheduled", status: "True"}])'
+      - text: {en: 'The selected pod e (10.244.9.6) is ready, and has another condition that is False', zh: '选中的 Pod e（10.244.9.6）已就绪，但另有一个状况为 False'}
+        start: 'pod("e"; front; "10.244.9.6"; [{type: "DisruptionTarget", status: "False"}] + conditions("True"))'
+  # hunt-rest.yaml lacks these, because an expired watch would hide a slice that comes and goes from any controller.
+  - text: {en: changes to the slice, zh: 对 slice 的修改}
+    cases:
+      - interventions:
+          - name: delete-slice
+            text: {en: 'Somebody deletes the slice of web', zh: '有人删除了 web 的 slice'}
+            writes: '{delete: slices_of(web)[]}'
+      - interventions:
+          - name: empty-slice
+            text: {en: 'Somebody empties the slice of web', zh: '有人清空了 web 的 slice'}
+            writes: 'slices_of(web)[] | select(.endpoints) | {update: (.endpoints = [])}'
+combinations: 10
+orders: 200

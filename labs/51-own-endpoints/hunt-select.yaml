@@ -1,50 +1,39 @@
 # Does the slice list the pods that the Service selects, and no others?
-actors: [endpointslice]
-cleanup: |
-  kubectl delete all -l '!provider' --wait=false
-  kubectl delete pods --all --force --grace-period=0
-setup: |
-  # The node does not exist, so only this file changes the status of these pods.
-  pod() {
-    kubectl run $1 --image=nginx --labels=$2 --overrides='{"spec": {"nodeName": "ghost"}}'
-    [ -z "$3" ] || kubectl patch pod $1 --subresource=status --type=merge -p "status: {
-      phase: Running, podIP: $3, conditions: [{type: Ready, status: '$4'}]}"
-  }
-  pod a app=web,tier=front 10.244.9.1 True
-  pod b app=db 10.244.9.2 True
-  pod c app=web
-opening:
-  - kubectl create service clusterip web --tcp=80
-  - step endpointslice hear services
-rules:
-  - text:
-      en: The endpoints are the Service's pods in the end
-      zh: 最终端点正是 Service 选中的 Pod
-    when: in the end
-    facts:
-      listed: >-
-        [.endpointslices[] | select(.metadata.labels["kubernetes.io/service-name"] == "web")
-        | .endpoints[]? | select(.conditions.ready != false) | .addresses[0]] | unique | tojson
-      serving: >-
-        [.pods[] | select(.metadata.labels.app == "web" and .metadata.deletionTimestamp == null)
-        | select(any(.status.conditions[]?; .type == "Ready" and .status == "True"))
-        | .status.podIP] | unique | tojson
-      pods: >-
-        [.pods[] | select(.status.podIP) | "\(.status.podIP) = \(.metadata.name) ("
-        + (if .metadata.deletionTimestamp then "Terminating"
-           elif any(.status.conditions[]?; .type == "Ready" and .status == "True") then "Ready"
-           else "NotReady" end) + ", app=\(.metadata.labels.app // ""))"] | join("; ")
-    holds: $listed == $serving
-    finding:
-      en: 'traffic goes to {listed}, and should go to {serving}. The pods: {pods}'
-      zh: '流量发往 {listed}，应当发往 {serving}。各个 Pod：{pods}'
-interventions:
-  - command: kubectl label pod b app=web --overwrite
-    text:
-      en: Somebody gives the pod b the label app=web
-      zh: 有人给 Pod b 打上了标签 app=web
-  - command: kubectl label pod a app-
-    text:
-      en: Somebody removes the label app from the pod a
-      zh: 有人去掉了 Pod a 的标签 app
-orders: 10
+extends: hunt-base.yaml
+variations:
+  - text: {en: 'labels', zh: '标签'}
+    cases:
+      - text: {en: 'The ready pod b (10.244.9.2) has both labels, too', zh: '就绪的 Pod b（10.244.9.2）也带有这两个标签'}
+        start: 'pod("b"; front; "10.244.9.2")'
+        interventions:
+          - name: unlabel
+            text: {en: 'Somebody removes the label tier from the pod b', zh: '有人去掉了 Pod b 的标签 tier'}
+            writes: 'named("b") | change({metadata: {labels: {tier: null}}})'
+      - text: {en: 'The ready pod b (10.244.9.2) has both labels, and a third one', zh: '就绪的 Pod b（10.244.9.2）带有这两个标签，还有第三个'}
+        start: 'pod("b"; front + {color: "blue"}; "10.244.9.2")'
+      - text: {en: 'The ready pod b (10.244.9.2) has only app=web', zh: '就绪的 Pod b（10.244.9.2）只带有 app=web'}
+        start: 'pod("b"; {app: "web"}; "10.244.9.2")'
+        interventions:
+          - name: label
+            text: {en: 'Somebody gives the pod b the label tier=front', zh: '有人给 Pod b 打上了标签 tier=front'}
+            writes: 'named("b") | change({metadata: {labels: front}})'
+      - text: {en: 'The ready pod b (10.244.9.2) has only tier=front', zh: '就绪的 Pod b（10.244.9.2）只带有 tier=front'}
+        start: 'pod("b"; {tier: "front"}; "10.244.9.2")'
+      - text: {en: 'The ready pod b (10.244.9.2) has app=web,tier=back', zh: '就绪的 Pod b（10.244.9.2）带有 app=web,tier=back'}
+        start: 'pod("b"; {app: "web", tier: "back"}; "10.244.9.2")'
+      - text: {en: 'The ready pod b (10.244.9.2) has app=website,tier=front', zh: '就绪的 Pod b（10.244.9.2）带有 app=website,tier=front'}
+        start: 'pod("b"; {app: "website", tier: "front"}; "10.244.9.2")'
+      - text: {en: 'The ready pod b (10.244.9.2) has app=front,tier=web', zh: '就绪的 Pod b（10.244.9.2）带有 app=front,tier=web'}
+        start: 'pod("b"; {app: "front", tier: "web"}; "10.244.9.2")'
+      - text: {en: 'The ready pod b (10.244.9.2) has no labels', zh: '就绪的 Pod b（10.244.9.2）没有标签'}
+        start: 'pod("b"; null; "10.244.9.2")'
+  - text: {en: 'selectors', zh: '选择器'}
+    cases:
+      - interventions:
+          - name: narrow
+            text: {en: 'Somebody adds color=blue to the selector of web', zh: '有人在 web 的选择器里加上了 color=blue'}
+            writes: 'web | change({spec: {selector: {color: "blue"}}})'
+      - text: {en: 'Instead, web selects only tier=front', zh: '但 web 只选择 tier=front'}
+        start: 'web | change({spec: {selector: {app: null}}})'
+combinations: 15
+orders: 150

@@ -14,7 +14,7 @@ struct VerifyTests {
 
     @Test(
         "`verify` accepts the terminal text of a lab's demonstration",
-        arguments: RealLab.playedInProcess.share)
+        arguments: RealLab.chosen.share)
     func demonstrationPasses(_ name: String) throws {
         let lab = try RealLab.lab(name)
         expectPass(of: try demonstration(of: lab), in: lab)

@@ -107,7 +107,7 @@ struct SlowLearnerTests {
 
     @Test(
         "a slowly typed solution passes as a proof and as copied text, and each step's scene matches the cluster",
-        arguments: RealLab.playedInProcess.share)
+        arguments: RealLab.chosen.share)
     func solution(_ name: String) throws {
         let lab = try RealLab.lab(name)
         let (screen, proof) = try session(of: lab)
@@ -143,7 +143,7 @@ struct SlowLearnerTests {
 
     @Test(
         "the lab's solution passes after a two-hour break, and `check` never shows a goal's raw rule",
-        arguments: RealLab.playedInProcess.share)
+        arguments: RealLab.chosen.share)
     func solutionAfterBreak(_ name: String) throws {
         let lab = try RealLab.lab(name)
         var random = SeededGenerator(seed: Self.breakSeed, stream: name)

@@ -2,8 +2,8 @@
 jq '
 .object as $set
 | def is_own: any(.metadata.ownerReferences[]?; .uid == $set.metadata.uid);
-  [.cache.pods[] | select(is_own and .metadata.deletionTimestamp == null)] as $pods
-| (.note == "waiting" and all(.results[]; .outcome != "refused")
+  [.cache.pods[] | select(is_own and .metadata.deletionTimestamp == null and (.status.phase | IN("Succeeded", "Failed") | not))] as $pods
+| (.note == "waiting" and all(.results[]; .outcome == "done")
    and all(.heard[]; .type != "ADDED" or (.object | is_own | not))) as $is_waiting
 | ([$pods[].status.conditions[]? | select(.type == "Ready" and .status == "True")] | length) as $ready
 | {replicas: ($pods | length), readyReplicas: $ready, availableReplicas: $ready,

@@ -1,0 +1,16 @@
+# Safer than Kubernetes: the built-in controller fails this hunt.
+extends: hunt-surplus.yaml
+rules:
+  - text: {en: 'Never more pods than wanted', zh: Pod 数量从不超过期望值}
+    facts:
+      wanted: web.spec.replicas
+      pods: active | length
+    holds: is_surplus | not
+    finding: {en: 'web wants {wanted} and has {pods}', zh: 'web 期望 {wanted} 个 Pod，实际有 {pods} 个'}
+crashes: 1
+refusals: 1
+lostAnswers: 1
+lostRequests: 1
+expiredWatches: 1
+combinations: 10
+orders: 1000
