@@ -20,7 +20,10 @@ struct CommandBenchmarks {
                 ["run", "0", "--no-state"], input: "for i in $(seq 10000); do echo $i; n=$i; done\n"
             )
         }
-        return jumps + sessions + [loop, verify, search] + judging + whatIf
+        let hunts = Benchmark("hunts: lab 49's solution in jq", runs: 3, note: "nine verdicts") {
+            try run(["verify", "49"])
+        }
+        return jumps + sessions + [loop, verify, search, hunts] + judging + whatIf
     }
 
     /// What one order costs in a search that plays one order at a time, in forked copies.
