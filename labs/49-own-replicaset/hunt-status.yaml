@@ -8,12 +8,15 @@ rules:
   - text: {en: The status is true in the end, zh: 最终 status 与事实相符}
     when: in the end
     facts:
-      status: web.status | [.replicas, .readyReplicas, .availableReplicas, .observedGeneration] | map(. // 0) | join(", ")
-      truth: (active | map(select(is_ready)) | length) as $ready | [(active | length), $ready, $ready, web.metadata.generation] | join(", ")
-    holds: $status == $truth
-    finding:
-      en: 'replicas, readyReplicas, availableReplicas and observedGeneration are {status}, and should be {truth}'
-      zh: 'replicas、readyReplicas、availableReplicas 和 observedGeneration 是 {status}，应当是 {truth}'
+      wrong: >-
+        (active | map(select(is_ready)) | length) as $ready | web as $set
+        | {replicas: (active | length), readyReplicas: $ready, availableReplicas: $ready, observedGeneration: $set.metadata.generation}
+        | to_entries | map(.found = ($set.status[.key] // 0) | select(.found != .value))[0]
+      field: $wrong.key
+      found: $wrong.found
+      truth: $wrong.value
+    holds: $wrong == null
+    finding: {en: 'status.{field} is {found}, and should be {truth}', zh: 'status.{field} 是 {found}，应当是 {truth}'}
   - text: {en: No writes at rest, zh: 静止时不写入}
     quietAfter: 'web | change({metadata: {annotations: {note: "hello"}}})'
 variations:

@@ -3,7 +3,7 @@ extends: hunt-base.yaml
 variations:
   - text: {en: 'readiness', zh: '就绪状态'}
     cases:
-      - text: {en: 'The selected pod b (10.244.9.2) is not ready', zh: '选中的 Pod b（10.244.9.2）尚未就绪'}
+      - text: {en: 'The selected pod b (10.244.9.2) has the condition Ready False, although ContainersReady is True', zh: '选中的 Pod b（10.244.9.2）的 Ready 状况为 False，尽管 ContainersReady 为 True'}
         start: 'pod("b"; front; "10.244.9.2"; conditions("False"))'
         interventions:
           - name: swap

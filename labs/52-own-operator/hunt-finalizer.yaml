@@ -18,13 +18,13 @@ rules:
         (.previous | others) - others | join(", ")
     holds: $lost == ""
     finding: {en: '{lost} is gone', zh: '{lost} 不见了'}
-  - text: {en: Exactly the living Websites have their records in the end, zh: 最终恰好是仍然存在的 Website 拥有记录}
+  - text: {en: Exactly the Websites that are not being deleted have records in the end, zh: 最终恰好是没有被删除的 Website 拥有记录}
     when: in the end
     facts:
       found: records | del(.mail, .wiki) | to_entries | sort_by(.key) | from_entries | tojson
       wanted: '[live | {key: .metadata.name, value: .spec.host}] | from_entries | tojson'
     holds: $found == $wanted
-    finding: {en: 'their records are {found}, and should be {wanted}', zh: '它们的记录是 {found}，应当是 {wanted}'}
+    finding: {en: 'dns has the records {found} of Websites, and should have {wanted}', zh: 'dns 中 Website 的记录是 {found}，应当是 {wanted}'}
   - text: {en: The operator lets a deleted Website go in the end, zh: 最终 operator 会放行被删除的 Website}
     when: in the end
     facts:

@@ -7,15 +7,14 @@ rules:
     when: in the end
     facts:
       wrong: >-
-        [live as $site | {name: $site.metadata.name, found: "\($site.status.readyReplicas // 0), \($site.status.observedGeneration // 0)",
-        truth: "\([own("deployments"; $site).status.readyReplicas][0] // 0), \($site.metadata.generation)"} | select(.found != .truth)][0]
+        [live as $site | {readyReplicas: ([own("deployments"; $site).status.readyReplicas][0] // 0), observedGeneration: $site.metadata.generation}
+        | to_entries[] | .name = $site.metadata.name | .found = ($site.status[.key] // 0) | select(.found != .value)][0]
       name: $wrong.name
+      field: $wrong.key
       found: $wrong.found
-      truth: $wrong.truth
+      truth: $wrong.value
     holds: $wrong == null
-    finding:
-      en: 'readyReplicas and observedGeneration of {name} are {found}, and should be {truth}'
-      zh: '{name} 的 readyReplicas 和 observedGeneration 是 {found}，应当是 {truth}'
+    finding: {en: 'status.{field} of {name} is {found}, and should be {truth}', zh: '{name} 的 status.{field} 是 {found}，应当是 {truth}'}
   - text: {en: No writes at rest, zh: 静止时不写入}
     quietAfter: 'live | change({metadata: {annotations: {note: "hello"}}})'
 variations:
