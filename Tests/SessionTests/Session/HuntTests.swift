@@ -112,6 +112,14 @@ struct HuntTests {
         #expect(console.type("kubectl get pod mine -o jsonpath={.status.phase}") == ["Running"])
     }
 
+    @Test("while a run's writes wait for their moves, controller shows the input of that run")
+    func inputInReplay() {
+        hunt(Self.puzzle + "lostRequests: 1", with: Self.script())
+        console.type("step --replay 1")
+        #expect(
+            console.type("controller replicaset --input | jq -r .object.metadata.name") == ["web"])
+    }
+
     @Test("a program with a timer survives every fault")
     func timer() {
         let script = Self.script(more: "(if .note.pods > 0 then {runAgainAfter: 301} else {} end)")

@@ -24,7 +24,9 @@ struct FileLint {
             let fails = lab.transcript.commands.contains { command in
                 command.exitCode ?? 0 != 0 && command.input.contains { $0.contains(name) }
             }
-            return isManifest && !fails && lab.puzzles[name] == nil
+            // A puzzle's text includes the files that it extends.
+            let text = String(decoding: lab.files[name] ?? [], as: UTF8.self)
+            return isManifest && !fails && !lab.puzzles.values.contains { $0.contains(text) }
         }
     }
 

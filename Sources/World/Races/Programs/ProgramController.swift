@@ -203,6 +203,8 @@ package final class ProgramController: Reconciler {
                 actor.report(remark)
             }
         }
+        // In a race, the writes wait for moves. Meanwhile `controller` shows this run.
+        state.value.lastRun = run
         guard let (write, failure) = await send(plan.writes, for: name) else { return .done }
         run.failedWrite = failure
         run.problem = await write.missingPermission(in: failure, of: program, with: client)

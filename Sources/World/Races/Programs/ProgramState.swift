@@ -24,6 +24,8 @@ struct ProgramState: Sendable {
     private var heard: [NamespacedName: [Value]] = [:]
     /// When the program wants to run again for each object.
     private(set) var timers: [NamespacedName: SimulatedInstant] = [:]
+    /// Whether the last answer had no note, although the answer before it had one.
+    private var hasErasedNote = false
 
     /// The state after a start, with the first list of each watched resource.
     init(_ role: ProgramRole, listing list: (APIResource) -> [Value]) {
@@ -128,6 +130,7 @@ struct ProgramState: Sendable {
     mutating func accept(_ plan: ProgramPlan, about name: NamespacedName, at now: SimulatedInstant)
     {
         heard[name] = nil
+        hasErasedNote = plan.note.isNull && memories[memoryKey(of: name)]?.note.isNull == false
         memories[memoryKey(of: name)] = Memory(note: plan.note)
         timers[name] = plan.delay.map { now.advanced(by: $0) }
     }
@@ -177,7 +180,9 @@ struct ProgramState: Sendable {
         let remarks: [Remark?] = [
             resource.map { .cached(count: list($0, in: scope(of: name)).count, kind: $0.kind) },
             answer.errorLines.last.map(Remark.text),
-            Self.remark(on: memories[memoryKey(of: name)]?.note ?? .null, of: nil),
+            hasErasedNote
+                ? .programNote("null", owner: nil)
+                : Self.remark(on: memories[memoryKey(of: name)]?.note ?? .null, of: nil),
             timers[name] == nil ? nil : .timer,
         ]
         return remarks.compactMap(\.self)
