@@ -79,13 +79,13 @@ class ProgramTests(InFolder):
         self.kubarium("submit", 50, "in/a.proof", code=None)
         self.assertRegex(self.kubarium("grade", "in", who="other", code=None), r"\b5/20")
 
-    def test_a_log_that_differs_in_each_run_adds_no_answers_but_a_new_error_is_shown(self) -> None:
+    def test_a_log_that_differs_in_each_run_adds_only_the_verdict_but_a_new_error_is_shown(self) -> None:
         program = "#!/usr/bin/env python3\nimport os, sys\nprint(os.getpid(), file=sys.stderr)\nimport lib.logic\n"
         self.write({"work/own.py": program, "work/lib/logic.py": "print('{}')\n"})
         self.kubarium("run", 50, *ALLOWED, typed=[*START, "check"])
         answers = self.recorded_answers("first.proof")
         self.kubarium("run", 50, "--continue", *ALLOWED, typed=["check"])
-        self.assertEqual(self.recorded_answers("second.proof"), answers)
+        self.assertEqual(self.recorded_answers("second.proof")[:-1], answers)
         typed = ["echo tea > lib/logic.py", "check", "echo coffee > lib/logic.py", "check"]
         shown = self.kubarium("run", 50, "--continue", *ALLOWED, typed=typed)
         self.assertRegex(shown, "(?s)name 'tea' is not.*name 'coffee' is not")

@@ -57,9 +57,9 @@ struct LintTests {
         try await onOwnThread {
             let ended = try BuiltProgram.run(
                 ["lint", name], environment: ["KUBARIUM_HOME": RealLab.root])
-            // For each puzzle, lint also notes how many orders it has tried.
+            // Notes demand no change. They name the orders of a puzzle, and the fields that no goal reads.
             let lines = ended.output.split(separator: "\n").map(String.init)
-            #expect(lines.filter { !$0.contains(".yaml: note: ") } == ["\(name): good"])
+            #expect(lines.filter { !$0.contains(": note: ") } == ["\(name): good"])
         }
     }
 
