@@ -135,6 +135,11 @@ package final class Informer<Kind: APIObject>: Sendable {
     private func put(_ object: Kind) {
         let old = store.put(object.value, object.namespacedName).map { Kind($0) }
         guard let old else { return tell(.added(object)) }
+        // A new list can show another object under a known name.
+        guard old.metadata.uid == object.metadata.uid else {
+            tell(.deleted(old))
+            return tell(.added(object))
+        }
         guard old.metadata.resourceVersion != object.metadata.resourceVersion,
             !object.isHeartbeat(after: old)
         else { return }

@@ -172,6 +172,22 @@ struct RaceTests {
                 "Next it will: create a pod."))
     }
 
+    @Test("a scheduler frees the room of a pod that a new list shows as replaced")
+    func replacedPod() {
+        let run = { (name: String, cpus: Int) in
+            let resources = #"{"requests": {"cpu": \#(cpus)}}"#
+            let spec =
+                #"{"containers": [{"name": "m", "image": "nginx", "resources": \#(resources)}]}"#
+            return #"kubectl run \#(name) --image=nginx --overrides='{"spec": \#(spec)}'"#
+        }
+        said("kubectl cordon server5-node1; \(run("a", 3)); sleep 5; race scheduler")
+        said("kubectl delete pod a --force --grace-period=0; \(run("a", 9)); \(run("b", 3))")
+        said("step scheduler expire pods")
+        #expect(
+            said("step scheduler; step scheduler; step scheduler").contains(
+                "chooses server6-node2 for pod/b"))
+    }
+
     @Test("of two schedulers that bind one pod the second fails, and why and trace name it")
     func twoSchedulers() {
         said("race scheduler scheduler-2; kubectl run a --image=nginx")
