@@ -47,6 +47,10 @@ class Choice:
     # Chooses the sample of each release's stored work.
     sample: int
 
+    @property
+    def chosen_sample(self) -> str:
+        return os.environ.get("KUBARIUM_SAMPLE") or str(self.sample)
+
     def plays_each_lab(self, group: choose_tests.Group) -> bool:
         return group.tests[0].startswith(tuple(self.each_lab_tests))
 
@@ -56,7 +60,7 @@ class Choice:
     def variables(self, group: choose_tests.Group) -> dict[str, str]:
         """The environment variables that limit the tests of `group` to this commit's labs and sample."""
         labs = {"LABS": ",".join(self.labs)} if self.plays_each_lab(group) and "LABS" not in os.environ else {}
-        return {"KUBARIUM_SAMPLE": str(self.sample)} | labs
+        return {"KUBARIUM_SAMPLE": self.chosen_sample} | labs
 
     def rank(self, group: choose_tests.Group) -> int:
         """The place of a long suite in the order of starting. The share comes last."""
@@ -73,7 +77,7 @@ class Choice:
             "Left to other commits and to `make test-all`:\n"
             f"  {len(self.left_tests)} long suites: {tests}\n"
             f"  the long tests of {len(self.left_labs)} labs: {labs}\n"
-            f"  the files of earlier releases that are not in the sample of KUBARIUM_SAMPLE={self.sample}"
+            f"  the files of earlier releases that are not in the sample of KUBARIUM_SAMPLE={self.chosen_sample}"
         )
 
 

@@ -5,6 +5,8 @@ memory of a suite is freed when it ends, no suite can block the threads of anoth
 last is the one that hangs or has crashed.
 
   ONLY=Scheduler,Tutor   builds and runs only the tests in the folders of these names
+  LABS=3,21              the tests that play every lab play only these
+  KUBARIUM_SAMPLE=7      chooses the sample of earlier releases' stored work, as CI has printed it
   BUILD=debug            uses a second build, which takes long at first, but then recompiles single files
   SINCE=COMMIT           with `--tier commit`, the changes are those after this commit
 """
@@ -265,6 +267,10 @@ def main() -> int:
     lines = choose_tests.long_lines()
     if mode not in BUILD_FOLDERS:
         parser.exit(2, f"kubarium: BUILD is quick or debug, not {mode}.\n")
+    labs = [folder.name for folder in (ROOT / "labs").glob("[0-9]*")]
+    for word in filter(None, os.environ.get("LABS", "").split(",")):
+        if not any(lab == word or lab[:2] == word.zfill(2) for lab in labs):
+            parser.exit(2, f"kubarium: LABS names no lab: {word}. Give numbers, as in LABS=3,21.\n")
     choice = None
     try:
         prefixes = choose_tests.chosen_prefixes(only, options.tier, lines)
