@@ -11,7 +11,7 @@ import Testing
 struct AccessTests {
     private static let bindings = "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings"
 
-    @Test("nobody in particular may not look around; authorization comes before routing")
+    @Test("an anonymous user cannot read; authorization comes before routing")
     func anonymous() throws {
         try TestServer().run { server in
             let (status, _, text) = await server.curl("GET", "/", as: [])
@@ -47,7 +47,7 @@ struct AccessTests {
         }
     }
 
-    @Test("a user without a role is refused by name, and gets in with one")
+    @Test("a user without a role gets an error that names the user; with a role, access works")
     func roleBinding() throws {
         try TestServer().run { server in
             let alice = try server.certificate("alice")
@@ -97,7 +97,7 @@ struct AccessTests {
         }
     }
 
-    @Test("the token of a pod says who it is, and dies with the pod")
+    @Test("a pod's token identifies the pod, and becomes invalid when the pod is deleted")
     func boundToken() throws {
         try TestServer().run { server in
             let pods = "/api/v1/namespaces/default/pods"
@@ -153,7 +153,7 @@ struct AccessTests {
         }
     }
 
-    @Test("a token ends when its time is over")
+    @Test("an expired token is rejected")
     func tokenExpires() throws {
         try TestServer().run { server in
             let path = "/api/v1/namespaces/default/serviceaccounts/default/token"
@@ -221,7 +221,7 @@ struct AccessTests {
         }
     }
 
-    @Test("a kubelet gets tokens for pods of its own node only, and evicts no others")
+    @Test("a kubelet can request tokens for, and evict, only the pods on its own node")
     func nodeTokens() throws {
         try TestServer().run { server in
             let pods = "/api/v1/namespaces/default/pods"
@@ -251,7 +251,7 @@ struct AccessTests {
         }
     }
 
-    @Test("an access review answers without trying")
+    @Test("an access review reports a permission without performing the action")
     func reviews() throws {
         try TestServer().run { server in
             let path = "/apis/authorization.k8s.io/v1/subjectaccessreviews"
@@ -260,7 +260,7 @@ struct AccessTests {
             ]
             let answer = try await server.create(path, ["spec": spec])
             #expect(answer["status"]["allowed"].bool == false)
-            // Though nobody keeps it, it says who wrote what.
+            // The review is not stored, but it still has `managedFields`.
             let entry = answer["metadata"]["managedFields"].array?.first
             #expect(entry["fieldsV1"]["f:spec"]["f:user"] != nil)
             let own = try await server.create(
@@ -271,7 +271,7 @@ struct AccessTests {
     }
 }
 
-@Suite("Rights that are taken on, and rights that are given", .contained)
+@Suite("Impersonation, privilege escalation and tokens", .contained)
 struct RightsTests {
     private static let group = "/apis/rbac.authorization.k8s.io/v1"
 
@@ -309,7 +309,7 @@ struct RightsTests {
         return (answer.status, try JSONParser.parse(answer.text))
     }
 
-    @Test("impersonation takes on user, groups, uid and extra, if one may")
+    @Test("an authorized user can impersonate a user, groups, a uid and extra fields")
     func impersonation() throws {
         try TestServer().run { server in
             let wish = [
@@ -336,7 +336,7 @@ struct RightsTests {
         }
     }
 
-    @Test("the narrow rights to impersonate suffice for what they name")
+    @Test("constrained impersonation permissions allow exactly the actions that they name")
     func constrained() throws {
         try TestServer().run { server in
             try await Self.grant(
@@ -412,7 +412,7 @@ struct RightsTests {
         }
     }
 
-    @Test("a bootstrap token is a user until it expires")
+    @Test("a bootstrap token authenticates a user until it expires")
     func bootstrapToken() throws {
         try TestServer().run { server in
             var secret: Value = [
@@ -444,7 +444,7 @@ struct RightsTests {
         }
     }
 
-    @Test("a token may be bound to a secret, and dies with it")
+    @Test("a token that is bound to a secret becomes invalid when the secret is deleted")
     func secretBoundToken() throws {
         try TestServer().run { server in
             let secrets = "/api/v1/namespaces/default/secrets"
@@ -478,7 +478,7 @@ struct RightsTests {
         #expect(throws: TokenFileError.self) { try TokenFileAuthenticator("secret,ann") }
     }
 
-    @Test("a trace tells who asked, what allowed it, what changed and where it is stored")
+    @Test("a trace shows the user, the authorization, the changes and the storage key")
     func trace() throws {
         try TestServer().run { server in
             _ = await server.server.simulation.command("curl") {

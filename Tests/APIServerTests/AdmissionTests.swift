@@ -10,7 +10,7 @@ import Testing
 struct AdmissionTests {
     private static let pods = "/api/v1/namespaces/default/pods"
 
-    @Test("the flags name plugins as upstream does, and others are refused by name")
+    @Test("the flags accept upstream's plugin names, and the error names an unknown plugin")
     func flags() {
         #expect(AdmissionRegistry.problem(enable: ["AlwaysPullImages"], disable: []) == nil)
         #expect(
@@ -29,7 +29,7 @@ struct AdmissionTests {
         )
     }
 
-    @Test("one priority class only is the default")
+    @Test("only one priority class can be the default")
     func defaultPriority() throws {
         try TestServer().run { server in
             let path = "/apis/scheduling.k8s.io/v1/priorityclasses"
@@ -85,7 +85,7 @@ struct AdmissionTests {
         }
     }
 
-    @Test("classes: a default is filled in, a runtime class adds its cost, and must exist")
+    @Test("default classes are filled in; a runtime class must exist and adds its overhead")
     func classes() throws {
         try TestServer().run { server in
             try await server.create(
@@ -135,7 +135,7 @@ struct AdmissionTests {
 
 @Suite("Admission webhooks", .contained)
 struct WebhookTests {
-    /// Answers as its test says, without a network.
+    /// A webhook transport that returns the test's scripted responses, without a network.
     private struct Scripted: WebhookTransport {
         let answer: @Sendable (Value, WebhookTarget) throws(WebhookFailure) -> Value
 
@@ -206,7 +206,7 @@ struct WebhookTests {
             try await server.create(configMaps, configMap("x"))
             try await Self.configure("mutating", [:], on: server)
             for (method, path, body, status) in [
-                // By the webhook itself, by the kind's rules, and by what is there already.
+                // Rejected by the webhook itself, by the kind's validation, and because the object exists.
                 ("DELETE", configMaps + "/x", nil, 400), ("POST", configMaps, configMap("X"), 422),
                 ("POST", configMaps, configMap("x"), 409),
             ] {
@@ -217,7 +217,7 @@ struct WebhookTests {
         }
     }
 
-    @Test("a webhook is asked only where its conditions hold")
+    @Test("a webhook is called only if its match conditions are true")
     func conditions() throws {
         let transport = Scripted { _, _ throws(WebhookFailure) in
             ["allowed": false, "status": ["message": "no", "code": 403]]
@@ -235,7 +235,7 @@ struct WebhookTests {
             try await Self.configure("validating", hook, on: server)
             try await server.create(configMaps, configMap("skip-me"))
             #expect(try await server.failure("POST", configMaps, configMap("x"))?.code == 403)
-            // On deletion there is no object to ask about.
+            // A deletion has no new object for the condition to read.
             let lost = try await server.failure("DELETE", configMaps + "/skip-me")
             #expect(
                 lost?.message == "configmaps \"skip-me\" is forbidden: expression "
@@ -250,7 +250,7 @@ struct WebhookTests {
 
     /// Webhooks that take some seconds: `https://hook/2/refuse` refuses after two.
     private final class Slow: WebhookTransport {
-        /// Set before the first question.
+        /// Set before the first call.
         nonisolated(unsafe) var simulation: Simulation?
 
         func post(
@@ -269,7 +269,7 @@ struct WebhookTests {
         }
     }
 
-    @Test("webhooks that judge are asked at once; the first in order that refuses is named")
+    @Test("validating webhooks run in parallel; the first rejection in their order is reported")
     func atOnce() throws {
         let transport = Slow()
         try TestServer(webhooks: transport).run { server in
@@ -299,7 +299,7 @@ struct WebhookTests {
         }
     }
 
-    @Test("a review says what the client asked for")
+    @Test("an AdmissionReview includes the options of the client's request")
     func options() throws {
         let transport = Scripted { request, _ throws(WebhookFailure) in
             [
@@ -326,7 +326,7 @@ struct WebhookTests {
         }
     }
 
-    @Test("a webhook that only judges may not change anything")
+    @Test("a validating webhook may not change the object")
     func noPatch() throws {
         let transport = Scripted { _, _ throws(WebhookFailure) in
             ["allowed": true, "patchType": "JSONPatch", "patch": "W10="]
@@ -437,7 +437,7 @@ struct WebhookTests {
         }
     }
 
-    @Test("an eviction is asked about once, and so is the end of a namespace's finalizers")
+    @Test("admission runs once for an eviction, and once for finalizing a namespace")
     func onceEach() throws {
         let seen = Confined(Simulation(seed: 1), [String]())
         let transport = Scripted { request, _ in
@@ -465,7 +465,7 @@ struct WebhookTests {
         #expect(seen.value == ["CREATE eviction", "UPDATE finalize"])
     }
 
-    @Test("a webhook that does not answer refuses, or is ignored, as its policy says")
+    @Test("an unreachable webhook rejects the request or is ignored, depending on its policy")
     func failures() throws {
         let transport = Scripted { _, _ throws(WebhookFailure) in
             throw WebhookFailure("dial tcp 10.96.0.9:443: connect: connection refused")
@@ -493,7 +493,7 @@ struct WebhookTests {
         }
     }
 
-    @Test("a configuration says what it lacks")
+    @Test("an incomplete webhook configuration is rejected with its missing fields")
     func validation() throws {
         try TestServer().run { server in
             let refused = try await server.failure(

@@ -41,7 +41,7 @@ struct ApplyRequestTests {
     }
 
     /// Source: a recording of Kubernetes 1.36.
-    @Test("apply creates, is idle when nothing changes, and conflicts with who scales")
+    @Test("apply creates an object, is a no-op if nothing changes, and conflicts with a scaler")
     func deployment() throws {
         try TestServer().run { server in
             let path = Self.deployments + "/app"
@@ -70,7 +70,7 @@ struct ApplyRequestTests {
                 server, path, "other&force=true", Self.deployment("replicas: 2"))
             #expect(forced.value["spec"]["replicas"].int == 2)
             #expect(forced.value["metadata"]["generation"].int == 3)
-            // No longer applied: back to the default, whatever the scale was.
+            // A field that is no longer applied returns to its default, regardless of the earlier scale.
             let dropped = try await Self.apply(
                 server, path, "other", Self.deployment("paused: false"))
             #expect(dropped.value["spec"]["replicas"].int == 1)
@@ -172,7 +172,7 @@ struct ApplyRequestTests {
                 """)
             #expect(status.value["status"]["readyReplicas"].int == 1)
             #expect(status.value["spec"]["replicas"].int == 4)
-            // What is set through a Scale has no time, and so comes first.
+            // An entry from the `scale` subresource has no time, so it is sorted first.
             let managers = Self.managers(status.value)
             #expect(managers.first == #"s Apply {"f:spec":{"f:replicas":{}}}"#)
             #expect(
@@ -180,7 +180,7 @@ struct ApplyRequestTests {
         }
     }
 
-    @Test("what belongs to nobody is still written when it is applied first")
+    @Test("the first apply also writes fields that have no manager")
     func unowned() throws {
         try TestServer().run { server in
             let request = Base64.encode(
@@ -208,7 +208,7 @@ struct ApplyRequestTests {
         }
     }
 
-    @Test("an object whose managers were cleared belongs to nobody in particular, but not to all")
+    @Test("after its managers are cleared, an object's fields still cause apply conflicts")
     func clearedManagers() throws {
         try TestServer().run { server in
             let path = configMaps + "/x"
@@ -226,8 +226,8 @@ struct ApplyRequestTests {
         }
     }
 
-    /// Source: a recording of Kubernetes 1.36 and, for the texts it does not have, upstream's.
-    @Test("what cannot be applied")
+    /// Source: a recording of Kubernetes 1.36 and upstream's source for the other messages.
+    @Test("invalid apply requests are rejected")
     func refused() throws {
         let cases: [(query: String, body: String, code: Int, text: String)] = [
             (
@@ -272,7 +272,7 @@ struct ApplyRequestTests {
         }
     }
 
-    @Test("kubectl takes over what it has applied by itself, and keeps its annotation right")
+    @Test("kubectl takes over its client-side applied fields, and its annotation is updated")
     func lastApplied() throws {
         try TestServer().run { server in
             var first = configMap("x", ["k": "1"])
@@ -317,7 +317,7 @@ struct ApplyRequestTests {
                         "apiGroup": "rbac.authorization.k8s.io", "kind": "Role", "name": "patcher",
                     ],
                 ])
-            // The rules are in force once the authorizer has heard of them.
+            // Wait until the authorizer's cache has the new rules.
             try await server.simulation.sleep(for: .seconds(1))
             let chain = try server.certificate("ann")
             let refused = try await server.failure(
@@ -335,7 +335,7 @@ struct ApplyRequestTests {
         }
     }
 
-    @Test("managers are cleared by one empty entry, and nobody loses them by leaving them out")
+    @Test("a list with one empty entry clears managedFields; omitting the list keeps them")
     func reset() throws {
         try TestServer().run { server in
             let path = configMaps + "/x"

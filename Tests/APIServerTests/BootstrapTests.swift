@@ -39,7 +39,7 @@ struct BootstrapTests {
         #expect(count == 133)
     }
 
-    @Test("what kubeadm adds carries no mark of the API server's own")
+    @Test("kubeadm's objects do not have the API server's bootstrap label")
     func kubeadm() throws {
         let admins = try #require(
             BootstrapPolicy.roles.first { key($0) == "ClusterRoleBinding /kubeadm:cluster-admins" })
@@ -72,7 +72,7 @@ struct BootstrapTests {
         #expect(BootstrapPolicy.objects.prefix(4).allSatisfy { $0["kind"].string == "Namespace" })
     }
 
-    @Test("a flow schema tells whether the priority level that it names is there")
+    @Test("a flow schema's status reports whether its priority level exists")
     func danglingSchema() throws {
         let group = "/apis/flowcontrol.apiserver.k8s.io/v1"
         try TestServer().run { server in

@@ -19,7 +19,7 @@ struct ConversionTests {
         ) async throws(WebhookFailure) -> [UInt8] {
             guard let review = try? JSONParser.parse(body) else { throw WebhookFailure("no JSON") }
             let request = review["request"]
-            // The same transport serves admission, which here only wants to see v2.
+            // The same transport also serves an admission webhook, whose rules match only v2.
             if review["kind"].string == "AdmissionReview" {
                 let host = request["object"]["host"].string ?? "unknown"
                 return JSONWriter.compact([
@@ -64,7 +64,7 @@ struct ConversionTests {
                 result["hostPort"] = .string(
                     "\(object["host"].string ?? ""):\(object["port"].string ?? "")")
             }
-            // Nobody may become somebody else on the way.
+            // The server must discard this change: a conversion may not edit such metadata.
             result["metadata"]["finalizers"] = ["forged.example.com/x"]
             return result
         }
@@ -123,7 +123,7 @@ struct ConversionTests {
         }
     }
 
-    @Test("objects are read, listed and written in every version, whatever they are stored in")
+    @Test("objects are read, listed and written in every version, whatever the storage version")
     func versions() throws {
         try run { server in
             try await server.create(Self.sites("v1"), Self.site("a", "local:80"))
@@ -132,7 +132,7 @@ struct ConversionTests {
             #expect(read["port"] == "80")
             #expect(read["metadata"]["finalizers"] == nil)
 
-            // A new storage version: old objects stay as they are until somebody writes them.
+            // After the storage version changes, existing objects are not converted until they are written.
             var changed = try await server.get(Self.definitions + "/sites.stable.example.com")
             changed["spec"] = Self.definition(storage: "v2")["spec"]
             _ = try await server.value(
@@ -251,7 +251,7 @@ struct ConversionTests {
         }
     }
 
-    @Test("labels that a webhook makes up are judged like a client's")
+    @Test("labels that a conversion webhook adds are validated like a client's labels")
     func badLabels() throws {
         let spoil: @Sendable (inout Value) -> Void = {
             var object = $0["response"]["convertedObjects"].array?.first ?? [:]

@@ -45,7 +45,7 @@ struct CustomResourceTests {
             ],
         ],
     ]
-    /// With the same schema everywhere, one version alone could not have fields to select by.
+    /// A different schema, because versions with equal schemas cannot differ in their selectable fields.
     private static var oldSchema: Value {
         var old = schema
         old["description"] = "A site as it was."
@@ -100,7 +100,7 @@ struct CustomResourceTests {
         Issue.record("\(name) is not established")
     }
 
-    @Test("an object lives as the schema says: defaults, pruning, columns, generation, conversion")
+    @Test("an object gets the defaults, pruning, columns, generation and conversion of its CRD")
     func life() throws {
         try run { server in
             var site = try await server.create(
@@ -150,7 +150,7 @@ struct CustomResourceTests {
         }
     }
 
-    @Test("what the schema refuses is refused with the recorded texts")
+    @Test("schema violations are rejected with the recorded messages")
     func refusals() throws {
         try run { server in
             let strict = await server.curl(

@@ -14,7 +14,7 @@ struct CustomSchemaTests {
         SchemaValidator.problems(value, schema).map(\.description)
     }
 
-    @Test("pruning drops what is not named, and says where it was")
+    @Test("pruning drops undeclared fields and reports their paths")
     func pruning() {
         let schema = Self.schema([
             "spec": [
@@ -53,7 +53,7 @@ struct CustomSchemaTests {
         #expect(spec["list"].array?.first == ["a": "1"])
     }
 
-    @Test("defaults come at every depth that is there, and nulls go that may not be null")
+    @Test("defaults apply in every existing nested object, and non-nullable nulls are dropped")
     func defaulting() {
         let schema = Self.schema([
             "spec": [
@@ -169,7 +169,7 @@ struct CustomSchemaTests {
             ])
     }
 
-    @Test("oneOf, anyOf and not are said of no field")
+    @Test("errors of oneOf, anyOf and not have no field path")
     func junctors() {
         let schema = Self.schema([
             "spec": [
@@ -190,7 +190,7 @@ struct CustomSchemaTests {
         #expect(Self.problems(["spec": ["a": "1"]], schema).isEmpty)
     }
 
-    @Test("what an update leaves as it was is not judged again")
+    @Test("values that an update does not change are not validated again")
     func ratcheting() {
         let schema = Self.schema([
             "a": ["type": "string", "maxLength": 1], "b": ["type": "string", "maxLength": 1],
@@ -201,7 +201,7 @@ struct CustomSchemaTests {
     }
 
     @Test(
-        "patterns are Go's",
+        "patterns use Go's regular expression syntax",
         arguments: [
             ("^https://", "https://x", true), ("^https://", "ftp://x", false),
             ("b", "abc", true), (#"^\d{2,3}$"#, "1234", false), (#"^\d{2,3}$"#, "123", true),
@@ -215,7 +215,7 @@ struct CustomSchemaTests {
         #expect(try LinearPattern(pattern).matches(text) == matches)
     }
 
-    @Test("a pattern built to explode costs no more than its length")
+    @Test("a pattern designed for exponential backtracking is still matched quickly")
     func explosion() throws {
         let pattern = try LinearPattern("^(a+)+$")
         #expect(!pattern.matches(String(repeating: "a", count: 2000) + "b"))
@@ -248,7 +248,7 @@ struct CustomSchemaTests {
             sorted == ["v10", "v2", "v1", "v1beta10", "v1beta2", "v1alpha1", "foo1", "foo10"])
     }
 
-    @Test("server-side apply takes lists apart as the schema says")
+    @Test("server-side apply merges lists according to the schema")
     func merging() throws {
         let item: Value = [
             "type": "object", "required": ["name"],
@@ -289,7 +289,7 @@ struct CustomSchemaTests {
         #expect(type.member(named: "metadata")?.shape.member("finalizers") != nil)
     }
 
-    @Test("OpenAPI v2 has the limits of a schema, and leaves open what it cannot say")
+    @Test("OpenAPI v2 has a schema's limits, and omits what v2 cannot express")
     func published() throws {
         let schema: Value = [
             "type": "object", "description": "A site.", "required": ["size", "notes"],
@@ -314,7 +314,7 @@ struct CustomSchemaTests {
         #expect(CustomSchemas(.v3).published(schema) == schema)
     }
 
-    @Test("a definition that keeps unknown fields at its root is published as any object in v2")
+    @Test("a definition that preserves unknown fields at its root is an open object in v2")
     func openRoot() {
         let properties: Value = ["a": ["type": "string"]]
         let schema: Value = [

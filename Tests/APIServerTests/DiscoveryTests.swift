@@ -52,7 +52,7 @@ struct DiscoveryTests {
         #expect(ask("/")?.value == recorded)
     }
 
-    @Test("paths that are not discovery's are left to others")
+    @Test("discovery does not handle other paths")
     func otherPaths() {
         for path in [
             "/apis/nonsense", "/apis/batch/v2", "/api/v2", "/version", "/apis/batch/v1/jobs",
@@ -76,7 +76,7 @@ struct DiscoveryTests {
         #expect(all?.value["items"].array?.last?["metadata"]["name"].string == "example.com")
     }
 
-    @Test("a group whose server does not answer is listed, but not what is in it")
+    @Test("a group whose server is unavailable is listed without its resources")
     func unavailable() throws {
         try TestServer().run { server in
             try await server.create(

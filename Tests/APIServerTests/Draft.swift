@@ -6,7 +6,7 @@ import Testing
 @testable import APIServer
 @testable import Kinds
 
-/// What the server makes of a manifest before admission and storage.
+/// A manifest after decoding, defaulting and validation, but before admission and storage.
 struct Draft {
     var object: Value
     var errors: [FieldError]
@@ -31,7 +31,7 @@ struct Draft {
         warnings = strategy.warnings(for: object, old: nil, context)
     }
 
-    /// What is wrong with changing this object so.
+    /// The validation errors of an update to this object.
     func problems(
         subresource: String = "", _ change: (inout Value) -> Void
     ) throws -> [String] {

@@ -5,7 +5,7 @@ import Testing
 @testable import APIServer
 @testable import Kinds
 
-/// One object and what is wrong with it.
+/// An invalid object and its expected errors.
 struct BadObject: Sendable, CustomTestStringConvertible {
     var json: String
     var problems: [String]
@@ -94,7 +94,7 @@ struct KindValidationTests {
             #"{"apiVersion":"storage.k8s.io/v1","kind":"VolumeAttachment","metadata":{"name":"v"},"spec":{"source":{}}}"#,
             "spec.attacher: Required value", "spec.nodeName: Invalid value: \"\": " + emptyText,
             "spec.source: Required value: " + attachText,
-            // A new one is judged twice, the second time more strictly.
+            // A new object is validated twice, the second time more strictly.
             "spec.attacher: Required value", "spec.attacher: Invalid value: \"\": " + emptyText),
         BadObject(
             #"{"apiVersion":"storage.k8s.io/v1","kind":"CSIDriver","metadata":{"name":"d"},"spec":{"fsGroupPolicy":"Some"}}"#,
@@ -139,13 +139,13 @@ struct KindValidationTests {
             "eventTime: Required value", #"type: Invalid value: "": has invalid value: Odd"#),
     ]
 
-    @Test("what is wrong is told in upstream's words", arguments: bad)
+    @Test("validation errors have upstream's wording", arguments: bad)
     func problems(bad: BadObject) throws {
         let draft = try Draft(JSONParser.parse(bad.json))
         #expect(draft.errors.map(\.description) == bad.problems)
     }
 
-    @Test("an address is its own name, as short as it can be written")
+    @Test("an IPAddress must be named after its address in canonical form")
     func addresses() {
         #expect(AddressValidation.name("fd00::1").isEmpty)
         #expect(
@@ -181,7 +181,7 @@ struct KindValidationTests {
         #expect(level.object["spec"]["limited"]["limitResponse"]["queuing"]["handSize"].int == 8)
     }
 
-    @Test("a runtime class keeps its handler, a quota its scopes, an attachment its spec")
+    @Test("a runtime class's handler, a quota's scopes and an attachment's spec are immutable")
     func immutable() throws {
         let runtime = try Draft([
             "apiVersion": "node.k8s.io/v1", "kind": "RuntimeClass", "metadata": ["name": "r"],

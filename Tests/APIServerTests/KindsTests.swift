@@ -128,7 +128,7 @@ struct KindsTests {
     }
 
     @Test(
-        "all that is wrong with a manifest is told at once, in the recorded words",
+        "all errors of a manifest are reported together, with the recorded wording",
         arguments: [
             ("30-errors.txt", "invalid.yaml"), ("18-service-endpoints.txt", "badsvc.yaml"),
         ])
@@ -141,7 +141,7 @@ struct KindsTests {
     }
 
     @Test(
-        "what was given inline is refused in the recorded words",
+        "invalid inline manifests are rejected with the recorded wording",
         arguments: [
             (
                 #"{"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name":"nosel"},"spec":{"template":{"spec":{"containers":[{"name":"c","image":"i"}]}}}}"#,
@@ -172,7 +172,7 @@ struct KindsTests {
     }
 
     @Test(
-        "what may not change is told with its difference, as recorded",
+        "a change of an immutable field is reported with the recorded diff",
         arguments: [
             #"{"spec":{"nodeName":"node-2"}}"#,
             #"{"spec":{"containers":[{"name":"kubia","env":[{"name":"X","value":"1"}]}]}}"#,
@@ -219,7 +219,7 @@ struct KindRulesTests {
         #expect(ContainerDefaults.pullPolicy(image: image) == policy)
     }
 
-    @Test("defaults stand at their places in the schema's order")
+    @Test("defaulted fields are inserted in the schema's order")
     func order() throws {
         let draft = try Draft(pod())
         let kind = GroupVersionKind(group: "", version: "v1", kind: "Pod")
@@ -227,7 +227,7 @@ struct KindRulesTests {
         #expect(JSONWriter.text(draft.object) == JSONWriter.text(canonical))
     }
 
-    @Test("filling in twice changes nothing")
+    @Test("defaulting twice has the same result as defaulting once")
     func idempotent() throws {
         let once = try Draft(pod()).object
         var twice = once
@@ -245,13 +245,13 @@ struct KindRulesTests {
         #expect(try classOf([:]) == "BestEffort")
         #expect(try classOf(["requests": ["cpu": "1"]]) == "Burstable")
         #expect(try classOf(["limits": ["cpu": "1", "memory": "1Gi"]]) == "Guaranteed")
-        // What the pod says for all of them counts more.
+        // Pod-level resources take precedence over those of the containers.
         var whole = pod(["name": "c", "image": "i", "resources": ["requests": ["cpu": "2"]]])
         whole["spec"]["resources"] = ["limits": ["cpu": "2", "memory": "1Gi"]]
         #expect(try Draft(whole).object["status"]["qosClass"].string == "Guaranteed")
     }
 
-    @Test("rights that contradict each other are refused")
+    @Test("contradictory security settings are rejected")
     func securityContext() throws {
         var container: Value = ["name": "c", "image": "i"]
         container["securityContext"] = [
@@ -293,7 +293,7 @@ struct KindRulesTests {
             grown == ["spec.containers: Forbidden: pod updates may not add or remove containers"])
     }
 
-    @Test("what may never change says so")
+    @Test("a change of an immutable field is rejected")
     func immutable() throws {
         let map = try Draft([
             "apiVersion": "v1", "kind": "ConfigMap", "metadata": ["name": "m"],
@@ -359,7 +359,7 @@ struct KindRulesTests {
         #expect(found == problem)
     }
 
-    @Test("a pod that no kubelet knows of has no time left, but is marked all the same")
+    @Test("an unscheduled pod gets no grace period, but is still marked for deletion")
     func gracePeriod() throws {
         let strategy = PodStrategy()
         var pod = try Draft(pod()).object

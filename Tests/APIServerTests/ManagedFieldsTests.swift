@@ -32,7 +32,7 @@ struct ManagedFieldsTests {
     }
 
     /// Source: a recording of Kubernetes 1.36, the pod w4.
-    @Test("the fields of a pod as kubectl run sends it; what admission adds is nobody's")
+    @Test("kubectl run owns the pod fields that it sends; fields from admission have no owner")
     func pod() throws {
         try TestServer().run { server in
             let body = """
@@ -50,7 +50,7 @@ struct ManagedFieldsTests {
         }
     }
 
-    @Test("what is always written is nobody's until it is set")
+    @Test("a field that is always serialized has no owner until it is set")
     func zeros() throws {
         try TestServer().run { server in
             let claim = try await server.create(
@@ -68,7 +68,7 @@ struct ManagedFieldsTests {
         }
     }
 
-    @Test("a list without anything in it is somebody's, and stored as none")
+    @Test("an empty list has an owner, and is stored as null")
     func emptyLists() throws {
         try TestServer().run { server in
             let role = try await server.create(
@@ -84,7 +84,7 @@ struct ManagedFieldsTests {
         }
     }
 
-    @Test("where an item has no name nobody owns anything; items of one name are owned as one")
+    @Test("an item without a key clears managedFields; items with the same key are owned as one")
     func names() throws {
         try TestServer().run { server in
             let account = try await server.create(
@@ -107,7 +107,7 @@ struct ManagedFieldsTests {
         }
     }
 
-    @Test("a job's labels are its maker's, also those that it takes from its pods")
+    @Test("a job's creator owns its labels, including those copied from the pod template")
     func job() throws {
         try TestServer().run { server in
             let job = try await server.create(
@@ -131,7 +131,7 @@ struct ManagedFieldsTests {
         }
     }
 
-    @Test("an object that began with nothing to own has no managers until it is applied")
+    @Test("an object created without ownable fields has no managers until it is applied")
     func untracked() throws {
         try TestServer().run { server in
             let empty = try await server.create(configMaps, ["metadata": ["name": "lock"]])

@@ -20,7 +20,7 @@ struct MetricsTests {
                 + "scope=\"resource\",subresource=\"\",verb=\"GET\",version=\"v1\""
             #expect(lines.contains("apiserver_request_total{code=\"200\",\(get)} 2"))
             #expect(lines.contains("apiserver_request_duration_seconds_count{\(get)} 2"))
-            // The server has made one of its own, about old tokens.
+            // The server has created one itself, to track legacy tokens.
             #expect(
                 lines.contains(
                     "etcd_requests_total{group=\"\",operation=\"create\",resource=\"configmaps\"} 2"
@@ -32,7 +32,7 @@ struct MetricsTests {
         }
     }
 
-    @Test("flow control says whose requests count for what")
+    @Test("flow control reports the flow schema and priority level of requests")
     func flows() throws {
         try TestServer().run { server in
             let path = "/debug/api_priority_and_fairness/dump_"

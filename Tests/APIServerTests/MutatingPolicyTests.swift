@@ -65,7 +65,7 @@ struct MutatingPolicyTests {
         ],
     ]
 
-    @Test("a configuration is merged as server-side apply merges: maps and named items join")
+    @Test("an apply configuration is merged like a server-side apply: maps and keyed lists")
     func applying() throws {
         try TestServer().run { server in
             try await Self.add(
@@ -107,7 +107,7 @@ struct MutatingPolicyTests {
         }
     }
 
-    @Test("operations of a JSON patch are done in order, each mutation on what the last has made")
+    @Test("JSON patch operations run in order, and each mutation sees the previous result")
     func patching() throws {
         try TestServer().run { server in
             try await Self.add(
@@ -135,7 +135,7 @@ struct MutatingPolicyTests {
         }
     }
 
-    @Test("a policy that wants it is asked again; failures may be ignored")
+    @Test("a policy with IfNeeded is reinvoked; failures can be ignored")
     func order() throws {
         try TestServer().run { server in
             let count = "Object{data: {'seen': string(size(object.data) + 1)}}"
@@ -150,7 +150,7 @@ struct MutatingPolicyTests {
         }
     }
 
-    @Test("what may not be changed in part, and names that do not fit, are refused when it runs")
+    @Test("partial changes of atomic fields and wrong type names are rejected at run time")
     func misuse() throws {
         try TestServer().run { server in
             try await Self.add(
@@ -176,7 +176,7 @@ struct MutatingPolicyTests {
     }
 
     @Test(
-        "what cannot be compiled is refused where it stands",
+        "an expression that does not compile is rejected with its field path",
         arguments: [
             (
                 MutatingPolicyTests.apply("object"),

@@ -5,7 +5,7 @@ import Testing
 
 @testable import APIServer
 
-/// `Accept`, and what comes of it.
+/// Content negotiation with the `Accept` header.
 @Suite("Negotiation", .contained)
 struct NegotiationTests {
     private static let metadata = ";as=PartialObjectMetadata;g=meta.k8s.io;v=v1"
@@ -24,7 +24,7 @@ struct NegotiationTests {
         return "\(response.status) \(status["message"].string ?? "")"
     }
 
-    @Test("of what a client accepts it gets the first that can be made")
+    @Test("a client gets the first accepted media type that the server can produce")
     func order() throws {
         try TestServer().run { server in
             let json = MediaType.json
@@ -35,7 +35,7 @@ struct NegotiationTests {
             #expect(await Self.answer(server, configMaps, accept: "*/*, \(protobuf)") == protobuf)
             #expect(
                 await Self.answer(server, configMaps, accept: "\(protobuf);q=0.5,\(json)") == json)
-            // The built-in kinds have a router before them that knows no such range.
+            // Built-in kinds are behind a router that does not support this wildcard.
             let range = "application/*"
             #expect(await Self.answer(server, configMaps, accept: range).hasPrefix("406 406: Not"))
             // A custom resource has no such form.
@@ -49,7 +49,7 @@ struct NegotiationTests {
         }
     }
 
-    @Test("metadata alone has a protobuf form, whatever it is the metadata of")
+    @Test("metadata-only responses have a protobuf form for every kind")
     func metadataInProtobuf() throws {
         try TestServer().run { server in
             try await server.create(configMaps, configMap("a", ["k": "v"]))
@@ -72,7 +72,7 @@ struct NegotiationTests {
         }
     }
 
-    @Test("every event of a watch for metadata is metadata, the last bookmark too")
+    @Test("every event of a metadata-only watch has only metadata, including the last bookmark")
     func metadataWatch() throws {
         try TestServer().run { server in
             try await server.create(configMaps, configMap("a"))
@@ -87,14 +87,14 @@ struct NegotiationTests {
             while let event = try await stream.next() {
                 events.append("\(event.type.rawValue) \(event.object["kind"].string ?? "")")
             }
-            // One bookmark ends what was there, one the watch.
+            // One bookmark ends the initial events, and another ends the watch.
             let bookmark = "BOOKMARK PartialObjectMetadata"
             #expect(events == ["ADDED PartialObjectMetadata", bookmark, bookmark])
         }
     }
 
     @Test(
-        "the metadata of one object is not that of a list",
+        "single-object metadata and list metadata are not interchangeable",
         arguments: [
             (configMaps, metadata, "requested PartialObjectMetadata, but the requested object is"),
             (configMaps + "/a", metadataList, "the requested object is not a list"),
@@ -109,7 +109,7 @@ struct NegotiationTests {
     }
 
     /// As a real server answered.
-    @Test("some paths have a route, with a method and a type; the others answer whatever is asked")
+    @Test("routed paths check the method and the media type; other paths accept any request")
     func routes() throws {
         try TestServer().run { server in
             func status(_ method: String, _ path: String, _ accept: String = "*/*") async -> Int {
@@ -128,18 +128,18 @@ struct NegotiationTests {
             #expect(await status("GET", "/openapi/v2", "text/html") == 406)
             #expect(await status("GET", "/", "text/html") == 200)
             #expect(await status("GET", "/healthz/") == 404)
-            // A pod that is not there is looked for only by who may have its log.
+            // Authorization for the log is checked before the missing pod is looked up.
             let log = "/api/v1/namespaces/default/pods/none/log"
             #expect(await status("GET", log) == 404)
             #expect(await status("PUT", log) == 405)
-            // Nobody binds a pod without its namespace, and an encoded slash is a slash.
+            // A binding needs a namespace, and an encoded slash is treated as a slash.
             #expect(await status("POST", "/api/v1/bindings") == 404)
             #expect(await status("GET", "/api/v1/namespaces/a%2Fb/pods") == 404)
             #expect(await status("GET", "/api/v1/namespaces/%zz/pods") == 400)
         }
     }
 
-    @Test("an error that the client does not accept in any form comes as lines of JSON")
+    @Test("an error is sent as indented JSON if the client accepts no suitable type")
     func errorForms() throws {
         try TestServer().run { server in
             for (accept, beginning) in [

@@ -48,7 +48,7 @@ struct ObjectLifeTests {
     }
 
     @Test(
-        "a delete answers with the last state of some kinds, with a success of others",
+        "a delete returns the object for some kinds, and a success Status for others",
         arguments: [
             ("/apis/storage.k8s.io/v1/storageclasses", ["provisioner": "a"], "StorageClass"),
             (configMaps, ["data": ["a": "b"]], "Status"),
@@ -62,7 +62,7 @@ struct ObjectLifeTests {
         }
     }
 
-    @Test("a name is taken until its owner is gone, and who wants it is told that it goes")
+    @Test("a name stays in use while its object is being deleted, and the error says so")
     func goingName() throws {
         try TestServer().run { server in
             var object = configMap("a")
@@ -101,7 +101,7 @@ struct ObjectLifeTests {
         }
     }
 
-    @Test("an owner that is named twice counts once, and who wrote it is warned")
+    @Test("a duplicate owner reference is removed with a warning")
     func duplicateOwners() throws {
         try TestServer().run { server in
             func owner(_ uid: String) -> Value {
@@ -121,7 +121,7 @@ struct ObjectLifeTests {
         }
     }
 
-    @Test("of two PUTs with one version the second gets 409")
+    @Test("if two PUTs have the same resourceVersion, the second gets 409")
     func optimisticLock() throws {
         try TestServer().run { server in
             let read = try await server.create(configMaps, configMap("lock", ["n": "0"]))
@@ -159,7 +159,7 @@ struct ObjectLifeTests {
         }
     }
 
-    @Test("a write that changes nothing leaves the version")
+    @Test("a write that changes nothing keeps the resourceVersion")
     func noChange() throws {
         try TestServer().run { server in
             let made = try await server.create(configMaps, configMap("lock", ["n": "0"]))
@@ -282,7 +282,7 @@ struct ObjectLifeTests {
         #expect(value["message"].string == message)
     }
 
-    @Test("paths of nobody are answered with a text")
+    @Test("an unknown path gets a plain text response")
     func unknownPaths() throws {
         let answers = try TestServer().run { server in
             [
@@ -323,7 +323,7 @@ struct ObjectLifeTests {
         }
     }
 
-    @Test("the answer to a delete names what is gone")
+    @Test("the response to a delete names the deleted object")
     func deleteAnswer() throws {
         try TestServer().run { server in
             let made = try await server.create(configMaps, configMap("d1"))
@@ -388,7 +388,7 @@ struct ObjectLifeTests {
         }
     }
 
-    @Test("a dry run answers as if, and writes nothing")
+    @Test("a dry run returns the normal response, but writes nothing")
     func dryRun() throws {
         try TestServer().run { server in
             let made = try await server.create(configMaps + "?dryRun=All", configMap("dry"))
@@ -397,7 +397,7 @@ struct ObjectLifeTests {
         }
     }
 
-    @Test("generateName gets five letters behind it")
+    @Test("generateName gets a suffix of five characters")
     func generatedNames() throws {
         try TestServer().run { server in
             let made = try await server.create(configMaps, ["metadata": ["generateName": "job-"]])
@@ -405,7 +405,7 @@ struct ObjectLifeTests {
         }
     }
 
-    @Test("three hundred tasks that add one each lose nothing")
+    @Test("300 concurrent increments lose no update")
     func manyWriters() throws {
         try TestServer().run { server in
             try await server.create(configMaps, configMap("counter", ["n": "0"]))

@@ -29,7 +29,7 @@ struct OldTimeTests {
         }
     }
 
-    @Test("an Event from 1600 was seen 292 years ago, which is as far as Go can tell")
+    @Test("an Event from 1600 has an age of 292 years, Go's maximum duration")
     func event() throws {
         try TestServer().run { server in
             try await server.create(
@@ -46,7 +46,7 @@ struct OldTimeTests {
         }
     }
 
-    @Test("over protobuf, too; the first moment of the year 1 is no time at all")
+    @Test("old times survive protobuf, and the first moment of the year 1 means unset")
     func protobuf() throws {
         func sent(_ time: String) throws -> Value? {
             let lease: Value = [
@@ -61,7 +61,7 @@ struct OldTimeTests {
         #expect(try sent("0001-01-01T00:00:00.000000Z") == .null)
     }
 
-    @Test("generations and annotations may have the largest number there is")
+    @Test("generations and annotations may hold the maximum integer")
     func counters() throws {
         try TestServer().run { server in
             let path = "/apis/apps/v1/namespaces/default/daemonsets"

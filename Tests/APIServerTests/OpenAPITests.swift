@@ -12,7 +12,6 @@ struct OpenAPITests {
         Set((schemas.object ?? Object()).names)
     }
 
-    /// The operations of a document by their identifiers.
     private static func operations(of document: Value) -> [String: Value] {
         var found: [String: Value] = [:]
         for (_, path) in document["paths"].object ?? Object() {
@@ -37,7 +36,7 @@ struct OpenAPITests {
         }
     }
 
-    @Test("a kind's type says of which kind it is, what it is for and how its lists are merged")
+    @Test("a kind's schema has its group, version, kind, description and list merge rules")
     func pod() throws {
         let schemas = Self.core["components"]["schemas"]
         let pod = schemas["io.k8s.api.core.v1.Pod"]
@@ -57,7 +56,7 @@ struct OpenAPITests {
             ])
     }
 
-    @Test("operations are called as upstream calls them, so that generated clients are alike")
+    @Test("operations have upstream's IDs, so that generated clients are the same")
     func operationNames() {
         let core = Self.operations(of: Self.core)
         let expected = [
@@ -79,7 +78,7 @@ struct OpenAPITests {
         #expect(rbac["listRbacAuthorizationV1ClusterRole"]["tags"] == ["rbacAuthorization_v1"])
     }
 
-    @Test("a PATCH takes fieldValidation and all four patches, and says which kind it is about")
+    @Test("a PATCH operation has fieldValidation, all four patch types, and its kind")
     func patch() {
         let patch = Self.operations(of: Self.core)["patchCoreV1NamespacedPod"]
         let names = (patch["parameters"].array ?? []).compactMap { $0["name"].string }
@@ -89,7 +88,7 @@ struct OpenAPITests {
         #expect(patch["x-kubernetes-group-version-kind"]["kind"] == "Pod")
     }
 
-    @Test("no operation is there twice")
+    @Test("no operation appears twice")
     func unique() {
         var seen: Set<String> = []
         for (path, item) in OpenAPIV2.document(.shared)["paths"].object ?? Object() {
@@ -101,7 +100,7 @@ struct OpenAPITests {
         #expect(seen.count > 700)
     }
 
-    @Test("the v2 document is the same in JSON and, told apart by its parts, in protobuf")
+    @Test("the v2 document has the same parts in JSON and in protobuf")
     func secondVersion() throws {
         let document = OpenAPIV2.document(.shared)
         let defined = Self.names(of: document["definitions"])

@@ -6,7 +6,7 @@ import Testing
 
 @testable import APIServer
 
-@Suite("Pods without a node, and how they get one and leave it", .contained)
+@Suite("Unscheduled pods, bindings and evictions", .contained)
 struct PodPlacementTests {
     private static let pods = "/api/v1/namespaces/default/pods"
     private static let pod: Value = [
@@ -18,7 +18,7 @@ struct PodPlacementTests {
     }
 
     @Test(
-        "a pod without a node has no log, and a wrong question is told before the pod is looked for"
+        "an unscheduled pod has no log, and an invalid query is rejected before the pod lookup"
     )
     func log() throws {
         try TestServer().run { server in
@@ -47,7 +47,7 @@ struct PodPlacementTests {
         }
     }
 
-    @Test("a binding means the pod of its uid, and names a node")
+    @Test("a binding applies only to the pod with its uid, and must name a node")
     func binding() throws {
         try TestServer().run { server in
             try await server.create(Self.pods, Self.pod)

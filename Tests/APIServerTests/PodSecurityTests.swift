@@ -94,7 +94,7 @@ struct PodSecurityTests {
         #expect(violations.map(\.text) == [text])
     }
 
-    @Test("restricted allows what is hardened, and no volume of the node")
+    @Test("restricted allows a hardened pod, but no host volume")
     func restrictedRules() {
         #expect(
             PodSecurityChecks.violations(of: Self.pod(Self.hardened), level: .restricted).isEmpty)

@@ -57,7 +57,7 @@ struct PodTests {
         }
     }
 
-    @Test("a pod of an account that there is not is refused")
+    @Test("a pod whose service account does not exist is rejected")
     func missingAccount() throws {
         try TestServer().run { server in
             var pod = Self.pod("nosa")
@@ -70,7 +70,7 @@ struct PodTests {
         }
     }
 
-    @Test("a bound pod is deleted in two steps: marked with its grace, then ended by the kubelet")
+    @Test("a bound pod is first marked with a grace period, and then removed by the kubelet")
     func gracefulDeletion() throws {
         try TestServer().run { server in
             try await server.create(Self.pods, Self.pod("p"))
@@ -96,7 +96,7 @@ struct PodTests {
         }
     }
 
-    @Test("a status update touches nothing but the status, and an update nothing of it")
+    @Test("a status update changes only the status, and a normal update keeps the status")
     func statusIsApart() throws {
         try TestServer().run { server in
             var pod = try await server.create(Self.pods, Self.pod("p"))
@@ -114,7 +114,7 @@ struct PodTests {
         }
     }
 
-    @Test("objects lie in etcd under upstream's keys, without their version")
+    @Test("objects are stored in etcd under upstream's keys, without their resourceVersion")
     func keys() throws {
         try TestServer().run { server in
             try await server.create(Self.pods, Self.pod("p"))
@@ -150,7 +150,7 @@ struct PodTests {
             #expect(made["spec"]["clusterIP"].string?.hasPrefix("10.") == true)
             let port = made["spec"]["ports"].array?.first["nodePort"].int ?? 0
             #expect((30_000...32_767).contains(port))
-            // The protocols of one port share its number; a balancer asks for endpoints at another.
+            // Both protocols of a port share one node port. The health check gets a different one.
             let both = try await server.create(
                 services,
                 [
@@ -179,7 +179,7 @@ struct PodTests {
         }
     }
 
-    @Test("scale reads and writes the number of copies")
+    @Test("scale reads and writes the number of replicas")
     func scale() throws {
         try TestServer().run { server in
             let deployments = "/apis/apps/v1/namespaces/default/deployments"
@@ -202,7 +202,8 @@ struct PodTests {
             let deployment = try await server.get(deployments + "/g")
             #expect(deployment["spec"]["replicas"].int == 3)
             #expect(deployment["metadata"]["generation"].int == 2)
-            // A deployment's annotations are those of its replica sets, its labels are its own.
+            // A Deployment's annotations are copied to its ReplicaSets, so they raise its
+            // generation. Labels do not.
             for (member, generation) in [("labels", 2), ("annotations", 3), ("annotations", 3)] {
                 let changed = try await server.value(
                     "PATCH", deployments + "/g", ["metadata": [member: ["a": "b"]]],
@@ -216,7 +217,7 @@ struct PodTests {
         }
     }
 
-    @Test("a namespace that is going takes nothing new and ends when it is finalized")
+    @Test("a terminating namespace accepts no new objects, and is removed when it is finalized")
     func namespaces() throws {
         try TestServer().run { server in
             try await server.create("/api/v1/namespaces", ["metadata": ["name": "stuck"]])
@@ -240,7 +241,7 @@ struct PodTests {
         }
     }
 
-    @Test("a watcher sees a pod marked before it is gone, even one that runs nowhere")
+    @Test("a watcher sees a pod marked for deletion before its removal, even if it has no node")
     func unscheduledEnd() throws {
         try TestServer().run { server in
             try await server.create(Self.pods, Self.pod("p"))

@@ -6,7 +6,7 @@ import Testing
 
 @testable import APIServer
 
-/// What admission policies refuse, told by the requests that meet them.
+/// Tests admission policies through the requests that they reject.
 @Suite("Admission policies", .contained)
 struct PolicyTests {
     private static let group = "/apis/admissionregistration.k8s.io/v1"
@@ -36,7 +36,7 @@ struct PolicyTests {
         return ["metadata": ["name": .string(policy + "-binding")], "spec": spec]
     }
 
-    /// Creates it and waits until admission knows of it.
+    /// Creates the object and waits until admission has seen it.
     @discardableResult
     private static func add(
         _ path: String, _ body: Value, to server: TestServer
@@ -46,7 +46,7 @@ struct PolicyTests {
         return made
     }
 
-    @Test("a breach is refused in the policy's words, with its variables and its reason")
+    @Test("a violation is rejected with the policy's message, variables and reason")
     func denial() throws {
         try TestServer().run { server in
             let made = try await Self.add(
@@ -214,7 +214,7 @@ struct PolicyTests {
         }
     }
 
-    @Test("an expression that fails refuses, unless its failures are ignored")
+    @Test("a failing expression rejects the request, unless failures are ignored")
     func failures() throws {
         try TestServer().run { server in
             for (name, failurePolicy) in [("strict", "Fail"), ("lax", "Ignore")] {
@@ -239,7 +239,7 @@ struct PolicyTests {
         }
     }
 
-    @Test("the authorizer can be asked")
+    @Test("an expression can call the authorizer")
     func authorizer() throws {
         try TestServer().run { server in
             let question =
@@ -333,7 +333,7 @@ struct PolicyTests {
     ]
 
     @Test(
-        "what cannot be compiled is refused where it stands",
+        "an expression that does not compile is rejected with its field path",
         arguments: uncompilable)
     func refusals(_ members: Value, _ text: String) throws {
         try TestServer().run { server in
@@ -344,7 +344,7 @@ struct PolicyTests {
         }
     }
 
-    @Test("expressions that do not fit the kinds they are about are told in the status")
+    @Test("type errors in expressions are reported in the policy's status")
     func typeChecking() throws {
         try TestServer().run { server in
             try await server.create(
@@ -437,7 +437,7 @@ struct PolicyTests {
         ],
     ]
 
-    @Test("rules of a custom resource are kept, on creation and on change")
+    @Test("the rules of a custom resource are enforced on create and on update")
     func customRules() throws {
         try TestServer().run { server in
             try await server.create(
@@ -474,7 +474,7 @@ struct PolicyTests {
     }
 
     @Test(
-        "rules that cannot be right are refused with the definition",
+        "a definition with an invalid rule is rejected",
         arguments: [
             ("self.z == 1", "ERROR: <input>:1:5: undefined field 'z'\n | self.z == 1\n | ....^"),
             ("self.least ==", "compilation failed: ERROR: <input>:1:14: Syntax error"),
@@ -490,7 +490,7 @@ struct PolicyTests {
     }
 
     @Test(
-        "a rule that could cost too much is refused, as far as the schema sets no limits",
+        "a rule whose estimated cost is too high is rejected, unless the schema sets limits",
         arguments: [
             ("self.l.all(a, a > 0)", nil),
             ("self.l.all(a, self.l.all(b, a != b))", "more than 100x"),
@@ -501,7 +501,7 @@ struct PolicyTests {
             // 3,145,726 / 8 entries at 49 each, most of it for comparing 400 bytes.
             ("self.labels.all(k, self.labels[k] == self.name)", "1.9x"),
             ("self.words.exists(w, w == self.name)", "4.9x"),
-            // Nobody knows how long the text of a number is.
+            // The length of a number converted to a string cannot be estimated.
             ("self.short.all(a, self.words.exists(w, w == string(a)))", "more than 100x"),
         ] as [(String, String?)])
     func estimates(_ rule: String, _ factor: String?) throws {
@@ -531,7 +531,7 @@ struct PolicyTests {
         }
     }
 
-    @Test("a rule that costs too much ends the judging, not the server")
+    @Test("a rule that exceeds its cost limit stops validation without crashing the server")
     func dearRules() throws {
         try TestServer().run { server in
             var list: Value = ["type": "array", "items": ["type": "integer"]]

@@ -39,7 +39,7 @@ struct PrintingTests {
         }
     }
 
-    @Test("a table says what it is and carries the objects' metadata")
+    @Test("a table has its kind and carries the objects' metadata")
     func shape() {
         let secret: Value = [
             "metadata": ["name": "s", "creationTimestamp": "2023-03-15T11:58:00Z"],
@@ -63,7 +63,7 @@ struct PrintingTests {
     }
 
     @Test(
-        "ages are short, in upstream's steps",
+        "ages are abbreviated as upstream does",
         arguments: [
             (-3, "<invalid>"), (-1, "0s"), (0, "0s"), (119, "119s"), (120, "2m"), (200, "3m20s"),
             (600, "10m"), (3 * 3600 - 1, "179m"), (3 * 3600, "3h"), (3 * 3600 + 60, "3h1m"),
@@ -96,7 +96,7 @@ struct PrintingTests {
         #expect(row == ["p", "0/2", "Pending", "0", "60m", none, none, none, none])
     }
 
-    @Test("restarts tell when the last one was, and a waiting container gives the status")
+    @Test("RESTARTS shows the time of the last restart, and a waiting container sets STATUS")
     func crashLoop() {
         let ended: Value = ["terminated": ["exitCode": 1, "finishedAt": "2023-03-15T11:55:00Z"]]
         let row = pod([
@@ -113,7 +113,7 @@ struct PrintingTests {
             Array(row[1...5]) == ["1/2", "CrashLoopBackOff", "5 (5m ago)", "60m", "10.244.1.7"])
     }
 
-    @Test("a pod of which one container is done still runs by the others")
+    @Test("a pod with one completed and one running container is not Completed")
     func partlyCompleted() {
         let done: Value = ["terminated": ["exitCode": 0, "reason": "Completed"]]
         let row = pod([
@@ -156,7 +156,7 @@ struct PrintingTests {
         #expect(Array(cells("pods", object)[1...3]) == ["0/1", "Init:Error", "2"])
     }
 
-    @Test("deletion shows above all, except where the node is lost")
+    @Test("Terminating overrides every other status, unless the node is lost")
     func deletion() {
         #expect(pod(["phase": "Running"], deleted: true)[2] == "Terminating")
         #expect(pod(["phase": "Running", "reason": "NodeLost"], deleted: true)[2] == "Unknown")
@@ -186,7 +186,7 @@ struct PrintingTests {
             ])
     }
 
-    @Test("more than three endpoints are counted")
+    @Test("endpoints beyond the first three are only counted")
     func endpoints() {
         let addresses: Value = [["ip": "10.0.0.1"], ["ip": "10.0.0.2"]]
         let object: Value = [
@@ -219,7 +219,7 @@ struct PrintingTests {
     }
 
     @Test(
-        "an autoscaler shows what each metric is, and what it should be",
+        "an autoscaler shows the current and the target value of each metric",
         arguments: [
             (
                 "Resource", ["type": "Utilization", "averageUtilization": 50], [:],
@@ -243,7 +243,7 @@ struct PrintingTests {
             cells("horizontalpodautoscalers", group: "autoscaling", object)[2].string == text)
     }
 
-    @Test("flow schemas are listed as a request meets them")
+    @Test("flow schemas are listed in matching order")
     func flowSchemas() {
         func schema(_ name: String, _ precedence: Value) -> Value {
             ["metadata": ["name": .string(name)], "spec": ["matchingPrecedence": precedence]]
@@ -275,7 +275,7 @@ struct PrintingTests {
                 options: TableOptions(now: now))
             let columns = table["columnDefinitions"].array?.count ?? 0
             let cells = table["rows"].array?.first?["cells"].array?.count ?? 0
-            // Addresses have the cell too many that upstream sends.
+            // IPAddresses have one extra cell, as they do upstream.
             #expect(cells == columns + (resource.name == "ipaddresses" ? 1 : 0), "\(resource.name)")
         }
     }

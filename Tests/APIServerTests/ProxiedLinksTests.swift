@@ -9,7 +9,7 @@ import Testing
 struct ProxiedLinksTests {
     private let links = ProxiedLinks(target: "/a/", seenAs: "/api/v1/pods/web/proxy/a/")
 
-    @Test("links of a page lead through the proxy, others stay")
+    @Test("a page's own links are rewritten to go through the proxy; other links are unchanged")
     func page() async throws {
         let page = """
             <a href="/next" title="/x">/next</a><img src='b.png'><a href="https://x.org/">x</a>
@@ -30,7 +30,7 @@ struct ProxiedLinksTests {
         #expect(answer.headers["Content-Length"] == String(bytes.count))
     }
 
-    @Test("so does a redirect")
+    @Test("a redirect is rewritten to go through the proxy")
     func redirect() async throws {
         let answer = try await links.rewritten(
             APIResponse(

@@ -28,7 +28,7 @@ struct QuotaTests {
         return ["metadata": ["name": .string(name)], "spec": ["containers": [container]]]
     }
 
-    @Test("a quota counts what is created, and refuses what it does not cover")
+    @Test("a quota counts created objects, and rejects those that would exceed it")
     func quota() throws {
         try TestServer().run { server in
             try await Self.put("small", ["cpu": "1", "pods": "2"], on: server)
@@ -53,7 +53,7 @@ struct QuotaTests {
         }
     }
 
-    @Test("of ten pods created at once a quota of three admits three")
+    @Test("a quota of three admits three of ten concurrently created pods")
     func concurrency() throws {
         try TestServer().run { server in
             try await Self.put("three", ["pods": "3"], on: server)
@@ -74,7 +74,7 @@ struct QuotaTests {
     }
 
     @Test(
-        "what objects count for",
+        "objects are charged to the right quota resources",
         arguments: [
             ("BestEffort", false), ("NotBestEffort", true), ("Terminating", false),
             ("NotTerminating", true), ("CrossNamespacePodAffinity", false),
@@ -85,7 +85,7 @@ struct QuotaTests {
         #expect(QuotaScope.matches(spec, Self.pod("p", cpu: "1"), of: pods) == matches)
     }
 
-    @Test("a scope of attributes classes is about claims that have, want or await one of them")
+    @Test("an attributes class scope matches claims that use, request or are changing to a class")
     func attributesClass() {
         let claims = GroupResource(group: "", resource: "persistentvolumeclaims")
         func matches(_ claim: Value, _ operation: String) -> Bool {
@@ -151,7 +151,7 @@ struct QuotaTests {
         #expect(!jobs.isMeasured(by: "pods"))
     }
 
-    @Test("a limit range fills in and refuses, in the words of the recording")
+    @Test("a limit range sets defaults and rejects violations with the recorded messages")
     func limits() throws {
         try TestServer().run { server in
             try await server.create(

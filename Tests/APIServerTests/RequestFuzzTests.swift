@@ -4,9 +4,11 @@ import RequestFuzz
 import TestSupport
 import Testing
 
-@Suite("spoiled requests", .contained)
+@Suite("malformed requests", .contained)
 struct RequestFuzzTests {
-    @Test("whatever is sent, the server answers and lives on", arguments: [1, 2] as [UInt64])
+    @Test(
+        "the server answers every malformed request and keeps running",
+        arguments: [1, 2] as [UInt64])
     func fuzz(seed: UInt64) throws {
         try TestServer().run { server in
             var fuzz = FuzzRun()
@@ -14,7 +16,7 @@ struct RequestFuzzTests {
                 await server.server.handle(request)
             }
             #expect(fuzz.complaints.isEmpty, "\(fuzz.complaints.joined(separator: "\n"))")
-            // Many are good enough to reach what lies behind the parsers.
+            // Many requests are valid enough to get past the parsers.
             for status in [200, 201, 400, 404, 422] {
                 #expect(fuzz.answers[status, default: 0] > 10, "\(fuzz.answers)")
             }

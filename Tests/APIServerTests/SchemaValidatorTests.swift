@@ -13,7 +13,7 @@ struct SchemaValidatorTests {
     }
 
     @Test(
-        "a type is told beside what else is wrong, by its format if it has one",
+        "a type error is reported with the other errors, and names the format if there is one",
         arguments: [
             (
                 ["type": "string", "enum": ["a"]], 5,
@@ -77,7 +77,7 @@ struct SchemaValidatorTests {
             problems(.string(name), ["type": "string", "format": "hostname"]).isEmpty == isHost)
     }
 
-    @Test("what only restricts further is asked of values of any type")
+    @Test("allOf, anyOf, oneOf and not are checked for values of any type")
     func junctors() {
         let one: Value = ["type": "object", "oneOf": [["required": ["a"]], ["required": ["b"]]]]
         #expect(problems("text", one).first?.hasSuffix("Found 2 valid alternatives") == true)
@@ -86,7 +86,7 @@ struct SchemaValidatorTests {
         #expect(problems("zz", all).first?.hasSuffix("(allOf)") == true)
     }
 
-    @Test("items of a list by keys are objects, and embedded objects have sound labels")
+    @Test("items of a map list must be objects, and embedded objects must have valid labels")
     func shapes() {
         let map: Value = [
             "type": "array", "x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": ["k"],

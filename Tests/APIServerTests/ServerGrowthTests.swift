@@ -22,7 +22,7 @@ struct ServerGrowthTests {
     }
 
     @Test(
-        "Services get distinct addresses and ports without a look at all others", arguments: sizes)
+        "Services get distinct addresses and ports without a scan of all others", arguments: sizes)
     func services(count: Int) throws {
         try TestServer().run { server in
             var given: Set<Value?> = []

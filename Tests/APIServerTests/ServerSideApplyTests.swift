@@ -14,7 +14,7 @@ struct ServerSideApplyTests {
         var object: Value = ["apiVersion": "v1", "kind": "Thing", "metadata": ["name": "x"]]
         var fields = ManagedFields()
 
-        /// The conflicts; nil if it was applied.
+        /// Returns the conflicts; nil if the apply succeeded.
         mutating func apply(_ manager: String, _ yaml: String, force: Bool = false) async throws
             -> String?
         {
@@ -65,7 +65,7 @@ struct ServerSideApplyTests {
 
     private var world: World { World(shape: .object(Thing())) }
 
-    @Test("what is applied first is owned; the same again changes nothing")
+    @Test("the first apply owns its fields, and repeating it changes nothing")
     func first() async throws {
         var world = world
         #expect(try await world.apply("a", "text: t\nmap: {k: v}\ninner: {text: i}") == nil)
@@ -103,7 +103,7 @@ struct ServerSideApplyTests {
         #expect(world.json("items") == #"[{"name":"q","text":"default"}]"#)
     }
 
-    @Test("another value of what others own is a conflict, by force it is taken over")
+    @Test("changing another manager's field is a conflict, and force takes the field over")
     func conflicts() async throws {
         var world = world
         #expect(
@@ -132,7 +132,7 @@ struct ServerSideApplyTests {
         #expect(try await world.apply("a", "items: [{name: p, port: 80, text: s}]") == nil)
         #expect(try await world.apply("b", "items: [{name: p, number: 2}]") == nil)
         #expect(world.object["items"].array?.count == 1)
-        // So it does where an item has one owner for all of it.
+        // The default also applies if the item is atomic.
         #expect(try await world.apply("a", "wholes: [{}, {port: 81}]") == nil)
         #expect(try await world.apply("a", "wholes: [{}, {port: 81}]") == nil)
         #expect(world.json("wholes") == #"[{},{"port":81}]"#)
@@ -151,7 +151,7 @@ struct ServerSideApplyTests {
     }
 
     @Test(
-        "lists keep the order of who applies, and the others' items where they are",
+        "a merged list has the applier's order, and other managers' items keep their places",
         arguments: [
             ("[a, b, c, d]", "[d, x, a]", #"["b","c","d","x","a"]"#),
             ("[a, b]", "[b, a]", #"["b","a"]"#),
@@ -177,7 +177,7 @@ struct ServerSideApplyTests {
     }
 
     @Test(
-        "what the schema does not know or wants otherwise is refused by path",
+        "unknown fields and wrong types are rejected with their paths",
         arguments: [
             ("nope: 1", ".nope: field not declared in schema"),
             ("inner: {nope: 1}", ".inner.nope: field not declared in schema"),

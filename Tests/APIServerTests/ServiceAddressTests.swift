@@ -18,7 +18,7 @@ struct ServiceAddressTests {
         return service
     }
 
-    @Test("each has an IPAddress, which says whose it is, until the service goes")
+    @Test("each Service has an IPAddress that refers to it until the Service is deleted")
     func addresses() throws {
         try TestServer().run { server in
             try await server.create(Self.services, Self.service("web", "10.96.7.1"))
@@ -51,7 +51,7 @@ struct ServiceAddressTests {
     }
 
     @Test(
-        "another address than the one it has is refused, wherever it lies",
+        "a change of the cluster IP is rejected, whichever range the new address is in",
         arguments: ["10.0.0.12", "10.96.7.2"])
     func otherAddress(_ address: String) throws {
         try TestServer().run { server in
@@ -66,7 +66,7 @@ struct ServiceAddressTests {
         }
     }
 
-    @Test("a replaced service keeps the port of its health check, which then may not change")
+    @Test("a replaced service keeps its health check port, which is immutable")
     func healthCheck() throws {
         try TestServer().run { server in
             var service = Self.service("web")
@@ -84,7 +84,7 @@ struct ServiceAddressTests {
         }
     }
 
-    @Test("a further range gives addresses too, and stays while a service has one of them")
+    @Test("an additional range provides addresses, and is kept while a service uses one")
     func furtherRange() throws {
         try TestServer().run { server in
             let outside = try await server.failure(

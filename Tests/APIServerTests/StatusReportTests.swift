@@ -5,8 +5,8 @@ import Testing
 
 @testable import APIServer
 
-/// What parts of the server itself write beside clients, and what is asked of everybody who does.
-@Suite("Reports of the server's own parts", .contained)
+/// Tests the writes of the API server's own controllers, and the rules that apply to them.
+@Suite("Writes by the server's own controllers", .contained)
 struct StatusReportTests {
     private static func managers(_ object: Value) -> [String] {
         (object["metadata"]["managedFields"].array ?? []).map {
@@ -53,7 +53,7 @@ struct StatusReportTests {
         }
     }
 
-    @Test("a deleted collection is shown as it was found")
+    @Test("deleting a collection returns the objects as they were before the deletion")
     func collection() throws {
         try TestServer().run { server in
             let path = "/api/v1/namespaces/default/configmaps"
@@ -67,7 +67,7 @@ struct StatusReportTests {
         }
     }
 
-    @Test("devices in use are given only to claims of marked namespaces")
+    @Test("admin access to devices is allowed only in labelled namespaces")
     func adminAccess() throws {
         try TestServer().run { server in
             let claim: Value = [
@@ -94,7 +94,7 @@ struct StatusReportTests {
         }
     }
 
-    @Test("a pointer without a value is written as null, an empty text as such")
+    @Test("a nil pointer is written as null, and an empty string as an empty string")
     func pointers() throws {
         try TestServer().run { server in
             let claim = try await server.create(

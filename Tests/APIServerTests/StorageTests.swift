@@ -7,10 +7,10 @@ import Testing
 
 @testable import APIServer
 
-/// How the API server uses an etcd that is not its own, or that has its limits.
+/// How the API server uses an etcd that is shared, or that reaches its limits.
 @Suite("Storage", .contained)
 struct StorageTests {
-    @Test("of a shared etcd only the registry is watched, and reads are fresh all the same")
+    @Test("in a shared etcd only /registry is watched, and reads are still consistent")
     func sharedEtcd() throws {
         let notes = Notes()
         let server = try TestServer { notes.observed($0, isShared: true) }
@@ -32,7 +32,7 @@ struct StorageTests {
         }
     }
 
-    @Test("a version that etcd has not reached is refused after a single mark of progress")
+    @Test("a future resourceVersion is rejected after a single write of the progress key")
     func futureVersion() throws {
         let notes = Notes()
         let server = try TestServer { notes.observed($0, isShared: true) }
@@ -45,7 +45,7 @@ struct StorageTests {
         }
     }
 
-    @Test("events of a minute share one lease; a lease that has gone is replaced")
+    @Test("events of the same minute share one lease; a missing lease is replaced")
     func eventLeases() throws {
         let notes = Notes()
         let server = try TestServer { notes.observed($0) }
@@ -77,7 +77,7 @@ struct StorageTests {
         }
     }
 
-    @Test("what is too large for etcd is tried without managedFields, then refused in its words")
+    @Test("an object too large for etcd is retried without managedFields, and then rejected")
     func tooLarge() throws {
         let server = try TestServer { Notes().observed($0, bytesMax: 2000) }
         try server.run { server in
@@ -100,7 +100,7 @@ struct StorageTests {
 
 private let foreign = PutRequest(Key("/else"), BytesPayload([]))
 
-/// What was asked of an etcd.
+/// Records the requests that an etcd has received.
 private final class Notes: Sendable {
     private struct State {
         var watched: [KeyRange] = []
@@ -123,7 +123,7 @@ private final class Notes: Sendable {
         let etcd: EtcdProcess
         let notes: Notes
         let isShared: Bool
-        /// Unit: bytes of the largest value that is taken.
+        /// Unit: bytes of the largest value that is accepted.
         let bytesMax: Int
 
         func range(_ request: RangeRequest) async throws(EtcdError) -> RangeResponse {

@@ -8,7 +8,7 @@ import Testing
 
 @Suite("Streams and proxies at the API server", .contained)
 struct StreamAccessTests {
-    @Test("a WebSocket takes create, though it is opened by GET; a plain GET only get")
+    @Test("a WebSocket needs the verb create although it uses GET; a plain GET needs only get")
     func createPermission() throws {
         let server = try TestServer()
         let ann = try server.authority.issue(

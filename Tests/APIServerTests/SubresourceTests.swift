@@ -6,7 +6,7 @@ import Testing
 
 @testable import APIServer
 
-@Suite("Parts of objects", .contained)
+@Suite("Subresources", .contained)
 struct SubresourceTests {
     private static let pods = "/api/v1/namespaces/default/pods"
 
@@ -21,7 +21,7 @@ struct SubresourceTests {
         ]
     }
 
-    @Test("an ephemeral container is added for good, and nothing else comes with it")
+    @Test("an ephemeral container cannot be removed, and its subresource changes nothing else")
     func ephemeral() throws {
         try TestServer().run { server in
             try await server.create(Self.pods, pod("p"))
@@ -71,7 +71,7 @@ struct SubresourceTests {
         }
     }
 
-    @Test("resize changes CPU and memory, but not the class of the pod or its image")
+    @Test("resize changes CPU and memory, but not the pod's QoS class or its image")
     func resize() throws {
         try TestServer().run { server in
             try await server.create(Self.pods, pod("p"))
@@ -201,7 +201,7 @@ struct SubresourceTests {
     }
 
     @Test(
-        "a review asks for one thing and about somebody",
+        "a review must name exactly one action, and a user or group",
         arguments: [
             ([:], ["spec.resourceAttributes", "spec.user"]),
             (["user": "a"], ["spec.resourceAttributes"]),
@@ -233,7 +233,7 @@ struct SubresourceTests {
         }
     }
 
-    @Test("a continued list takes no version, and items of bare metadata say their kind")
+    @Test("a continued list rejects a resourceVersion, and metadata-only items have their kind")
     func lists() throws {
         try TestServer().run { server in
             for name in ["a", "b"] { try await server.create(configMaps, configMap(name)) }
@@ -339,7 +339,7 @@ struct SubresourceTests {
     ]
 
     @Test(
-        "what clients set on an object mostly changes with its status, too",
+        "for most kinds, a status update can also change the metadata that clients set",
         arguments: [
             ("Service", ["annotations", "labels"]), ("Deployment", ["annotations"]),
             ("VolumeAttachment", []),

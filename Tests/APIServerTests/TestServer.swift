@@ -134,13 +134,12 @@ struct TestServer: Sendable {
         return stream
     }
 
-    /// A certificate for `user`.
     func certificate(_ user: String, groups: [String] = []) throws -> [[UInt8]] {
         try authority.issue(commonName: user, organizations: groups, for: .client).chain
     }
 }
 
-/// The events that are there now, as `TYPE name version`.
+/// The pending events, as `TYPE name version`.
 func drain(_ stream: WatchStream) -> [String] {
     var lines: [String] = []
     while let event = stream.nextNow() {

@@ -4,12 +4,12 @@ import Testing
 
 @testable import APIServer
 
-/// Wrong objects and what the server says of them: `testdata/*.txt`, which is worth reading.
+/// Checks the invalid objects and the expected messages in `testdata/*.txt`.
 ///
-/// A line is a verb and YAML. The verb names an object that is right (`objects`, `parts`), the YAML
-/// is laid over it. `A => B` first makes an object of A, then changes it by B; `A ~> B` reports B as
+/// A line is a verb and YAML. The verb names a valid object (`objects`, `parts`), and the YAML is
+/// merged over it. `A => B` first makes an object of A, then changes it by B; `A ~> B` reports B as
 /// its status.
-@Suite("Validation, told in files", .contained)
+@Suite("Validation, from data files", .contained)
 struct ValidationFileTests {
     /// Whole objects.
     private static let objects: [String: Value] = [
@@ -104,7 +104,6 @@ struct ValidationFileTests {
         ]
     }
 
-    /// The object that a line describes.
     private static func object(_ verb: String, _ change: Value) throws -> Value {
         switch verb {
         case "container":
@@ -128,7 +127,7 @@ struct ValidationFileTests {
         }
     }
 
-    /// Members of objects replace those of the same name; `null` takes one away.
+    /// Merges `change` over `base`. Fields replace those of the same name, and `null` removes a field.
     private static func laid(_ change: Value, over base: Value) -> Value {
         guard let members = change.object, var result = base.object else { return change }
         for member in members {
@@ -159,14 +158,14 @@ struct ValidationFileTests {
     }
 
     @Test(
-        "wrong objects are refused in upstream's words",
+        "invalid objects are rejected with upstream's wording",
         arguments: [
             "containers", "pods", "volumes", "services", "networking", "workloads", "storage",
             "devices", "cluster", "definitions",
         ])
     func file(name: String) throws { try DataFile("\(name).txt").check(Self.answer) }
 
-    @Test("what is hardly meant is let through with a warning")
+    @Test("probably unintended settings are accepted with a warning")
     func warnings() throws {
         try DataFile("warnings.txt").check { line in
             let parts = line.split(separator: " ", maxSplits: 1).map(String.init)

@@ -8,7 +8,7 @@ import Testing
 
 @Suite("verbs", .contained)
 struct VerbTests {
-    @Test("a list that was cut goes on until its revision is compacted, then at the newest")
+    @Test("a paginated list continues at its revision until that is compacted, then at the newest")
     func continueAfterCompaction() throws {
         try TestServer().run { server in
             for number in 0..<4 { try await server.create(configMaps, configMap("c\(number)")) }
@@ -29,7 +29,7 @@ struct VerbTests {
         }
     }
 
-    @Test("objects are made and deleted in one namespace, and looked at in all")
+    @Test("objects are created and deleted in one namespace, but can be listed across all")
     func acrossNamespaces() throws {
         try TestServer().run { server in
             try await server.create(configMaps, configMap("a"))
@@ -41,7 +41,7 @@ struct VerbTests {
         }
     }
 
-    @Test("a Job leaves its pods behind if nobody says otherwise, and the answer warns of it")
+    @Test("deleting a Job orphans its pods by default, with a warning")
     func orphans() throws {
         try TestServer().run { server in
             let jobs = "/apis/batch/v1/namespaces/default/jobs"
@@ -75,7 +75,7 @@ struct VerbTests {
         }
     }
 
-    @Test("the query of a delete counts only where there is no body")
+    @Test("the query of a delete is used only if the request has no body")
     func deleteBodyWins() throws {
         try TestServer().run { server in
             try await server.create(configMaps, configMap("a"))
@@ -89,7 +89,7 @@ struct VerbTests {
 
     // The first is from a recording of Kubernetes 1.36.
     @Test(
-        "a strategic patch with a value of another type is refused in the converter's words",
+        "a strategic merge patch with a wrong type gets the converter's error message",
         arguments: [
             (#"{"spec":{"replicas":"x"}}"#, "unrecognized type: int32"),
             (#"{"spec":{"minReadySeconds":1.5}}"#, "cannot convert float64 to int32"),
@@ -118,7 +118,7 @@ struct VerbTests {
         }
     }
 
-    @Test("the old path of a watch may name one object")
+    @Test("the deprecated watch path may name one object")
     func oldWatch() throws {
         try TestServer().run { server in
             for name in ["a", "b"] { try await server.create(configMaps, configMap(name)) }
@@ -129,7 +129,7 @@ struct VerbTests {
         }
     }
 
-    @Test("what strict decoding refuses is said in the order of the body")
+    @Test("strict decoding reports its errors in the order of the body")
     func strictOrder() throws {
         try TestServer().run { server in
             let body = """
@@ -149,7 +149,7 @@ struct VerbTests {
         }
     }
 
-    @Test("keys given twice in YAML are refused or warned of")
+    @Test("duplicate keys in YAML are rejected or cause a warning")
     func yamlDuplicates() throws {
         try TestServer().run { server in
             let body = "metadata: {name: x}\ndata: {k: a}\ndata: {k: b}\n"
@@ -167,7 +167,7 @@ struct VerbTests {
         }
     }
 
-    @Test("a watch in protobuf is frames of events with objects in their envelope")
+    @Test("a protobuf watch sends framed events whose objects have the protobuf envelope")
     func protobufWatch() throws {
         try TestServer().run { server in
             try await server.create(configMaps, configMap("x", ["k": "v"]))
@@ -280,7 +280,7 @@ struct VerbTests {
     }
 
     @Test(
-        "a query that makes no sense is refused",
+        "an invalid query is rejected",
         arguments: [
             ("timeout=soon", "", 400, "URL - time: invalid duration"),
             ("timeout=3m", "", 200, "ConfigMapList"),

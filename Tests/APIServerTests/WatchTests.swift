@@ -7,7 +7,7 @@ import Testing
 
 @Suite("Lists and watches", .contained)
 struct WatchTests {
-    @Test("a watch without version begins with what is there")
+    @Test("a watch without a resourceVersion begins with the existing objects")
     func initialEvents() throws {
         try TestServer().run { server in
             try await server.create(configMaps, configMap("a"))
@@ -59,7 +59,7 @@ struct WatchTests {
         }
     }
 
-    @Test("a watch from before what is remembered is one ERROR event of 410")
+    @Test("a watch from an expired resourceVersion gets a single ERROR event with code 410")
     func tooOld() throws {
         try TestServer().run { server in
             for index in 0..<150 {
@@ -80,7 +80,7 @@ struct WatchTests {
         }
     }
 
-    @Test("a future version is 504 for a list and waits for a watch")
+    @Test("a future resourceVersion gives 504 for a list, and makes a watch wait")
     func future() throws {
         try TestServer().run { server in
             let failure = try await server.failure("GET", configMaps + "?resourceVersion=999999999")
@@ -107,7 +107,7 @@ struct WatchTests {
     }
 
     @Test(
-        "a watch that begins with what there is marks its end with a bookmark",
+        "a bookmark marks the end of a watch's initial events",
         arguments: ["&sendInitialEvents=true&resourceVersionMatch=NotOlderThan", ""])
     func streamingList(query: String) throws {
         try TestServer().run { server in
@@ -124,7 +124,7 @@ struct WatchTests {
     }
 
     @Test(
-        "a list that cannot be longer has no next page",
+        "a list with resourceVersion 0, or for a single name, has no continue token",
         arguments: ["resourceVersion=0", "fieldSelector=metadata.name%3Da"])
     func onePage(query: String) throws {
         try TestServer().run { server in
@@ -136,7 +136,7 @@ struct WatchTests {
         }
     }
 
-    @Test("pages of a list are of one revision, whatever is written between")
+    @Test("all pages of a list have the same revision, despite concurrent writes")
     func pages() throws {
         try TestServer().run { server in
             for name in ["a", "b", "c", "d", "e"] {
@@ -175,7 +175,7 @@ struct WatchTests {
         }
     }
 
-    @Test("ten thousand watchers hear of one change, and leave nothing behind when they go")
+    @Test("ten thousand watchers receive one change, and leave no state behind when they close")
     func manyWatchers() throws {
         try TestServer().run { server in
             var streams: [WatchStream] = []
@@ -191,7 +191,7 @@ struct WatchTests {
         }
     }
 
-    @Test("list items carry no kind on the wire, and their list does")
+    @Test("on the wire, a list has a kind but its items do not")
     func listForm() throws {
         try TestServer().run { server in
             try await server.create(configMaps, configMap("a"))

@@ -26,7 +26,7 @@ struct CronScheduleTests {
     }
 
     @Test(
-        "clocks that are changed",
+        "the next time across a daylight saving change",
         arguments: [
             ("0 9 * * *", "Europe/Berlin", "2026-03-28T12:00:00Z", "2026-03-29T07:00:00Z"),
             // 2:30 does not come on the 29th, and comes twice on 25 October.

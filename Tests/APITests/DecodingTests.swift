@@ -53,7 +53,7 @@ struct DecodingTests {
     }
 
     @Test(
-        "numbers and times that do not fit are told with their place, as Go does",
+        "an invalid number or time is reported with Go's error message",
         arguments: [
             (
                 #"{"kind":"PriorityClass","apiVersion":"scheduling.k8s.io/v1","value":2147483648}"#,
@@ -80,7 +80,7 @@ struct DecodingTests {
                 == #"{"kind":"Pod","apiVersion":"v1","spec":{"containers":[{"name":"c"}]}}"#)
     }
 
-    @Test("what stands for a JSON schema is read like one, but says nothing of unknown fields")
+    @Test("a nested JSON schema is decoded as a schema, but unknown fields are not reported")
     func schemaChoices() throws {
         func decoded(_ schema: String) throws -> DecodedObject {
             try decode(
@@ -198,7 +198,7 @@ struct DecodingTests {
         #expect(compared > 25)
     }
 
-    @Test("a changed object decodes alike, whether or not what it was made from is known")
+    @Test("a changed object decodes the same with or without its known earlier version")
     func knownParts() throws {
         let kind = GroupVersionKind(group: "", version: "v1", kind: "Pod")
         let text = """

@@ -29,7 +29,7 @@ struct HostileTexts: Sequence, IteratorProtocol {
 
 @Suite("Hostile input", .contained)
 struct HostileInputTests {
-    @Test("no text crashes a parser, and what is read is written so that it reads the same")
+    @Test("no text crashes a parser, and a parsed value survives a round trip")
     func parsers() {
         let data: Value = ["items": [["a": 1], ["a": "x"]], "a": [1, [2, 3]]]
         for text in HostileTexts(count: 5_000) {

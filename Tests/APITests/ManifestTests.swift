@@ -17,7 +17,7 @@ struct ManifestTests {
     }
 
     @Test(
-        "text behind a separator is refused, together with the document before it",
+        "text after `---` on the same line is refused, together with the preceding document",
         arguments: [
             ("--- foo", "foo"), ("---- ", "-"), ("--- |", "|"), ("--- {k: c} ", "{k: c}"),
         ])
@@ -51,7 +51,7 @@ struct ManifestTests {
         #expect(try Manifest.documents(text + "\n") == [["x": .string(value)]])
     }
 
-    @Test("a whole number in JSON is one however it is written")
+    @Test("a whole number in JSON is an integer, even if written as 80.0 or 8e1")
     func numbers() throws {
         let text = #"{"a": 80.0, "b": 8e1, "c": [-0.0], "d": 80.5, "e": 1e20}"#
         #expect(

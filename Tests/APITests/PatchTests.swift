@@ -100,7 +100,7 @@ struct PatchTests {
         }
     }
 
-    @Test("replace also adds a member, and a patch of nothing changes nothing")
+    @Test("replace also adds a missing member, and a null patch changes nothing")
     func lenience() throws {
         let patched = try apply(
             MediaType.jsonPatch, #"[{"op":"replace","path":"/b","value":1}]"#, to: #"{"a":1}"#)
@@ -230,7 +230,7 @@ struct PatchTests {
         }
     }
 
-    @Test("what kubectl apply sends deletes, changes and keeps, and applies to the wanted object")
+    @Test("kubectl apply's three-way patch deletes, changes and keeps the right fields")
     func threeWay() throws {
         func object(_ text: String) throws -> Object {
             try JSONParser.parse(text).object ?? Object()

@@ -84,7 +84,7 @@ struct ProtobufTests {
         #expect(back["resources"].array?.first?["verbs"] == ["get", "list"])
     }
 
-    @Test("where a JSON schema holds a schema or something else, each has a field of its own")
+    @Test("each alternative of a JSON schema union, such as schema or bool, has its own field")
     func schemaChoices() throws {
         let schema: Value = [
             "type": "object",

@@ -50,7 +50,7 @@ struct RealSchemaPatchTests {
                 == ["spec": ["ports": [["name": "renamed", "port": 443, "targetPort": 6443]]]])
     }
 
-    @Test("a variable that stood twice is gone after the first apply, and back after the second")
+    @Test("removing a duplicate env variable deletes both, and the next apply restores one")
     func doubledVariable() throws {
         func object(_ names: [String]) throws -> Object {
             let env = names.map { name -> Value in ["name": .string(name), "value": "x"] }
@@ -71,7 +71,7 @@ struct RealSchemaPatchTests {
         #expect(try applied(once, to: first, once) == once)
     }
 
-    @Test("a finalizer that stood twice goes the same way")
+    @Test("removing a duplicate finalizer gives a patch that deletes both copies")
     func doubledFinalizer() throws {
         func object(_ names: Value) throws -> Object {
             let object: Value = ["metadata": ["finalizers": names]]

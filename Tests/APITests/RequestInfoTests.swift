@@ -17,7 +17,7 @@ struct RequestInfoTests {
     }
 
     @Test(
-        "a request is told by its method and path",
+        "a request's attributes are derived from its method and path",
         arguments: [
             ("GET", "/api/v1/namespaces/x/pods/y/log", "get - v1 x pods log y"),
             ("GET", "/api/v1/pods", "list - v1 - pods - -"),
@@ -34,7 +34,7 @@ struct RequestInfoTests {
             ("GET", "/api/v1", "get /api/v1"), ("GET", "/apis/apps/v1", "get /apis/apps/v1"),
             ("GET", "/version", "get /version"), ("GET", "/", "get /"),
             ("GET", "/api/v1/watch", "get /api/v1/watch"),
-            // What is between two slashes has a name, if an empty one.
+            // Two slashes in a row enclose an empty name.
             ("GET", "/api/v1/namespaces/x/pods//", "list - v1 x pods - -"),
             ("GET", "/api/v1//pods", "get - v1 - - - pods"),
             ("GET", "//api/v1/pods", "get //api/v1/pods"),

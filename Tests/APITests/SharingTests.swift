@@ -11,14 +11,14 @@ struct SharingTests {
         "[]", "{}", "null",
     ]
 
-    @Test("a value is written as before, whatever its model is", arguments: texts, texts)
+    @Test("sharing memory does not change a value's JSON", arguments: texts, texts)
     func sameBytes(_ text: String, _ model: String) throws {
         let value = try JSONParser.parse(text)
         let shared = value.sharing(try JSONParser.parse(model))
         #expect(JSONWriter.compact(shared) == JSONWriter.compact(value))
     }
 
-    @Test("an equal part of a different value is the model's")
+    @Test("only the parts that equal the model's parts share their memory")
     func parts() throws {
         let model = try JSONParser.parse(#"{"name":"a","items":[{"x":1},{"x":2}]}"#)
         let value = try JSONParser.parse(#"{"name":"b","items":[{"x":1},{"x":3}]}"#)

@@ -38,7 +38,7 @@ struct ViewTests {
         #expect(!Toleration(["key": "other", "operator": "Exists"]).tolerates(taint))
     }
 
-    @Test("a number or a text is read as what it is")
+    @Test("IntOrString keeps a string as a string, and scales a percentage")
     func intOrString() {
         let port = ServicePort(["port": 80, "targetPort": "http"])
         #expect(port.targetPort == .string("http"))

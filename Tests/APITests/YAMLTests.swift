@@ -132,7 +132,7 @@ struct YAMLTests {
         #expect(error(text) == "error converting YAML to JSON: yaml: " + message)
     }
 
-    @Test("JSON manifests fail in their own words")
+    @Test("an invalid JSON manifest gets a JSON error message")
     func jsonErrors() {
         #expect(
             error(#"{"a": 1, "b" 2}"#) == "json: offset 14: invalid character '2' after object key")

@@ -3,8 +3,8 @@ import Testing
 
 @testable import CEL
 
-/// Estimated costs as a real API server of 1.36 has them: it names the factor by which a rule is too
-/// dear, so that a rule repeated often enough tells its cost to the unit.
+/// The expected costs come from a real 1.36 API server. Its error gives the factor by which a rule
+/// exceeds the budget, so repeating an expression often enough reveals the exact cost.
 @Suite("costs of CEL expressions", .contained)
 struct CostTests {
     private struct Sizes: SizedType {
@@ -85,6 +85,6 @@ struct CostTests {
         ])
     func functions(_ source: String, _ cost: Double) throws { try check(source, cost) }
 
-    @Test("nobody knows how long a number's text is")
+    @Test("a number converted to a string has no known size, so the cost is unbounded")
     func unknown() throws { try check("string(self.i).contains('y')", .infinity) }
 }

@@ -137,7 +137,7 @@ struct LanguageTests {
     }
 
     @Test(
-        "what cannot be right is found before it runs",
+        "an invalid expression is rejected at compile time",
         arguments: [
             ("foo", "undeclared reference to 'foo' (in container '')"),
             ("foo(1)", "undeclared reference to 'foo' (in container '')"),
@@ -160,7 +160,7 @@ struct LanguageTests {
         #expect(outcome(source) == expected, "\(source)")
     }
 
-    @Test("a dot at the end leads nowhere")
+    @Test("a trailing dot is a syntax error")
     func lastDot() throws {
         let issues = try #require(throws: CompileIssues.self) {
             try Program("n.", variables: ["n": .int])
@@ -184,7 +184,7 @@ struct LanguageTests {
                 """)
     }
 
-    @Test("names that are not identifiers are written escaped, values in their formats")
+    @Test("field names that are not identifiers are escaped, and values have the field's type")
     func escapedNames() throws {
         let fields: [String: CELType] = [
             "x-y": .int, "namespace": .string, "a.b/c": .int, "at": .timestamp, "share": .double,
@@ -205,7 +205,7 @@ struct LanguageTests {
         #expect(result.bool == true)
     }
 
-    @Test("neither long loops nor deep trees get far")
+    @Test("long loops hit the cost limit, and deep nesting hits the recursion limit")
     func limits() {
         let nested = "[1,2,3,4,5,6,7,8,9,10]"
         let loop = "\(nested).all(a, \(nested).all(b, \(nested).all(c, \(nested).all(d, true))))"

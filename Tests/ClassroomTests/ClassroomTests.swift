@@ -49,7 +49,7 @@ struct ClassroomTests {
         #expect(memory.bytes.starts(with: "\u{1B}]7770;two\u{7}\ny\n".utf8))
     }
 
-    @Test("a long session's picture is thinned and keeps each part's present state")
+    @Test("a long session drops old scenes, but keeps the latest scene of each type")
     func thinning() {
         var memory = SeatMemory()
         memory.add(["type": "raft", "at": 0], line: "raft")

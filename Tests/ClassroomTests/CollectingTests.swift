@@ -139,10 +139,10 @@ struct CollectingTests {
     }
 
     @Test(
-        "a proof from home earns its points for the learner for whom the teacher has added it, and for no other",
+        "an uploaded proof earns points only for the learner for whom the teacher added it",
         arguments: [true, false])
     mutating func homeProof(hasSeedWord: Bool) throws {
-        // The class has seeds of its own, or else the learner has used the word of another class.
+        // Either the class has personal seeds, or the learner used another class's word.
         let proof = try upload(try firstStep(seed: hasSeedWord ? nil : 4711))
         if hasSeedWord { try lesson.write("word\n", to: "hand-ins/" + HandInFile.seedWord) }
         let program = GradeProgram(settings: lesson.settings, seedWord: hasSeedWord ? "word" : nil)

@@ -145,7 +145,7 @@ struct RestartTests {
         #expect(lesson.text("class.json") == text)
     }
 
-    @Test("a seat of release 2 goes to its first claimant, also where two differ only in case")
+    @Test("a seat from release 2 goes to its first claimant, even if names differ only in case")
     func release2() throws {
         let lesson = try Lesson(release2: true)
         for name in ["Ff", "ff"] { try lesson.write("ls", to: "learners/\(name)/history") }

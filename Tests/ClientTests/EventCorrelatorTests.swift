@@ -12,7 +12,7 @@ struct EventCorrelatorTests {
         EventCorrelator.Key(object: object, severity: .normal, reason: "Made", message: message)
     }
 
-    @Test("what happens again is counted")
+    @Test("a repeated event increases the count")
     func repeated() {
         var correlator = EventCorrelator()
         let first = correlator.observe(key("x"), at: start)
@@ -23,7 +23,7 @@ struct EventCorrelatorTests {
         #expect(second?.first == start)
     }
 
-    @Test("from the tenth text on, what is alike is told together")
+    @Test("similar events are combined from the tenth distinct message on")
     func similar() {
         var correlator = EventCorrelator()
         let told = (1...12).compactMap { correlator.observe(key("pod \($0)"), at: start) }
@@ -31,16 +31,16 @@ struct EventCorrelatorTests {
         #expect(told[9].message == "(combined from similar events): pod 10")
         #expect(told[9].key == told[11].key)
         #expect(told[11].count == 3)
-        // A text that was told by itself still is.
+        // A message that was recorded separately is still counted separately.
         let known = correlator.observe(key("pod 1"), at: start)
         #expect(known?.count == 2)
-        // After a while nobody remembers.
+        // After eleven minutes, the earlier events are forgotten.
         let later = start.advanced(by: .minutes(11))
         let fresh = correlator.observe(key("pod 13"), at: later)
         #expect(fresh?.message == "pod 13")
     }
 
-    @Test("an object has 25 at once, and one more each five minutes")
+    @Test("an object may have a burst of 25 events, and then one every five minutes")
     func budget() {
         var correlator = EventCorrelator()
         let told = (1...30).compactMap { _ in correlator.observe(key("x"), at: start) }
@@ -48,7 +48,7 @@ struct EventCorrelatorTests {
         let other = correlator.observe(key("x", "Pod/b"), at: start)
         #expect(other != nil)
         let later = start.advanced(by: .minutes(5))
-        // What was not told is counted all the same.
+        // The dropped events are still counted.
         let next = correlator.observe(key("x"), at: later)
         #expect(next?.count == 31)
         let last = correlator.observe(key("x"), at: later)

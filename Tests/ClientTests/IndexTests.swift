@@ -41,7 +41,7 @@ struct IndexTests {
         return set
     }
 
-    @Test("after any changes, each index finds what a look at all objects finds")
+    @Test("after any changes, each index finds the same objects as a full scan")
     func likeScan() {
         let byLabel = LabelIndex(sets) { $0.spec.replicas > 0 }
         let byController = ControllerIndex(sets) { $0.spec.replicas > 0 }

@@ -93,7 +93,7 @@ struct LeaderElectorTests {
         }
     }
 
-    @Test("a lease that was given back is taken by the next who looks")
+    @Test("a released lease is acquired by the next candidate that checks it")
     func resignation() throws {
         try simulation.run { [self] in
             let first = Candidate("a", server)
@@ -163,7 +163,7 @@ private final class LeaseServer: APITransport {
     var lease: Lease? { state.value.lease }
     /// How often the Lease was written.
     var writes: Int { state.value.writes }
-    /// Their messages.
+    /// The messages of the recorded Events.
     var events: [String] { state.value.events }
     var isReachable: Bool {
         get { state.value.isReachable }

@@ -5,7 +5,7 @@ import Testing
 
 @Suite("RateLimiter", .contained)
 struct RateLimiterTests {
-    @Test("a burst passes at once, the others at the rate, and a rest fills the bucket again")
+    @Test("a burst passes at once, later requests at the rate, and idle time refills the bucket")
     func burst() throws {
         let simulation = Simulation(seed: 1)
         let limiter = RateLimiter(simulation, perSecond: 20, burst: 30)

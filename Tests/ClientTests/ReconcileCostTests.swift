@@ -18,7 +18,7 @@ struct ReconcileCostTests {
         }
     }
 
-    /// How many pods each reconcile saw, while twenty came each second.
+    /// Adds `count` pods, twenty per second, and returns how many pods each reconcile saw.
     private func looks(at count: Int) throws -> [Int] {
         let simulation = Simulation(seed: 1)
         return try simulation.run {

@@ -8,7 +8,7 @@ import Testing
 
 @Suite("busy instants", .contained)
 struct BusyInstantTests {
-    @Test("a cluster that starts, and gets many pods at once, is far from endless work")
+    @Test("booting and creating 100 pods at once stays far below the limit for endless work")
     func honestWork() throws {
         let cluster = try Cluster(simulation: Simulation(seed: 3), topology: Topology(nodeCount: 6))
         try cluster.boot()

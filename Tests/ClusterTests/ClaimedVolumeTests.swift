@@ -7,7 +7,7 @@ import Testing
 
 @testable import Cluster
 
-/// A pod's claim, from the volume's object down to the bytes on the node.
+/// Follows a pod's PersistentVolumeClaim from the PersistentVolume to the files on the node.
 @Suite("Claimed volumes", .contained, .serialized)
 struct ClaimedVolumeTests {
     private static func volume(_ name: String, policy: String) -> Value {
@@ -48,7 +48,7 @@ struct ClaimedVolumeTests {
         ]
     }
 
-    @Test("what a pod wrote the next one finds; a recycled volume is empty and free again")
+    @Test("the next pod finds what a pod wrote; a recycled volume is empty and available")
     func life() throws {
         let simulation = Simulation(seed: 5)
         let cluster = try Cluster(simulation: simulation, topology: Topology(nodeCount: 2))

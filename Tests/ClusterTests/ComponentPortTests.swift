@@ -38,7 +38,7 @@ struct ComponentPortTests {
         }
     }
 
-    @Test("anybody may ask for their health, but only on the master itself")
+    @Test("their health endpoints need no credentials, but listen only on the master's loopback")
     func health() throws {
         for (path, checks) in [
             "healthz": "[+]leaderElection ok\n", "livez": "[+]ping ok\n",
@@ -50,7 +50,7 @@ struct ComponentPortTests {
                 try get("/\(path)?verbose", port: port).hasSuffix(
                     "\r\n\r\n\(checks)\(path) check passed\n"))
         }
-        // As upstream: the controller manager has no others.
+        // As upstream, the controller manager serves `/healthz` but not `/readyz`.
         #expect(try get("/healthz", port: ComponentPorts.controllerManager).hasSuffix("\r\n\r\nok"))
         #expect(
             try get("/readyz", port: ComponentPorts.controllerManager).hasPrefix("HTTP/1.1 404 "))
@@ -83,7 +83,7 @@ struct ComponentPortTests {
         #expect(manager.contains("\nrest_client_requests_total{code=\"201\",host=\""))
     }
 
-    @Test("strangers are told that they may not read metrics")
+    @Test("unauthorized clients may not read metrics")
     func access() throws {
         let port = ComponentPorts.scheduler
         #expect(

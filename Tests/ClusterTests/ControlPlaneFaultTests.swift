@@ -10,9 +10,9 @@ import Testing
 
 @testable import Cluster
 
-/// What a learner sees who moves a manifest out of `/etc/kubernetes/manifests`, and back again.
+/// Moves a static pod's manifest out of `/etc/kubernetes/manifests` and back, as a learner would.
 ///
-/// One cluster serves all tests, one after the other; each leaves it whole.
+/// All tests share one cluster. They run in sequence, and each repairs the cluster at its end.
 @Suite("Control plane faults", .containedAsWhole, .serialized)
 struct ControlPlaneFaultTests {
     private static let booted = Result {
@@ -26,7 +26,7 @@ struct ControlPlaneFaultTests {
 
     init() throws { cluster = try Self.booted.get() }
 
-    /// Runs `body` while the pod of `component` is gone, `after` once it is back.
+    /// Runs `body` while the pod of `component` is removed, and `after` when it runs again.
     private func without(
         _ component: String, _ body: @escaping @Sendable (KubeClient) async throws -> Void,
         after: @escaping @Sendable (KubeClient) async throws -> Void
@@ -76,7 +76,7 @@ struct ControlPlaneFaultTests {
         }
     }
 
-    @Test("without a controller manager nobody makes a new namespace's service account")
+    @Test("without a controller manager, a new namespace gets no service account")
     func controllerManager() throws {
         try without("kube-controller-manager") { client in
             #expect(try await Self.isGone("kube-controller-manager", client))
@@ -90,7 +90,7 @@ struct ControlPlaneFaultTests {
         }
     }
 
-    @Test("without an API server connections are refused; the pods run on")
+    @Test("without an API server, connections are refused and pods keep running")
     func apiServer() throws {
         let cluster = cluster
         try without("kube-apiserver") { client in
@@ -100,8 +100,8 @@ struct ControlPlaneFaultTests {
             #expect(runtime.containers(ofPod: nil).contains { $0.state == .running })
         } after: { client in
             let pods = try await client.list(Pod.self, namespace: "kube-system").items
-            // The server's own container was started again, as a new pod. These two have ended when
-            // they could not renew their leases.
+            // The API server came back as a new pod. These two components restarted because they
+            // could not renew their leases.
             let elected = ["kube-controller-manager", "kube-scheduler"]
             for pod in pods {
                 let isElected = elected.contains(pod.metadata.labels["component"] ?? "")
@@ -111,7 +111,7 @@ struct ControlPlaneFaultTests {
         }
     }
 
-    @Test("without etcd the API server fails and says so; with it all data are back")
+    @Test("without etcd the API server returns errors; when etcd is back, no data is lost")
     func etcd() throws {
         let kept = ConfigMap(namespace: "default", name: "kept")
         try cluster.simulation.run { [cluster] in _ = try await cluster.admin.create(kept) }

@@ -37,7 +37,7 @@ struct ControlPlaneOnlyTests {
         #expect(pods.allSatisfy { $0.spec.nodeName == nil && $0.status.conditions.isEmpty })
     }
 
-    @Test("it takes the ranges and the authorization of a client's own test set-up")
+    @Test("it accepts the address ranges and the authorization mode of a client's test set-up")
     func chosenRanges() throws {
         var topology = Topology(nodeCount: 1)
         try topology.useServiceNetwork(IPv4Block(IPv4Address(10, 0, 0, 0), prefixLength: 24))
@@ -70,7 +70,7 @@ struct ControlPlaneOnlyTests {
         #expect(node?.spec.podCIDRs == ["10.1.0.0/24"])
     }
 
-    @Test("ranges that cannot be used are refused with a sentence")
+    @Test("invalid address ranges are refused with a message")
     func wrongRanges() throws {
         var topology = Topology(nodeCount: 3)
         #expect(throws: ClusterError.self) {

@@ -44,7 +44,7 @@ struct EtcdGroupTests {
             .filter { $0 != "kube-root-ca.crt" }
     }
 
-    @Test("it has no pod of its own, and each member its address and certificate")
+    @Test("etcd runs in no pod, and each member has its own address and certificate")
     func layout() throws {
         let cluster = try Self.booted()
         let manifests = "/etc/kubernetes/manifests/"
@@ -61,7 +61,7 @@ struct EtcdGroupTests {
         }
     }
 
-    /// Parts the leader and one more from the rest, heals, kills three; tells what was seen.
+    /// Cuts off the leader and one follower, heals, then kills three members. Returns a log of the results.
     private static func story() throws -> [String] {
         let cluster = try booted()
         let group = try #require(cluster.etcdGroup)
@@ -77,8 +77,8 @@ struct EtcdGroupTests {
                 }
             }
             let new = try await leader(group, among: rest)
-            // The caches watch a member of the minority until that gives up; a read that has waited
-            // for them in vain is answered by etcd itself, as upstream's is.
+            // The caches watch a minority member until that watch fails. As upstream, a read that
+            // times out waiting for the caches is answered from etcd.
             #expect(try await maps(client) == [])
             try await makeMap("parted", client)
             #expect(try await maps(client) == ["parted"])
@@ -98,12 +98,12 @@ struct EtcdGroupTests {
         }
     }
 
-    @Test("it goes on without its leader, heals, fails without a majority; same seed, same story")
+    @Test("a partition, its repair and the loss of the quorum give the same results for one seed")
     func wholeStory() throws {
         #expect(try Self.story() == Self.story())
     }
 
-    @Test("more members than machines can be, and a directory that cannot be, are refused")
+    @Test("too many nodes for an external etcd, and an unusable data directory, are refused")
     func refusals() {
         #expect(throws: ClusterError.self) {
             try Cluster(

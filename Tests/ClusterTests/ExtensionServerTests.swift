@@ -8,7 +8,7 @@ import Testing
 
 @testable import Cluster
 
-/// Servers in pods that the API server asks: for a whole group, for a verdict, for another version.
+/// Servers in pods that extend the API server: aggregated APIs and webhooks.
 @Suite("Servers that extend the API", .contained, .serialized)
 struct ExtensionServerTests {
     private let simulation = Simulation(seed: 6)
@@ -22,7 +22,7 @@ struct ExtensionServerTests {
         authority = try CertificateAuthority(commonName: "extensions", simulation: simulation)
     }
 
-    /// The authority as webhooks and APIServices name it.
+    /// The CA in the form of a `caBundle` field.
     private var bundle: Value { .string(Base64.encode(Array(authority.certificatePEM.utf8))) }
 
     /// Starts a pod of `containers` behind the service `name`, with a certificate for it at `/tls`.
@@ -60,7 +60,7 @@ struct ExtensionServerTests {
             ])
     }
 
-    /// Tries again, for a minute of the cluster's time, what fails while servers come up.
+    /// Retries `what` for up to one simulated minute, while the servers start.
     private func eventually(
         _ what: @Sendable () async throws -> Bool
     ) async throws -> Bool {
@@ -71,7 +71,7 @@ struct ExtensionServerTests {
         return false
     }
 
-    @Test("a group is served by another API server, with an etcd of its own")
+    @Test("an API group is served by an extension API server with its own etcd")
     func aggregation() throws {
         try simulation.run(limit: .minutes(10)) { [client = cluster.admin] in
             let server: Value = [
@@ -126,7 +126,7 @@ struct ExtensionServerTests {
         }
     }
 
-    @Test("a pod judges what comes into the cluster")
+    @Test("an admission webhook in a pod decides which objects are admitted")
     func admission() throws {
         try simulation.run(limit: .minutes(10)) { [client = cluster.admin] in
             let server: Value = [

@@ -33,7 +33,7 @@ struct KeptDirectoryTests {
         var bootID: String
     }
 
-    /// One life of a cluster on `path`; `body` runs once it is up.
+    /// Starts a cluster on the data directory `path`, and runs `body` when it is up.
     private func live(
         _ path: String, seed: UInt64, start: SimulatedInstant? = nil,
         _ body: @escaping @Sendable (Cluster) async throws -> Void = { _ in }
@@ -56,7 +56,8 @@ struct KeptDirectoryTests {
         }
     }
 
-    @Test("a cluster comes up again as after a power cut: same pods, containers once more")
+    @Test(
+        "a restored cluster has the same pods and restarts their containers, as after a power cut")
     func powerCut() throws {
         let root = try ScratchDirectory()
         let before = try live(root.path("d"), seed: 3) { cluster in
@@ -66,7 +67,7 @@ struct KeptDirectoryTests {
             try await cluster.simulation.sleep(for: .seconds(60))
         }
         let after = try live(root.path("d"), seed: 4)
-        // Nothing is from the future, and little time has gone by.
+        // The clock continues shortly after the previous run.
         #expect(after.now > before.now)
         #expect(before.now.duration(to: after.now) < .minutes(2))
         // The same pods, with the same ages.
@@ -83,12 +84,12 @@ struct KeptDirectoryTests {
             #expect(container.lastState.terminated?.exitCode == 255, "\(name)")
             #expect(container.lastState.terminated?.reason == "Unknown", "\(name)")
         }
-        // What never restarts has ended.
+        // Pods that are never restarted have terminated.
         let phases = Dictionary(
             uniqueKeysWithValues: after.pods.map { ($0.metadata.name, $0.status.phase) })
         #expect(phases["once"] == "Succeeded")
         #expect(phases["cut"] == "Failed")
-        // The machines are the same ones, started again; the keys are on them.
+        // The machines have rebooted, and still have the same CA.
         #expect(after.authority == before.authority)
         #expect(after.bootID != before.bootID)
         let third = try live(root.path("d"), seed: 3) { cluster in
@@ -103,9 +104,9 @@ struct KeptDirectoryTests {
         #expect(known.isDisjoint(with: [fresh?.metadata.uid ?? ""]))
     }
 
-    /// `serve` moves the clock to that of the wall; the keys are those of the first life.
+    /// `serve` sets the clock to the real time. The keys must stay those of the first run.
     @Test(
-        "a cluster goes on at the prompt and at the wall's time, whichever was first",
+        "a stored cluster keeps its CA when starts alternate between simulated and real time",
         arguments: [false, true])
     func otherTimes(beginsAtTheWall: Bool) throws {
         let root = try ScratchDirectory()

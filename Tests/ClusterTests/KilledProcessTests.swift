@@ -2,12 +2,11 @@ import TestSupport
 import Foundation
 import Testing
 
-/// The real thing: a process with `--data-dir`, and SIGKILL.
+/// Runs a real Kubarium process with `--data-dir`, and kills it with SIGKILL.
 @Suite("A killed process", .contained)
 struct KilledProcessTests {
-    /// Whenever the kill comes, in the middle of whichever write: the claim holds for what was
-    /// printed until then, so that the verdict does not depend on the moment.
-    @Test("loses nothing that it has said is created")
+    /// The test checks only the objects reported before the kill, so its result does not depend on timing.
+    @Test("loses no object that it has reported as created")
     func kill() throws {
         let root = try ScratchDirectory()
         var acknowledged: [String] = []
@@ -32,8 +31,8 @@ struct KilledProcessTests {
         #expect(output.contains("imagePullPolicy: Always"))
     }
 
-    /// Types in one go what makes many config maps, and kills the process once `count` of them have
-    /// been told. Returns all that were told by then.
+    /// Sends commands that create many ConfigMaps, and kills the process after `count` are reported
+    /// as created. Returns all names that were reported.
     private func createAndKill(
         _ names: [String], after count: Int, in directory: String
     ) throws -> [String] {
@@ -80,7 +79,7 @@ struct KilledProcessTests {
         return (process, input.fileHandleForWriting, output.fileHandleForReading)
     }
 
-    /// The names in whole lines `configmap/x created`.
+    /// The names in complete lines of the form `configmap/x created`.
     private static func created(in text: String) -> [String] {
         text.split(separator: "\n", omittingEmptySubsequences: false).dropLast()
             .filter { $0.hasPrefix("configmap/") && $0.hasSuffix(" created") }

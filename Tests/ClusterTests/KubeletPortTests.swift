@@ -26,7 +26,7 @@ struct KubeletPortTests {
 
     private static let node = "server5-node1"
 
-    /// The status and the text that `path` behind the node's proxy gives.
+    /// Gets `path` through the node proxy, and returns the status and the body.
     private func get(_ path: String, of node: String = Self.node) throws -> (Int, String) {
         let client = cluster.admin
         return try cluster.simulation.run {
@@ -43,7 +43,7 @@ struct KubeletPortTests {
         }
     }
 
-    @Test("its health, by the name of the node alone and with the port")
+    @Test("it serves its health through the node proxy, with or without the port number")
     func health() throws {
         #expect(try get("/healthz") == (200, "ok"))
         #expect(try get("/healthz/syncloop", of: Self.node + ":10250") == (200, "ok"))
@@ -51,7 +51,7 @@ struct KubeletPortTests {
         #expect(try get("/nothing") == (404, "404 page not found\n"))
     }
 
-    @Test("its pods are those bound to the node")
+    @Test("it lists the pods that are bound to the node")
     func pods() throws {
         let text = try get("/pods").1
         let list = try JSONParser.parse(Array(text.utf8))
@@ -68,7 +68,7 @@ struct KubeletPortTests {
         #expect(configuration["kubeletconfig"]["clusterDNS"].array == ["10.96.0.10"])
     }
 
-    @Test("its metrics count the pods and containers that run, and the answers of probes")
+    @Test("its metrics count the running pods and containers, and the results of probes")
     func metrics() throws {
         let lines = try get("/metrics").1.split(separator: "\n").map(String.init)
         let bound = try cluster.simulation.run { [client = cluster.admin] in
@@ -88,14 +88,14 @@ struct KubeletPortTests {
         #expect(try get("/stats/summary").0 == 501)
     }
 
-    @Test("its log files, and the log of a container")
+    @Test("it serves the node's log files and a container's log")
     func logs() throws {
         let files = try #require(cluster.node(Self.node)).files
         try files.makeDirectory("/var/log/<b>", withParents: true)
         try files.write("/var/log/messages", Array("hello\n".utf8))
         let page = try get("/logs/", of: Self.node + ":10250")
         #expect(page.0 == 200)
-        // The proxy makes the links lead through itself.
+        // The proxy rewrites links so that they go through the proxy.
         let link = "/api/v1/nodes/\(Self.node):10250/proxy/&lt;b&gt;/"
         #expect(page.1.contains("<pre>\n<a href=\"\(link)\">&lt;b&gt;/</a>\n"))
         #expect(try get("/logs/messages") == (200, "hello\n"))

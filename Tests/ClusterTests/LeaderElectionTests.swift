@@ -9,7 +9,7 @@ import Testing
 
 @testable import Cluster
 
-/// Which scheduler and which controller manager may work, and how everybody sees it.
+/// Leader election of the scheduler and the controller manager, and the Leases that show it.
 @Suite("Leader election", .containedAsWhole, .serialized)
 struct LeaderElectionTests {
     private static let booted = Result {
@@ -43,7 +43,7 @@ struct LeaderElectionTests {
         return end.duration(to: cluster.simulation.now)
     }
 
-    /// As `kubectl get leases -A` and `-o yaml` show them on a real 1.36.
+    /// The expected values are those of `kubectl get leases -A -o yaml` on a real 1.36 cluster.
     @Test("a fresh cluster has the leases of its control plane")
     func fresh() throws {
         try cluster.simulation.run { [self] in
@@ -84,7 +84,7 @@ struct LeaderElectionTests {
         }
     }
 
-    @Test("all are renewed: those of leaders every 5 s, the API server's every 10 s")
+    @Test("leader leases are renewed every 5 s, and the API server's lease every 10 s")
     func renewal() throws {
         try cluster.simulation.run { [self] in
             func versions() async throws -> [String] {
@@ -101,18 +101,18 @@ struct LeaderElectionTests {
         }
     }
 
-    @Test("a scheduler that is asked to end gives the lease back, one that is killed cannot")
+    @Test("a scheduler releases its lease on SIGTERM, but not on SIGKILL")
     func successors() throws {
         try cluster.simulation.run { [self] in
             let asked = try await restartScheduler(gracePeriod: .seconds(30))
             #expect(asked < .seconds(15))
-            // The killed one's lease has up to 15 s to go, and is looked at every 2 to 4.4 s.
+            // The old lease lasts up to 15 s longer, and the new scheduler checks it every 2 to 4.4 s.
             let killed = try await restartScheduler(gracePeriod: .zero)
             #expect(killed > .seconds(15))
         }
     }
 
-    @Test("without the API server both end, and log why")
+    @Test("without the API server, both leaders exit and log why")
     func lost() throws {
         try cluster.simulation.run { [self] in
             let files = cluster.controlPlane.files

@@ -8,7 +8,7 @@ import Testing
 
 @Suite("odd manifests", .contained)
 struct ManifestFuzzTests {
-    @Test("a cluster lives on, whatever its workloads ask for", arguments: [1, 2] as [UInt64])
+    @Test("a cluster stays healthy with random unusual manifests", arguments: [1, 2] as [UInt64])
     func fuzz(seed: UInt64) throws {
         let cluster = try Cluster(simulation: Simulation(seed: seed))
         try cluster.boot()
@@ -23,7 +23,7 @@ struct ManifestFuzzTests {
             return run
         }
         #expect(run.complaints.isEmpty, "\(run.complaints.joined(separator: "\n"))")
-        // Most manifests are odd, not wrong.
+        // Most manifests are unusual but valid.
         #expect(run.answers[201, default: 0] > run.answers[422, default: 0], "\(run.answers)")
     }
 }

@@ -37,11 +37,11 @@ struct NameServerTests {
         _ = try await cluster.admin.value(
             "PATCH", "/api/v1/namespaces/kube-system/configmaps/coredns",
             body: ["data": ["Corefile": .string(text)]], contentType: MediaType.mergePatch)
-        // The kubelet brings the file up to date, then the server looks at it.
+        // Wait until the kubelet has updated the file and CoreDNS has reloaded it.
         try await cluster.simulation.sleep(for: .minutes(3))
     }
 
-    @Test("a changed Corefile is taken over, one with a mistake is not")
+    @Test("a changed Corefile is reloaded, and an invalid one is ignored")
     func reload() throws {
         let cluster = try Cluster(simulation: Simulation(seed: 4), topology: Topology(nodeCount: 2))
         try cluster.boot()

@@ -30,7 +30,7 @@ struct NamespaceGuardTests {
     }
 
     @Test(
-        "a GET that reaches into another pod or a node is refused, and so is a path with two readings",
+        "a GET that accesses another namespace's pod or a node is refused, as is an ambiguous path",
         arguments: [
             "/api/v1/namespaces/other/pods/a/exec", "/api/v1/namespaces/other/pods/a/%65xec",
             "/api/v1/namespaces/other/pods/a/portforward",
@@ -44,7 +44,7 @@ struct NamespaceGuardTests {
         ])
     func refused(path: String) { #expect(!isSent("GET", path)) }
 
-    @Test("questions about one's own rights and streams of one's own pods are sent")
+    @Test("self-subject reviews, and streams to pods of the lab's namespace, are allowed")
     func sent() {
         #expect(isSent("POST", "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews"))
         #expect(isSent("POST", "/api/v1/namespaces/own/pods/a/exec"))

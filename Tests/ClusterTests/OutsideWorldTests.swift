@@ -10,14 +10,14 @@ import Userland
 
 @Suite("The world outside the cluster", .contained)
 struct OutsideWorldTests {
-    @Test("only etcd's releases are to be had, each by its own name")
+    @Test("only etcd's releases can be downloaded, each under its exact name")
     func releases() {
         #expect(EtcdRelease(tag: "v3.5.2", asset: "etcd-v3.5.2-linux-amd64.tar.gz") != nil)
         #expect(EtcdRelease(tag: "v3.5.3", asset: "etcd-v3.5.2-linux-amd64.tar.gz") == nil)
         #expect(EtcdRelease(asset: "etcd-v3.5.2-linux-amd64.zip") == nil)
     }
 
-    @Test("an archive for another machine holds other programs")
+    @Test("an archive for another platform holds different programs")
     func platforms() throws {
         let own = try #require(EtcdRelease(asset: "etcd-v3.5.2-linux-amd64.tar.gz")).archive
         let other = try #require(EtcdRelease(asset: "etcd-v3.5.2-linux-arm64.tar.gz")).archive

@@ -8,7 +8,7 @@ import Testing
 
 @Suite("Pods and their accounts", .contained)
 struct PodAccountTests {
-    @Test("a pod's token is replaced before it ends, and the API server takes each")
+    @Test("a pod's token is rotated before it expires, and the API server accepts each token")
     func rotation() throws {
         let simulation = Simulation(seed: 5)
         let cluster = try Cluster(simulation: simulation, topology: Topology(nodeCount: 2))

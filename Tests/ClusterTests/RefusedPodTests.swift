@@ -6,7 +6,7 @@ import Testing
 
 @testable import Cluster
 
-/// Workloads whose pods are pinned to a node that refuses them: each failed pod brings the next.
+/// Workloads whose pods are pinned to a node that rejects them, so each failed pod is replaced.
 @Suite("pods that their node refuses", .containedAsWhole, .serialized)
 struct RefusedPodTests {
     private static let booted = Result {
@@ -45,7 +45,7 @@ struct RefusedPodTests {
             let admin = cluster.admin
             var pod = spec
             pod["nodeName"] = "server5-node1"
-            // Somebody has the port already.
+            // Another pod already uses the host port.
             var first = Pod(namespace: "default", name: "first")
             first.value["spec"] = Self.refusals[1].spec
             first.value["spec"]["nodeName"] = "server5-node1"
@@ -72,7 +72,7 @@ struct RefusedPodTests {
                 namespace: "default", labelSelector: "app=refused")
             let failed = pods.items.filter { $0.status.phase == "Failed" }
             #expect(failed.allSatisfy { $0.status.reason == reason }, "\(pods.items.first as Any)")
-            // A burst of 30 requests and 20 a second, at least one for each pod.
+            // The rate limit is a burst of 30 and then 20 requests a second. Each pod needs at least one.
             #expect((kind == "StatefulSet" ? 0 : 20)...130 ~= failed.count)
 
             _ = try await admin.value(

@@ -9,7 +9,7 @@ import Testing
 
 @Suite("The tables of settings", .contained)
 struct SettingTests {
-    @Test("each setting that is declared to act is read, and kubeadm's cluster announces none")
+    @Test("each simulated setting is read, and the default cluster uses no unsimulated setting")
     func areRead() throws {
         let cluster = try Cluster(simulation: Simulation(seed: 1), topology: Topology(nodeCount: 1))
         defer { cluster.shutDown() }
@@ -22,7 +22,9 @@ struct SettingTests {
         #expect(cluster.simulation.gaps.entries() == [])
     }
 
-    @Test("no add-on announces a setting of its own manifest", arguments: AddOns.all.map(\.name))
+    @Test(
+        "no add-on's manifest uses a setting that is reported as not simulated",
+        arguments: AddOns.all.map(\.name))
     func addOns(_ name: String) throws {
         var topology = Topology(nodeCount: 2)
         topology.addOns = [name]

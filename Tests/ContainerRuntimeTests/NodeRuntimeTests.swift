@@ -9,7 +9,7 @@ import Testing
 
 @Suite("NodeRuntime", .contained)
 struct NodeRuntimeTests {
-    @Test("a container runs to its end and leaves an exit code and a log")
+    @Test("a container runs to completion and leaves an exit code and a log")
     func runsToTheEnd() throws {
         let fixture = try RuntimeFixture()
         let simulation = fixture.simulation
@@ -42,7 +42,7 @@ struct NodeRuntimeTests {
         }
     }
 
-    @Test("a program that handles SIGTERM ends when it likes")
+    @Test("a program that handles SIGTERM decides when it exits")
     func politeEnd() throws {
         let fixture = try RuntimeFixture()
         let simulation = fixture.simulation
@@ -80,7 +80,7 @@ struct NodeRuntimeTests {
         }
     }
 
-    @Test("a container that failed without a message shows the end of its log, if it wants that")
+    @Test("the end of the log can replace a failed container's missing termination message")
     func terminationMessage() throws {
         let fixture = try RuntimeFixture()
         let simulation = fixture.simulation
@@ -94,7 +94,7 @@ struct NodeRuntimeTests {
         }
     }
 
-    @Test("a container reads its limits in its control group, also when they change")
+    @Test("a container can read its current limits from its cgroup, even after a resize")
     func controlGroup() throws {
         let fixture = try RuntimeFixture()
         let simulation = fixture.simulation
@@ -143,7 +143,7 @@ struct NodeRuntimeTests {
         }
     }
 
-    @Test("a command that is not there fails as runc says it")
+    @Test("a missing command fails with runc's error message")
     func missingCommand() throws {
         let fixture = try RuntimeFixture()
         let simulation = fixture.simulation
@@ -171,7 +171,7 @@ struct NodeRuntimeTests {
     }
 
     @Test(
-        "images that cannot be pulled are refused as containerd does",
+        "a failed image pull returns containerd's error message",
         arguments: [
             (
                 "nope",
@@ -199,7 +199,7 @@ struct NodeRuntimeTests {
         }
     }
 
-    @Test("image names are made whole")
+    @Test("short image names are expanded to fully qualified names")
     func references() {
         let names = [
             "busybox": "docker.io/library/busybox:latest",
@@ -214,7 +214,7 @@ struct NodeRuntimeTests {
         }
     }
 
-    @Test("stopping a sandbox kills what runs and frees the address")
+    @Test("stopping a sandbox kills its containers and frees its IP address")
     func sandboxStops() throws {
         let fixture = try RuntimeFixture()
         let simulation = fixture.simulation

@@ -66,7 +66,7 @@ struct RuntimeFixture {
             .init(registry: registry, programs: programs, plugin: plugin, host: host))
     }
 
-    /// Starts a container of a new pod and gives its id.
+    /// Starts a container of a new pod and returns its ID.
     func start(
         _ command: [String], image: String = "busybox",
         _ change: @Sendable (inout CRI.ContainerConfig) -> Void = { _ in }

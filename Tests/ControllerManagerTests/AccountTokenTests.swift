@@ -30,7 +30,7 @@ struct AccountTokenTests {
     }
 
     /// Source: a recording of Kubernetes 1.36.
-    @Test("a Secret is filled in with a token that is good as long as both are there")
+    @Test("a Secret gets a token that is valid as long as the Secret and the account exist")
     func filledIn() throws {
         try TestCluster().run { cluster in
             try await cluster.admin.create(ServiceAccount(namespace: "default", name: "robot"))
@@ -63,7 +63,7 @@ struct AccountTokenTests {
         }
     }
 
-    @Test("a Secret for an account that does not exist goes")
+    @Test("a Secret for an account that does not exist is deleted")
     func orphan() throws {
         try TestCluster().run { cluster in
             try await cluster.admin.create(Self.secret("lost", for: "nobody"))

@@ -24,14 +24,14 @@ struct AutoscalerTests {
     }
 
     @Test(
-        "the number of pods follows from what they use, of what they request",
+        "the number of pods is computed from their usage relative to their requests",
         arguments: [
             (3, [450, 450, 450], 60, 5, 90),  // 3 * 90 / 60 = 4.5
-            (3, [320, 320, 320], 60, 3, 64),  // within a tenth: left alone
+            (3, [320, 320, 320], 60, 3, 64),  // within the 10% tolerance
             (4, [100, 100, 100, 100], 50, 2, 20),
             (3, [500, 500], 50, 4, 100),  // the unknown pod counts as idle
-            (3, [100, 100], 50, 2, 20),  // the unknown pod counts as just right
-            (4, [300, 300], 50, 4, 60),  // with the unknown ones it would turn round
+            (3, [100, 100], 50, 2, 20),  // the unknown pod counts as on target
+            (4, [300, 300], 50, 4, 60),  // the unknown pods would reverse the direction
         ])
     func utilization(count: Int, usage: [Int], target: Int, replicas: Int, current: Int) {
         let calculator = Self.calculator(count, uses: usage)
@@ -57,7 +57,7 @@ struct AutoscalerTests {
     }
 
     @Test(
-        "what cannot be read is told in upstream's words",
+        "metrics that cannot be read are reported with upstream's wording",
         arguments: [
             (
                 #"{"type":"Resource","resource":{"name":"cpu","target":{"averageUtilization":5}}}"#,
@@ -89,7 +89,7 @@ struct AutoscalerTests {
         #expect(metric.failure("why", namespace: "t") == text)
     }
 
-    @Test("without a metrics server an autoscaler says that there is none")
+    @Test("without a metrics server, an autoscaler reports that the metrics are unavailable")
     func noMetrics() throws {
         try TestCluster().run { cluster in
             try await cluster.admin.create(cluster.deployment("web", replicas: 2))
@@ -115,7 +115,7 @@ struct AutoscalerTests {
         }
     }
 
-    @Test("an amount for each pod needs no requests")
+    @Test("an average value target needs no resource requests")
     func averageValue() {
         let calculator = Self.calculator(2, uses: [300, 500])
         #expect(
@@ -150,7 +150,7 @@ struct AutoscalerTests {
         #expect(Self.sizes(from: 1, proposals) == [4, 8, 16, 16, 2])
     }
 
-    @Test("the default policies add four pods, or as many as there are, in 15 seconds")
+    @Test("the default policies add four pods or double the pods every 15 seconds")
     func policies() {
         let behavior: Value = ["scaleUp": ["policies": .array(ScalingPolicies.up)]]
         let proposals = [(50, 0), (50, 15), (50, 20), (2, 40)]

@@ -9,7 +9,7 @@ import Testing
 @Suite("Bootstrap tokens", .contained)
 struct BootstrapTokenTests {
     @Test(
-        "each token signs the cluster's address; one that is over goes, and its signature with it")
+        "each token signs cluster-info; an expired token is deleted with its signature")
     func life() throws {
         try TestCluster().run { cluster in
             let admin = cluster.admin

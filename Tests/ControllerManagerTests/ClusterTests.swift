@@ -8,7 +8,7 @@ import Testing
 
 @Suite("cluster controllers on a real API server", .contained)
 struct ClusterTests {
-    @Test("a new namespace gets its service account and the cluster's CA; a deleted one ends")
+    @Test("a new namespace gets its service account and the cluster's CA; a deleted one is removed")
     func namespaces() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in

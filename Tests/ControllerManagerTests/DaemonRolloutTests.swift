@@ -43,7 +43,7 @@ struct DaemonRolloutTests {
         ])
     }
 
-    @Test("a revision has its members in the order of their names, as kubectl compares it")
+    @Test("a revision's fields are sorted by name, because kubectl compares it as text")
     func revisionOrder() throws {
         try TestCluster().run { cluster in
             var set = set(0, 1)
@@ -59,7 +59,7 @@ struct DaemonRolloutTests {
         }
     }
 
-    @Test("without surge an old pod goes first, one at a time")
+    @Test("without surge, old pods are deleted first, one at a time")
     func replacing() {
         let step = rollout(surge: 0, unavailable: 1).step([
             "a": [pod("a1", hash: "old")], "b": [pod("b1", hash: "old")],
@@ -68,7 +68,7 @@ struct DaemonRolloutTests {
         #expect(step.nodesToCreate.isEmpty)
     }
 
-    @Test("with surge a new pod comes first, and the old one goes when the new one is available")
+    @Test("with surge, the old pod is deleted when the new one is available")
     func surging() {
         let rollout = rollout(surge: 1, unavailable: 0)
         let first = rollout.step(["a": [pod("a1", hash: "old")], "b": [pod("b1", hash: "old")]])
@@ -86,7 +86,7 @@ struct DaemonRolloutTests {
         #expect(rollout.excess(started).map(\.metadata.name) == ["a1"])
     }
 
-    @Test("beside an old pod that is not ready a new one may always come, and then it stays alone")
+    @Test("an unready old pod always gets a replacement, which then stays as the only pod")
     func broken() {
         let rollout = rollout(surge: 1, unavailable: 0)
         let step = rollout.step([

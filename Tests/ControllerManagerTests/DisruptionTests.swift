@@ -21,7 +21,7 @@ struct DisruptionTests {
     }
 
     @Test(
-        "how many may go follows from how many must stay",
+        "the allowed disruptions follow from the required number of healthy pods",
         arguments: [
             (["minAvailable": 3], 5, 5, 3, 2), (["minAvailable": "50%"], 5, 5, 3, 2),
             (["maxUnavailable": 1], 5, 5, 4, 1), (["maxUnavailable": "30%"], 5, 4, 3, 1),
@@ -51,7 +51,7 @@ struct DisruptionTests {
         #expect(allowed(after: .minutes(3)) == 1)
     }
 
-    @Test("a pod that was to go and never went loses the condition that says so")
+    @Test("a pod that was never deleted has its DisruptionTarget condition reset")
     func staleCondition() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in
@@ -74,7 +74,7 @@ struct DisruptionTests {
         #expect(cluster.refusals == [])
     }
 
-    @Test("a budget whose pods cannot be counted lets none go, and says why")
+    @Test("a budget whose pods cannot be counted allows no disruption, and reports why")
     func uncountable() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in

@@ -8,7 +8,7 @@ import Testing
 /// Manifests may have any number that fits in their fields.
 @Suite("controllers and extreme numbers", .contained)
 struct ExtremeNumberTests {
-    @Test("of too many ended pods the evicted and the oldest go")
+    @Test("if there are too many finished pods, evicted pods and the oldest pods are deleted")
     func surplusPods() {
         let pods = (0..<6).map { number in
             Pod([
@@ -29,7 +29,7 @@ struct ExtremeNumberTests {
             ])
     }
 
-    @Test("a StatefulSet of two thousand million pods makes them burst by burst")
+    @Test("a StatefulSet with two billion replicas creates its pods in bursts")
     func hugeStatefulSet() {
         let set = StatefulSet([
             "metadata": ["name": "web", "namespace": "default"],
@@ -44,7 +44,7 @@ struct ExtremeNumberTests {
         #expect(plan.steps().first == .create(2_147_483_647, isNew: true))
     }
 
-    @Test("annotations with the largest number there is stop no rollout")
+    @Test("an annotation with the maximum integer does not stop a rollout")
     func annotations() {
         func set(_ name: String, _ replicas: Int) -> ReplicaSet {
             ReplicaSet([
@@ -72,7 +72,7 @@ struct ExtremeNumberTests {
         #expect(!plan.scalingSteps().isEmpty)
     }
 
-    @Test("an autoscaler's figures may be larger than any sum")
+    @Test("an autoscaler handles metric values whose sum would overflow")
     func autoscaler() {
         let pods = (0..<3).map { number in
             Pod([

@@ -5,7 +5,7 @@ import Testing
 
 @testable import ControllerManager
 
-/// The decisions for Jobs that say what each failure and each success means.
+/// Tests the decisions for Jobs that have failure or success policies.
 @Suite("Jobs with policies", .contained)
 struct JobPolicyTests {
     private let now = SimulatedInstant(secondsSinceEpoch: 10_000)
@@ -17,7 +17,7 @@ struct JobPolicyTests {
         return job
     }
 
-    /// A pod that ended a minute ago; nil is still running.
+    /// A pod that finished a minute ago, or a running pod if the outcome is nil.
     private func pod(
         _ name: String, exit code: Int?, index: Int? = nil, failures: Int? = nil
     ) -> Pod {
@@ -76,7 +76,7 @@ struct JobPolicyTests {
         #expect(ignoring.ended.count == 1, "it may vanish all the same")
     }
 
-    @Test("each index has failures of its own, and the pod of the next attempt knows of them")
+    @Test("each index has its own failure count, which is passed to its next pod")
     func backoffLimitPerIndex() {
         let indexed = job(["completionMode": "Indexed", "backoffLimitPerIndex": 1])
         let pods = [
@@ -102,7 +102,7 @@ struct JobPolicyTests {
             ])
     }
 
-    @Test("a success policy ends the Job before all is done")
+    @Test("a success policy completes the Job before all indexes have finished")
     func successPolicy() {
         let leader = job([
             "completionMode": "Indexed",
@@ -116,7 +116,7 @@ struct JobPolicyTests {
             ])
     }
 
-    @Test("with podReplacementPolicy Failed a pod that is leaving keeps its place")
+    @Test("with podReplacementPolicy Failed, a terminating pod is not replaced yet")
     func podReplacementPolicy() {
         var leaving = pod("a", exit: nil)
         leaving.metadata.deletionTimestamp = CivilTime(now).rfc3339
@@ -127,7 +127,7 @@ struct JobPolicyTests {
         #expect(patient.work().creations.count == 1)
     }
 
-    @Test("a successor waits for the back-off of a failed pod that is gone")
+    @Test("a replacement pod waits for the back-off even if the failed pod was deleted")
     func vanishedFailure() {
         let end = now.advanced(by: .seconds(-4))
         var plan = JobPlan(job: job([:]), pods: [], now: now, earlierFailures: [end])

@@ -39,7 +39,7 @@ struct ManyEndpointsTests {
         return slices
     }
 
-    @Test("a pod that comes or goes changes one slice, wherever its name stands")
+    @Test("adding or removing a pod changes only one slice, regardless of the pod's name")
     func oneSlice() {
         let before = slices(1...350)
         #expect(before.map(\.endpoints.count) == [100, 100, 100, 50])

@@ -6,11 +6,11 @@ import Testing
 
 @testable import ControllerManager
 
-@Suite("Namespaces that end", .contained)
+@Suite("Namespace deletion", .contained)
 struct NamespaceTests {
     private static let group = "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolic"
 
-    /// Lets nobody delete a ConfigMap called `kept`.
+    /// Prevents the deletion of a ConfigMap called `kept`.
     private static func protect(_ cluster: TestCluster) async throws {
         let rule: Value = [
             "apiGroups": [""], "apiVersions": ["v1"], "operations": ["DELETE"],
@@ -35,7 +35,7 @@ struct NamespaceTests {
             ])
     }
 
-    @Test("what may not be deleted keeps the namespace, says why, and keeps nothing else")
+    @Test("an undeletable object blocks its namespace with a reason; other objects are deleted")
     func failure() throws {
         try TestCluster().run { cluster in
             let admin = cluster.admin

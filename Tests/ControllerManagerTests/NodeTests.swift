@@ -23,7 +23,7 @@ struct NodeTests {
         }
     }
 
-    @Test("each node gets a range for its pods, and a later one the range of one that is gone")
+    @Test("each node gets a pod CIDR, and a deleted node's CIDR is reused")
     func ranges() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in
@@ -56,7 +56,7 @@ struct NodeTests {
         }
     }
 
-    @Test("while no node is ready all pods stay; once one is, others lose theirs one by one")
+    @Test("no pods are evicted while all nodes are unready; afterwards, one node at a time")
     func disruption() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in
@@ -117,7 +117,7 @@ struct NodeTests {
         #expect(cluster.refusals == [])
     }
 
-    @Test("in a zone of which most is gone, nodes lose their pods slowly or not at all")
+    @Test("in a zone in which most nodes are unready, evictions slow down or stop")
     func zones() {
         #expect(ZoneEvictions.state(ready: 1, notReady: 2) == .normal)
         #expect(ZoneEvictions.state(ready: 3, notReady: 3) == .normal)
@@ -146,7 +146,7 @@ struct NodeTests {
             var counts: [String: Int] = [:]
             for _ in 0..<40 {
                 _ = evictions.judge(nodes, now: now)
-                for zone in ["/a", "/b"] where evictions.takeTurn(in: zone, now: now) {
+                for zone in ["/a", "/b"] where evictions.takeEviction(in: zone, now: now) {
                     counts[zone, default: 0] += 1
                 }
                 now = now.advanced(by: .seconds(5))
@@ -160,7 +160,7 @@ struct NodeTests {
         #expect(evicted(nodes("b", ready: 0, notReady: 3)) == [:])
     }
 
-    @Test("a node that says nothing of itself takes pods")
+    @Test("a node without conditions accepts pods")
     func silentNode() throws {
         try TestCluster().run { cluster in
             let made = try await cluster.admin.create(Node(namespace: "", name: "node-4"))

@@ -24,7 +24,7 @@ struct OrderedWorkloadTests {
         try await cluster.pods("app=kubia").map(\.metadata.name).sorted()
     }
 
-    @Test("pods come and go in order, with names, labels and claims of their own")
+    @Test("pods are created and deleted in order, with their own names, labels and claims")
     func statefulSet() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in
@@ -104,7 +104,7 @@ struct OrderedWorkloadTests {
         #expect(cluster.refusals == [])
     }
 
-    @Test("a new template goes from the highest number down to the partition")
+    @Test("a rolling update goes from the highest ordinal down to the partition")
     func rollout() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in
@@ -132,7 +132,7 @@ struct OrderedWorkloadTests {
             let between = try await status()
             #expect(between["currentRevision"] != between["updateRevision"])
             #expect(between["currentReplicas"] == 2)
-            // One of the old numbers comes back with the old template.
+            // A pod below the partition is recreated with the old template.
             try await cluster.admin.delete(Pod.self, namespace: "default", name: "kubia-0")
             #expect(
                 try await cluster.eventually {
@@ -170,7 +170,7 @@ struct OrderedWorkloadTests {
         return job
     }
 
-    @Test("a job each minute, three of which are remembered")
+    @Test("a CronJob creates a Job each minute, and keeps three of them")
     func cron() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in
@@ -227,7 +227,7 @@ struct OrderedWorkloadTests {
         #expect(plan.time == CivilTime(rfc3339: due)?.instant)
     }
 
-    @Test("a day that never comes is told in an event")
+    @Test("a schedule that never fires is reported in an event")
     func impossibleDay() throws {
         try TestCluster().run { cluster in
             try await cluster.admin.create(Self.cronJob("never", ["schedule": "0 12 30 2 *"]))
@@ -240,7 +240,7 @@ struct OrderedWorkloadTests {
         }
     }
 
-    @Test("a job that still runs is waited for, or replaced; a suspended one rests")
+    @Test("a running Job is waited for or replaced; a suspended CronJob creates no Jobs")
     func concurrency() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in
@@ -275,7 +275,7 @@ struct OrderedWorkloadTests {
         #expect(cluster.refusals == [])
     }
 
-    @Test("a replication controller keeps its pods, and lets go of one that is renamed")
+    @Test("a replication controller maintains its pods, and releases a pod that is relabelled")
     func replicationController() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in

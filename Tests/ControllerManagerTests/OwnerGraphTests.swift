@@ -23,7 +23,7 @@ struct OwnerGraphTests {
         return ["metadata": metadata]
     }
 
-    @Test("pods that own each other in a circle do not wait for each other for ever")
+    @Test("an ownership cycle does not block deletion forever")
     func circle() {
         var graph = OwnerGraph()
         let kind = GroupVersionKind(apiVersion: "v1", kind: "Pod")
@@ -41,7 +41,7 @@ struct OwnerGraphTests {
         #expect(verdict("a") == .nothing)
         #expect(verdict("b") == .delete(propagation: "Foreground"))
         put("b", owner: "a", deleting: true)
-        // Its dependent `a` waits already: `c` stops to hold back `b` before it goes itself.
+        // Its dependent `a` is already waiting, so `c` stops blocking `b` before `c` is deleted.
         #expect(verdict("c") == .unblockOwners)
         put("c", owner: "b", blocks: false, deleting: false)
         #expect(verdict("c") == .delete(propagation: "Foreground"))

@@ -6,7 +6,7 @@ import Testing
 
 @testable import ControllerManager
 
-@Suite("pods that must go", .contained)
+@Suite("preemption and taint eviction", .contained)
 struct PriorityTests {
     private static func pod(_ name: String, _ spec: Value) -> Pod {
         var pod = Pod(namespace: "default", name: name)
@@ -30,7 +30,7 @@ struct PriorityTests {
             })
     }
 
-    @Test("an important pod gets the room of a lesser one, and a gated pod waits")
+    @Test("a high-priority pod preempts a low-priority one, and a gated pod waits")
     func preemption() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in
@@ -56,7 +56,7 @@ struct PriorityTests {
         #expect(cluster.refusals == [])
     }
 
-    @Test("a taint that does not say when it came is tolerated from when it was seen")
+    @Test("a taint without timeAdded is tolerated from the time when it was first seen")
     func tolerationSeconds() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in

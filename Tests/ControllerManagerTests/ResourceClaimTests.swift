@@ -6,7 +6,7 @@ import Testing
 
 @testable import ControllerManager
 
-@Suite("claims of devices", .contained)
+@Suite("ResourceClaims", .contained)
 struct ResourceClaimTests {
     private static let template: Value = [
         "apiVersion": "resource.k8s.io/v1", "kind": "ResourceClaimTemplate",
@@ -28,7 +28,7 @@ struct ResourceClaimTests {
         return deployment
     }
 
-    @Test("each pod gets a claim and a device; the next waits until one is given back")
+    @Test("each pod gets a claim and a device; the next pod waits until a device is released")
     func templates() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in

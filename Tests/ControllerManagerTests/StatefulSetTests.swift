@@ -27,9 +27,9 @@ struct StatefulSetTests {
     }
 
     @Test(
-        "as many pods change at once as may be missing",
+        "up to maxUnavailable pods are updated at once",
         arguments: [
-            // Which pods are unready, what may be missing, and which go: from the highest down.
+            // The unready pods, `maxUnavailable`, and the pods that are deleted, highest ordinal first.
             ([], .null, [3]), ([], 2, [3, 2]), ([], "60%", [3, 2]), ([], "10%", [3]),
             ([1], 2, [3]), ([1, 2], 2, []),
         ] as [([Int], Value, [Int])])
@@ -43,7 +43,7 @@ struct StatefulSetTests {
     }
 
     @Test(
-        "a claim belongs to whose end is to be its own",
+        "a claim's owner follows from the retention policy",
         arguments: [
             // A pod that the set wants, and one that it does not want any more.
             ("Retain", "Retain", nil, nil), ("Delete", "Retain", "set", "set"),
@@ -57,7 +57,7 @@ struct StatefulSetTests {
         ])
         for (pod, owner) in [(Self.pod(1), wanted), (Self.pod(5), surplus)] {
             var claim = PersistentVolumeClaim(namespace: "default", name: "data")
-            // What an earlier policy said is taken back.
+            // The owner reference from an earlier policy is removed.
             claim.metadata.ownerReferences = [
                 owner == "set" ? OwnerReference(controller: pod) : OwnerReference(controller: set)
             ]

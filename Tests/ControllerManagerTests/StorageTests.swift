@@ -63,7 +63,7 @@ struct StorageTests {
             }
     }
 
-    @Test("a pod's own volume gets a claim, which the pod owns")
+    @Test("an ephemeral volume gets a claim, which the pod owns")
     func ephemeral() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in
@@ -93,7 +93,7 @@ struct StorageTests {
         }
     }
 
-    @Test("a claim gets the smallest volume that will do, and both say so")
+    @Test("a claim is bound to the smallest suitable volume, and both objects show the binding")
     func binding() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in
@@ -124,7 +124,7 @@ struct StorageTests {
             #expect(
                 volume.metadata.annotations == ["pv.kubernetes.io/bound-by-controller": "yes"])
             #expect(volume.value["status"]["lastPhaseTransitionTime"].string != nil)
-            // What others say of the volume stays.
+            // A status message from another component is kept.
             var remark = volume
             remark.value["status"]["message"] = "looked at"
             try await cluster.admin.updateStatus(remark)
@@ -134,7 +134,7 @@ struct StorageTests {
         }
     }
 
-    @Test("a retained volume stays with its claim that is gone, a deleted one goes too")
+    @Test("after its claim is deleted, a Retain volume is kept and a Delete volume is removed")
     func reclaiming() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in
@@ -158,7 +158,7 @@ struct StorageTests {
             try await cluster.simulation.sleep(for: .seconds(2))
             #expect(
                 try await Self.phases(cluster) == ["kept": "Released", "claim d": "Pending"])
-            // Once when it came, once fifteen seconds later.
+            // The event is recorded when the claim is created, and again fifteen seconds later.
             let told = try await cluster.admin.list(Event.self, namespace: "default").items
                 .filter { $0.value["involvedObject"]["name"] == "d" }
             #expect(told.map { $0.value["count"].int } == [2])
@@ -214,7 +214,7 @@ struct StorageTests {
         }
     }
 
-    @Test("a class of attributes goes once no claim names it")
+    @Test("a VolumeAttributesClass is removed once no claim refers to it")
     func attributesClass() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in
@@ -238,7 +238,7 @@ struct StorageTests {
         #expect(cluster.refusals == [])
     }
 
-    @Test("a pod waits for its claims, in upstream's words")
+    @Test("a pod waits for its claims, with upstream's messages")
     func waitingPod() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in
@@ -263,7 +263,7 @@ struct StorageTests {
         }
     }
 
-    @Test("a class that waits for its consumer binds on the pod's node")
+    @Test("a WaitForFirstConsumer class binds a volume on the pod's node")
     func firstConsumer() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in
@@ -315,7 +315,7 @@ struct StorageTests {
                 told.hasPrefix(
                     "FailedScheduling: 0/3 nodes are available: 3 node(s) didn't find available "
                         + "persistent volumes to bind."), "\(told)")
-            // A deleted claim waits for the pods that have a node, and for no other.
+            // Only pods that have a node block the deletion of a claim.
             for name in ["c", "d"] {
                 try await cluster.admin.delete(
                     PersistentVolumeClaim.self, namespace: "default", name: name)

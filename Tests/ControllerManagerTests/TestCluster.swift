@@ -15,7 +15,7 @@ struct TestCluster: Sendable {
     let server: APIServerProcess
     let chain: [[UInt8]]
     private let tokenKey: SignedTokenKey
-    /// The nodes whose kubelets live.
+    /// The nodes whose kubelets are running.
     let living: Confined<[String]>
     let admin: KubeClient
     private let options: ControllerOptions
@@ -103,7 +103,7 @@ struct TestCluster: Sendable {
 
     // MARK: - What tests ask
 
-    /// Looks once a second until `condition` holds.
+    /// Checks once a second until `condition` holds.
     func eventually(
         within limit: Duration = .seconds(120), _ condition: () async throws -> Bool
     ) async throws -> Bool {
@@ -132,7 +132,7 @@ struct TestCluster: Sendable {
             .compactMap { $0.value["message"].string }
     }
 
-    /// Everything that was refused to a component.
+    /// All requests of components that were denied.
     var refusals: [String] {
         simulation.trace.all.map(\.message).filter { $0.contains("is forbidden: User") }
     }
@@ -154,7 +154,7 @@ struct TestCluster: Sendable {
     }
 }
 
-/// Shows the administrator's certificate with each request.
+/// Presents the administrator's certificate with each request.
 struct AdminTransport: APITransport {
     let server: APIServerProcess
     let chain: [[UInt8]]

@@ -8,7 +8,7 @@ import Testing
 
 @Suite("workload controllers on a real API server", .contained)
 struct WorkloadTests {
-    @Test("a deployment rolls out, is updated step by step, and takes its pods with it")
+    @Test("a deployment rolls out, is updated step by step, and its deletion deletes its pods")
     func deploymentLife() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in
@@ -203,14 +203,14 @@ struct WorkloadTests {
             #expect(done.status.succeeded == 3)
             #expect(done.status.conditions.map(\.type) == ["SuccessCriteriaMet", "Complete"])
             #expect(try await cluster.events(of: "Completed") == ["Job completed"])
-            // Counted, and let go.
+            // The pods were counted, and their finalizers removed.
             #expect(done.status.uncountedTerminatedPods == .object(Object()))
             #expect(try await cluster.pods().allSatisfy { $0.metadata.finalizers.isEmpty })
         }
         #expect(cluster.refusals == [])
     }
 
-    @Test("a job's pod that is deleted is counted before it is gone; a job's end frees its pods")
+    @Test("a job's deleted pod is counted before its removal; deleting a job releases its pods")
     func jobTracking() throws {
         let cluster = try TestCluster()
         try cluster.run { cluster in
@@ -244,7 +244,7 @@ struct WorkloadTests {
         #expect(cluster.refusals == [])
     }
 
-    @Test("what dies between two writes is counted once")
+    @Test("a pod is counted once even if the controller crashes between two writes")
     func jobTrackingIsExact() throws {
         var job = Job(namespace: "default", name: "batch")
         job.value["spec"] = ["completions": 2, "parallelism": 1, "backoffLimit": 6]
@@ -252,19 +252,19 @@ struct WorkloadTests {
         pod.value["status"] = ["phase": "Succeeded"]
         pod.metadata.finalizers = [JobTracking.finalizer]
         let now = SimulatedInstant(secondsSinceEpoch: 1_000)
-        // First write: noted, not counted.
+        // The first write records the pod as uncounted.
         let noted = JobPlan(job: job, pods: [pod], now: now).status()
         #expect(noted.succeeded == 0)
         #expect(noted.uncountedTerminatedPods == ["succeeded": ["u1"]])
         job.status = noted
-        // The controller died after the finalizer was taken off: counted by the next one, once.
+        // The controller crashed after it removed the finalizer. The next controller counts the pod once.
         pod.metadata.finalizers = []
         for _ in 0..<2 {
             job.status = JobPlan(job: job, pods: [pod], now: now).status()
             #expect(job.status.succeeded == 1)
             #expect(job.status.uncountedTerminatedPods == .object(Object()))
         }
-        // It died before: the note is not doubled.
+        // The controller crashed before it removed the finalizer. The pod is not recorded twice.
         job.status = noted
         pod.metadata.finalizers = [JobTracking.finalizer]
         let again = JobPlan(job: job, pods: [pod], now: now)

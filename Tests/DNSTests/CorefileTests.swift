@@ -17,7 +17,7 @@ struct CorefileTests {
         table.answer(DNSMessage(id: 7), DNSQuestion(DNSName(name), .a))
     }
 
-    @Test("log writes only the answers of its classes")
+    @Test("the log plugin logs only responses of the configured classes")
     func logClasses() throws {
         let query = DNSMessage(id: 7)
         let replies = [query.reply(.nameError), query.reply(.serverFailure)]
@@ -32,7 +32,7 @@ struct CorefileTests {
         #expect(throws: CorefileError.self) { try logged("class errors") }
     }
 
-    @Test("kubeadm's file is read")
+    @Test("kubeadm's Corefile is parsed")
     func kubeadm() throws {
         let text = """
             .:53 {
@@ -59,7 +59,7 @@ struct CorefileTests {
     }
 
     @Test(
-        "mistakes are told in CoreDNS's words",
+        "errors have CoreDNS's wording",
         arguments: [
             (
                 ".:53 {\n    proxy . 8.8.8.8\n}",
@@ -75,14 +75,14 @@ struct CorefileTests {
         #expect(error?.description.hasSuffix(problem) == true)
     }
 
-    @Test("a server of forward may have the scheme dns://")
+    @Test("an upstream server of the forward plugin may have the scheme dns://")
     func scheme() throws {
         let block = try blocks(".:53 {\n forward . dns://10.0.0.9 10.0.0.9:53\n}").first
         let server = Endpoint(IPv4Address("10.0.0.9")!, 53)
         #expect(block?.forwards.map(\.servers) == [[server, server]])
     }
 
-    @Test("a table of hosts knows its names, and passes on others if told to")
+    @Test("the hosts plugin resolves its names, and passes on other names only with fallthrough")
     func hosts() throws {
         let text = ".:53 {\n hosts {\n 10.0.0.9 db.example\n fallthrough org\n }\n}"
         let table = try #require(try blocks(text).first?.hosts)
@@ -92,7 +92,7 @@ struct CorefileTests {
     }
 
     @Test(
-        "a name is rewritten by one kind of rule each",
+        "each kind of rewrite rule changes the names that it matches",
         arguments: [
             ("a.example b.example", "a.example", "b.example"),
             ("exact a.example b.example", "x.a.example", nil),

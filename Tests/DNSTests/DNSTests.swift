@@ -38,7 +38,7 @@ struct DNSTests {
         return try DNSMessage(bytes: reply.bytes)
     }
 
-    @Test("a service's name leads to its cluster IP")
+    @Test("a service's name resolves to its cluster IP")
     func clusterIP() throws {
         let reply = try ask("WEB.default.svc.cluster.local.")
         #expect(reply.answers.map(\.data) == [.a(0x0a60_0014)])
@@ -47,7 +47,7 @@ struct DNSTests {
         #expect(try ask("web.default.svc.cluster.local", .aaaa).responseCode == .noError)
     }
 
-    @Test("a headless service's name leads to its ready endpoints, and hostnames to one")
+    @Test("a headless service resolves to its ready endpoints, and a hostname to one endpoint")
     func headless() throws {
         #expect(try ask("db.default.svc.cluster.local").answers.map(\.data) == [.a(0x0af4_0105)])
         #expect(
@@ -55,7 +55,7 @@ struct DNSTests {
         #expect(try ask("db-1.db.default.svc.cluster.local").responseCode == .nameError)
     }
 
-    @Test("SRV names a port's number and its host")
+    @Test("an SRV record gives a port's number and its host")
     func srv() throws {
         let reply = try ask("_http._tcp.web.default.svc.cluster.local", .srv)
         #expect(
@@ -66,7 +66,7 @@ struct DNSTests {
             ])
     }
 
-    @Test("pods have names made of their addresses")
+    @Test("a pod has a DNS name derived from its IP address")
     func pods() throws {
         #expect(
             try ask("10-244-1-5.default.pod.cluster.local").answers.map(\.data) == [
@@ -75,7 +75,7 @@ struct DNSTests {
     }
 
     @Test(
-        "what is not there is NXDOMAIN with the zone's SOA",
+        "an unknown name gets NXDOMAIN with the zone's SOA",
         arguments: [
             "nope.default.svc.cluster.local", "web.nowhere.svc.cluster.local", "x.cluster.local",
         ])
@@ -85,7 +85,7 @@ struct DNSTests {
         #expect(reply.authorities.map(\.type) == [.soa])
     }
 
-    @Test("compressed names are read; pointers in a circle are refused")
+    @Test("compressed names are decoded, and pointer loops are rejected")
     func compression() throws {
         let head: [UInt8] = [0, 1, 0x80, 0, 0, 1, 0, 1, 0, 0, 0, 0]
         let question: [UInt8] = [1, 0x61, 1, 0x62, 0, 0, 1, 0, 1]
@@ -97,7 +97,7 @@ struct DNSTests {
         }
     }
 
-    @Test("any beginning of a message is refused without a crash")
+    @Test("a truncated message is rejected without a crash")
     func truncation() throws {
         var query = DNSMessage(id: 7)
         query.questions = [DNSQuestion(DNSName("web.default.svc.cluster.local"), .a)]

@@ -89,7 +89,7 @@ struct DownloadTests {
         #expect(network.requests == ["[] https://files.io/a"])
     }
 
-    @Test("a proxy for which curl resolves the name gets no unchecked one")
+    @Test("a proxy for which curl resolves names gets no unchecked address")
     func resolvingProxies() {
         let resolving = ["http://p:1", "p:1", "socks5h://p:1", "socks5://p:1", ""].map {
             ComputerNetwork(environment: ["all_proxy": $0]).hasResolvingProxy

@@ -5,8 +5,8 @@ import Testing
 
 @Suite("gzip and DEFLATE", .contained)
 struct CompressionTests {
-    /// Files that Python's zlib made: with a code of its own, with the fixed code, without any, and
-    /// with a name in the head.
+    /// Files from Python's zlib: with dynamic Huffman codes, with fixed codes, uncompressed, and
+    /// with a file name in the header.
     static let dynamic = [
         "H4sIAAAAAAAAA4WXS0pDURAF5+5F3u1/93IiiRIUlHwG7l5XcGv8mgwqlyrOcbt8XO+P2+/x832+H+fL++n59Tg+",
         "n2/X0+t6OXafR2Z/0Nb7g4raH2Tl/iAm4EB8f+Bm+wML3R9oyf5ABkjKApIKIMcBZCeArAaQtQBkKoAMB5CeANIa",
@@ -85,7 +85,7 @@ struct CompressionTests {
         }
     }
 
-    @Test("no bytes whatever break the reader")
+    @Test("no input crashes the reader")
     func hostile() throws {
         let bytes = try #require(Base64.decode(Self.dynamic))
         for place in 10..<bytes.count {

@@ -17,7 +17,7 @@ struct StringBytesTests {
         return copy
     }
 
-    @Test("two strings have the same bytes, and then the same hash, wherever the bytes lie")
+    @Test("strings with equal bytes match and have one hash, whether inline or on the heap")
     func comparing() {
         for left in Self.texts {
             let same = Self.texts.filter { $0.utf8.elementsEqual(left.utf8) }
@@ -33,7 +33,7 @@ struct StringBytesTests {
         }
     }
 
-    @Test("strings are ordered by their bytes, wherever the bytes lie")
+    @Test("strings are ordered by their bytes, whether inline or on the heap")
     func ordering() {
         let texts = Self.texts + ["a\0", "abcdefgi", "abcdefghj", "abcdefghijklmnp", "b", "~"]
         for left in texts {

@@ -22,7 +22,7 @@ struct WireTests {
         #expect(try fields(writer.bytes).numbers(6) == [3, 270, 86_942])
     }
 
-    @Test("what is zero has no bytes, a negative number has ten, and both come back")
+    @Test("zero values take no bytes, a negative number takes ten, and both are read back")
     func zeros() throws {
         var writer = WireWriter()
         writer.int(1, 0)

@@ -2,30 +2,30 @@ import Etcd
 
 let authCases: [ConformanceCase] = [
     ConformanceCase("users and roles are added, changed and listed", needs: [.authentication]) {
-        trial in
-        let etcd = trial.etcd
+        context in
+        let etcd = context.etcd
         try await etcd.changeAuth(.addUser("alice", .password("pw")))
         try await etcd.changeAuth(.addRole("reader"))
-        try await trial.cleaningUp(users: ["alice"], roles: ["reader"]) {
+        try await context.cleaningUp(users: ["alice"], roles: ["reader"]) {
             let permission = Permission(.read, .prefix(Key("/x/")))
             try await etcd.changeAuth(.grantPermission(role: "reader", permission))
             try await etcd.changeAuth(.grantRole(user: "alice", role: "reader"))
-            try trial.expect(try await etcd.user("alice").names, is: ["reader"], "roles of alice")
-            try trial.expect(try await etcd.users().names.contains("alice"), "alice is listed")
-            try trial.expect(try await etcd.roles().names.contains("reader"), "so is the role")
+            try context.expect(try await etcd.user("alice").names, is: ["reader"], "roles of alice")
+            try context.expect(try await etcd.users().names.contains("alice"), "alice is listed")
+            try context.expect(try await etcd.roles().names.contains("reader"), "so is the role")
             let found = try await etcd.role("reader").permissions
-            try trial.expect(found.map(\.kind), is: [.read], "the permission")
-            try trial.expect(
+            try context.expect(found.map(\.kind), is: [.read], "the permission")
+            try context.expect(
                 found.map(\.range.keyAndEnd.rangeEnd), is: [Array("/x0".utf8)], "its range")
             try await etcd.changeAuth(.revokePermission(role: "reader", .prefix(Key("/x/"))))
-            try trial.expect(try await etcd.role("reader").permissions, is: [], "revoked")
+            try context.expect(try await etcd.role("reader").permissions, is: [], "revoked")
             try await etcd.changeAuth(.revokeRole(user: "alice", role: "reader"))
-            try trial.expect(try await etcd.user("alice").names, is: [], "no roles")
+            try context.expect(try await etcd.user("alice").names, is: [], "no roles")
         }
     },
     ConformanceCase("what is wrong with users and roles is said", needs: [.authentication]) {
-        trial in
-        let etcd = trial.etcd
+        context in
+        let etcd = context.etcd
         try await etcd.changeAuth(.addUser("bob", .password("pw")))
         try await etcd.changeAuth(.addRole("role"))
         let wrong: [(EtcdError, AuthChange)] = [
@@ -42,62 +42,62 @@ let authCases: [ConformanceCase] = [
             (.permissionNotGranted, .revokePermission(role: "role", .key(Key("a")))),
             (.rootUserNotFound, .enable),
         ]
-        try await trial.cleaningUp(users: ["bob"], roles: ["role"]) {
+        try await context.cleaningUp(users: ["bob"], roles: ["role"]) {
             for (error, change) in wrong {
-                try await trial.expect(error) { try await etcd.changeAuth(change) }
+                try await context.expect(error) { try await etcd.changeAuth(change) }
             }
-            try await trial.expect(.userNotFound) { _ = try await etcd.user("nobody") }
-            try await trial.expect(.roleNotFound) { _ = try await etcd.role("nothing") }
-            try await trial.expect(.authNotEnabled) {
+            try await context.expect(.userNotFound) { _ = try await etcd.user("nobody") }
+            try await context.expect(.roleNotFound) { _ = try await etcd.role("nothing") }
+            try await context.expect(.authNotEnabled) {
                 _ = try await etcd.authenticate(name: "bob", password: "pw")
             }
         }
     },
     ConformanceCase(
         "with authentication on, users do what their roles allow", needs: [.authentication]
-    ) { trial in
-        try await trial.put("r/a", "1")
-        try await trial.withAuthentication(reader: "r/", writer: "w/") { alice in
-            try trial.expect(
+    ) { context in
+        try await context.put("r/a", "1")
+        try await context.withAuthentication(reader: "r/", writer: "w/") { alice in
+            try context.expect(
                 try await alice.texts(.prefix(alice.key("r/"))), is: ["r/a=1"], "may read")
-            try await trial.expect(.permissionDenied) { _ = try await alice.texts() }
-            try await trial.expect(.permissionDenied) { try await alice.put("r/a", "2") }
+            try await context.expect(.permissionDenied) { _ = try await alice.texts() }
+            try await context.expect(.permissionDenied) { try await alice.put("r/a", "2") }
             try await alice.put("w/a", "1")
-            try await trial.expect(.permissionDenied) {
+            try await context.expect(.permissionDenied) {
                 _ = try await alice.texts(.key(alice.key("w/a")))
             }
-            try await trial.expect(.permissionDenied) {
+            try await context.expect(.permissionDenied) {
                 _ = try await alice.etcd.transaction(
                     TransactionRequest(
                         compare: [.version(alice.key("w/a"), .equal, 1)], success: []))
             }
-            try await trial.expect(.permissionDenied) {
+            try await context.expect(.permissionDenied) {
                 try await alice.etcd.changeAuth(.addUser("eve", .password("x")))
             }
-            try trial.expect(try await alice.etcd.user("alice").names, is: ["demo"], "herself")
-            try await trial.expect(.permissionDenied) { _ = try await alice.etcd.user("root") }
+            try context.expect(try await alice.etcd.user("alice").names, is: ["demo"], "herself")
+            try await context.expect(.permissionDenied) { _ = try await alice.etcd.user("root") }
         }
     },
     ConformanceCase(
         "with authentication on, nobody and a wrong token get nothing", needs: [.authentication]
-    ) { trial in
-        try await trial.withAuthentication(reader: "r/", writer: "w/") { _ in
-            try await trial.expect(.userEmpty) { try await trial.put("r/a", "1") }
-            try await trial.expect(.userEmpty) { _ = try await trial.texts() }
-            try await trial.expect(.authFailed) {
-                _ = try await trial.etcd.authenticate(name: "alice", password: "wrong")
+    ) { context in
+        try await context.withAuthentication(reader: "r/", writer: "w/") { _ in
+            try await context.expect(.userEmpty) { try await context.put("r/a", "1") }
+            try await context.expect(.userEmpty) { _ = try await context.texts() }
+            try await context.expect(.authFailed) {
+                _ = try await context.etcd.authenticate(name: "alice", password: "wrong")
             }
-            try await trial.expect(.authFailed) {
-                _ = try await trial.etcd.authenticate(name: "nobody", password: "pw")
+            try await context.expect(.authFailed) {
+                _ = try await context.etcd.authenticate(name: "nobody", password: "pw")
             }
-            let forged = trial.acting(as: EtcdCaller(token: "forged.1"))
-            try await trial.expect(.invalidAuthToken) { _ = try await forged.texts() }
+            let forged = context.acting(as: EtcdCaller(token: "forged.1"))
+            try await context.expect(.invalidAuthToken) { _ = try await forged.texts() }
         }
     },
 ]
 
-extension Trial {
-    /// Runs `body`, then takes users and roles away, whatever happened.
+extension CaseContext {
+    /// Runs `body`, and then removes the users and roles even if `body` throws.
     func cleaningUp(
         users: [String], roles: [String], _ body: () async throws -> Void
     ) async throws {
@@ -108,10 +108,10 @@ extension Trial {
         if let failure { throw failure }
     }
 
-    /// Turns authentication on, and off again; `body` gets the trial as `alice`, who may read
-    /// below `reader` and write below `writer`.
+    /// Runs `body` with authentication enabled. `body` gets a `Trial` that acts as `alice`, who may
+    /// read below `reader` and write below `writer`.
     func withAuthentication(
-        reader: String, writer: String, _ body: (Trial) async throws -> Void
+        reader: String, writer: String, _ body: (CaseContext) async throws -> Void
     ) async throws {
         try await etcd.changeAuth(.addUser("root", .password("rootpw")))
         try await etcd.changeAuth(.addUser("alice", .password("pw")))

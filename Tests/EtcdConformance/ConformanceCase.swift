@@ -5,19 +5,19 @@ package struct ConformanceCase: Sendable, CustomStringConvertible {
     /// The promise, as a sentence.
     package var description: String
     package var needs: Set<Need>
-    let body: @Sendable (Trial) async throws -> Void
+    let body: @Sendable (CaseContext) async throws -> Void
 
-    /// What not every store under test can give.
+    /// A feature that not every store under test supports.
     package enum Need: Sendable {
-        /// A change of the membership; a group may be in the middle of another one.
+        /// Membership changes, which may conflict with another change in progress in a group.
         case membership
-        /// Users; the one who asks must then be somebody.
+        /// User management and authentication.
         case authentication
     }
 
     init(
         _ description: String, needs: Set<Need> = [],
-        _ body: @escaping @Sendable (Trial) async throws -> Void
+        _ body: @escaping @Sendable (CaseContext) async throws -> Void
     ) {
         self.description = description
         self.needs = needs
@@ -29,22 +29,23 @@ package struct ConformanceCase: Sendable, CustomStringConvertible {
         rangeCases + putCases + transactionCases + watchCases + leaseCases + maintenanceCases
         + memberCases + authCases
 
-    /// Looks whether `service` keeps the promise.
+    /// Checks whether `service` keeps the promise.
     ///
-    /// `pause` lets time go by, on the clock by which the service's leases end.
+    /// `pause` advances the clock that the service's leases use.
     ///
     /// - Throws: `Discrepancy`, or an error that etcd does not give here.
     package func check(
         on service: any EtcdService, pause: @escaping @Sendable (Duration) async throws -> Void
     ) async throws {
-        let trial = Trial(etcd: service, prefix: "/conformance/\(description)/", pause: pause)
-        try await trial.clear()
-        try await body(trial)
-        try await trial.clear()
+        let context = CaseContext(
+            etcd: service, prefix: "/conformance/\(description)/", pause: pause)
+        try await context.clear()
+        try await body(context)
+        try await context.clear()
     }
 }
 
-/// What a service does otherwise than etcd.
+/// A difference between a service's behaviour and etcd's.
 package struct Discrepancy: Error, CustomStringConvertible {
     package var description: String
 }

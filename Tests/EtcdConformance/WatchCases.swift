@@ -1,141 +1,142 @@
 import Etcd
 
 let watchCases: [ConformanceCase] = [
-    ConformanceCase("a watch from the past tells the history, then what happens") { trial in
-        let first = try await trial.put("a", "1")
-        try await trial.put("a", "2")
-        var request = WatchRequest(trial.corner)
+    ConformanceCase("a watch from the past tells the history, then what happens") { context in
+        let first = try await context.put("a", "1")
+        try await context.put("a", "2")
+        var request = WatchRequest(context.corner)
         request.startRevision = first
         request.withPrevious = true
-        let watch = try await trial.etcd.watch(request)
-        var seen = try await trial.events(watch, 2)
-        try await trial.delete("a")
-        seen += try await trial.events(watch, 1)
+        let watch = try await context.etcd.watch(request)
+        var seen = try await context.events(watch, 2)
+        try await context.delete("a")
+        seen += try await context.events(watch, 1)
         watch.cancel()
-        try trial.expect(
+        try context.expect(
             seen,
             is: [
                 "put a=1 @0", "put a=2 @1 was a=1", "delete a= @2 was a=2",
-            ].map { trial.absolute($0, first) }, "the events")
+            ].map { context.absolute($0, first) }, "the events")
     },
-    ConformanceCase("a watch from the past tells all of it at once") { trial in
-        let first = try await trial.put("a", "1")
-        for value in ["2", "3"] { try await trial.put("a", value) }
-        try await trial.delete("a")
-        var request = WatchRequest(trial.corner)
+    ConformanceCase("a watch from the past tells all of it at once") { context in
+        let first = try await context.put("a", "1")
+        for value in ["2", "3"] { try await context.put("a", value) }
+        try await context.delete("a")
+        var request = WatchRequest(context.corner)
         request.startRevision = first
-        let watch = try await trial.etcd.watch(request)
+        let watch = try await context.etcd.watch(request)
         let revisions = try await watch.nextResponse()?.events.map(\.keyValue.modRevision) ?? []
         watch.cancel()
-        try trial.expect(revisions.map { $0 - first }, is: [0, 1, 2, 3], "revisions in one answer")
+        try context.expect(
+            revisions.map { $0 - first }, is: [0, 1, 2, 3], "revisions in one answer")
     },
-    ConformanceCase("a watch without a start tells what comes") { trial in
-        try await trial.put("a", "1")
-        let watch = try await trial.etcd.watch(WatchRequest(trial.corner))
-        // A real etcd may take a moment to have the watch.
-        try await trial.pause(.milliseconds(300))
-        let second = try await trial.put("a", "2")
-        try await trial.put("b", "1")
-        let seen = try await trial.events(watch, 2)
+    ConformanceCase("a watch without a start tells what comes") { context in
+        try await context.put("a", "1")
+        let watch = try await context.etcd.watch(WatchRequest(context.corner))
+        // A real etcd may need a moment to register the watch.
+        try await context.pause(.milliseconds(300))
+        let second = try await context.put("a", "2")
+        try await context.put("b", "1")
+        let seen = try await context.events(watch, 2)
         watch.cancel()
-        try trial.expect(
-            seen, is: ["put a=2 @0", "put b=1 @1"].map { trial.absolute($0, second) },
+        try context.expect(
+            seen, is: ["put a=2 @0", "put b=1 @1"].map { context.absolute($0, second) },
             "the events")
     },
-    ConformanceCase("the writes of one revision are told together") { trial in
-        let start = try await trial.revision() + 1
-        _ = try await trial.etcd.transaction(
+    ConformanceCase("the writes of one revision are told together") { context in
+        let start = try await context.revision() + 1
+        _ = try await context.etcd.transaction(
             TransactionRequest(success: [
-                trial.operation(put: "a", "1"), trial.operation(put: "b", "1"),
+                context.operation(put: "a", "1"), context.operation(put: "b", "1"),
             ]))
-        var request = WatchRequest(trial.corner)
+        var request = WatchRequest(context.corner)
         request.startRevision = start
-        let watch = try await trial.etcd.watch(request)
+        let watch = try await context.etcd.watch(request)
         let events = try await watch.next() ?? []
         watch.cancel()
-        try trial.expect(events.map { trial.text($0.keyValue) }, is: ["a=1", "b=1"], "events")
+        try context.expect(events.map { context.text($0.keyValue) }, is: ["a=1", "b=1"], "events")
     },
-    ConformanceCase("a watch can leave out puts, or deletions") { trial in
-        let start = try await trial.put("a", "1")
-        try await trial.delete("a")
-        try await trial.put("b", "1")
-        try await trial.delete("b")
+    ConformanceCase("a watch can leave out puts, or deletions") { context in
+        let start = try await context.put("a", "1")
+        try await context.delete("a")
+        try await context.put("b", "1")
+        try await context.delete("b")
         for (excluded, wanted) in [
             (KeyValueEvent.Kind.put, ["delete a= @1", "delete b= @3"]),
             (.delete, ["put a=1 @0", "put b=1 @2"]),
         ] {
-            var request = WatchRequest(trial.corner)
+            var request = WatchRequest(context.corner)
             request.startRevision = start
             request.excluded = [excluded]
-            let watch = try await trial.etcd.watch(request)
-            let seen = try await trial.events(watch, 2)
+            let watch = try await context.etcd.watch(request)
+            let seen = try await context.events(watch, 2)
             watch.cancel()
-            try trial.expect(
-                seen, is: wanted.map { trial.absolute($0, start) }, "without \(excluded)")
+            try context.expect(
+                seen, is: wanted.map { context.absolute($0, start) }, "without \(excluded)")
         }
     },
-    ConformanceCase("a watch of one key, and of a range, tells of no other") { trial in
-        let start = try await trial.put("a", "1")
-        for name in ["b", "c", "d"] { try await trial.put(name, "1") }
+    ConformanceCase("a watch of one key, and of a range, tells of no other") { context in
+        let start = try await context.put("a", "1")
+        for name in ["b", "c", "d"] { try await context.put(name, "1") }
         for (range, wanted) in [
-            (KeyRange.key(trial.key("b")), ["put b=1 @1"]),
-            (.between(trial.key("b"), trial.key("d")), ["put b=1 @1", "put c=1 @2"]),
+            (KeyRange.key(context.key("b")), ["put b=1 @1"]),
+            (.between(context.key("b"), context.key("d")), ["put b=1 @1", "put c=1 @2"]),
         ] {
             var request = WatchRequest(range)
             request.startRevision = start
-            let watch = try await trial.etcd.watch(request)
-            let seen = try await trial.events(watch, wanted.count)
+            let watch = try await context.etcd.watch(request)
+            let seen = try await context.events(watch, wanted.count)
             watch.cancel()
-            try trial.expect(seen, is: wanted.map { trial.absolute($0, start) }, "\(range)")
+            try context.expect(seen, is: wanted.map { context.absolute($0, start) }, "\(range)")
         }
     },
-    ConformanceCase("a watch of the future waits for it") { trial in
-        let now = try await trial.put("a", "1")
-        var request = WatchRequest(trial.corner)
+    ConformanceCase("a watch of the future waits for it") { context in
+        let now = try await context.put("a", "1")
+        var request = WatchRequest(context.corner)
         request.startRevision = now + 2
-        let watch = try await trial.etcd.watch(request)
-        try await trial.put("a", "2")
-        try await trial.put("a", "3")
-        let seen = try await trial.events(watch, 1)
+        let watch = try await context.etcd.watch(request)
+        try await context.put("a", "2")
+        try await context.put("a", "3")
+        let seen = try await context.events(watch, 1)
         watch.cancel()
-        try trial.expect(seen, is: [trial.absolute("put a=3 @2", now)], "the events")
+        try context.expect(seen, is: [context.absolute("put a=3 @2", now)], "the events")
     },
-    ConformanceCase("a watch that starts before the last compaction is told so") { trial in
-        let first = try await trial.put("a", "1")
-        let second = try await trial.put("a", "2")
-        try await trial.etcd.compact(to: second)
-        var request = WatchRequest(trial.corner)
+    ConformanceCase("a watch that starts before the last compaction is told so") { context in
+        let first = try await context.put("a", "1")
+        let second = try await context.put("a", "2")
+        try await context.etcd.compact(to: second)
+        var request = WatchRequest(context.corner)
         request.startRevision = first
-        let watch = try await trial.etcd.watch(request)
+        let watch = try await context.etcd.watch(request)
         do {
             _ = try await watch.next()
             throw Discrepancy(description: "the watch is not cancelled")
         } catch EtcdError.compacted(let revision) {
-            try trial.expect(revision, is: second, "the revision it may start at")
+            try context.expect(revision, is: second, "the revision it may start at")
         }
         request.startRevision = second
-        let exact = try await trial.etcd.watch(request)
-        let seen = try await trial.events(exact, 1)
+        let exact = try await context.etcd.watch(request)
+        let seen = try await context.events(exact, 1)
         exact.cancel()
-        try trial.expect(seen, is: [trial.absolute("put a=2 @1", first)], "the events")
+        try context.expect(seen, is: [context.absolute("put a=2 @1", first)], "the events")
     },
-    ConformanceCase("a watch says how far it is when asked") { trial in
-        let revision = try await trial.put("a", "1")
-        var request = WatchRequest(trial.corner)
+    ConformanceCase("a watch says how far it is when asked") { context in
+        let revision = try await context.put("a", "1")
+        var request = WatchRequest(context.corner)
         request.startRevision = revision
-        let watch = try await trial.etcd.watch(request)
-        _ = try await trial.events(watch, 1)
-        // Not synced yet, an etcd may leave the request unanswered.
-        try await trial.pause(.milliseconds(300))
+        let watch = try await context.etcd.watch(request)
+        _ = try await context.events(watch, 1)
+        // etcd may ignore the request if the watch is not synced yet.
+        try await context.pause(.milliseconds(300))
         watch.requestProgress()
         let notice = try await watch.nextResponse()
         watch.cancel()
-        try trial.expect(notice?.isProgress, is: true, "a notice without events")
-        try trial.expect(notice?.header.revision, is: revision, "its revision")
+        try context.expect(notice?.isProgress, is: true, "a notice without events")
+        try context.expect(notice?.header.revision, is: revision, "its revision")
     },
 ]
 
-extension Trial {
+extension CaseContext {
     /// The next events, at least `count` of them, as short texts.
     func events(_ watch: any KeyValueWatch, _ count: Int) async throws -> [String] {
         var seen: [String] = []

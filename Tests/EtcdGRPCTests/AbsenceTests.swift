@@ -7,9 +7,9 @@ import Testing
 
 @testable import EtcdGRPC
 
-/// A real etcd that does not answer for a while, as the API server's client meets it.
+/// Tests the API server's client against a real etcd that stops answering for a while.
 @Suite(
-    "An etcd that is away", .contained, .serialized,
+    "An etcd that is temporarily unavailable", .contained, .serialized,
     .enabled(if: EtcdProcesses.isInstalled, "etcd-server and etcd-client are not installed"))
 struct AbsenceTests {
     /// Lets `action` happen outside, while the simulation waits for answers.
@@ -59,7 +59,7 @@ struct AbsenceTests {
         }
     }
 
-    @Test("a request waits no longer than it may")
+    @Test("a request fails when its timeout expires")
     func limits() async throws {
         try await onOwnThread {
             let member = try Member()
@@ -89,7 +89,7 @@ struct AbsenceTests {
         }
     }
 
-    @Test("what a member cannot answer now is asked again, if nothing was decided")
+    @Test("a request that a member cannot serve now is retried if it had no effect")
     func unavailable() {
         for text in [
             "etcdserver: request timed out, possibly due to previous leader failure",

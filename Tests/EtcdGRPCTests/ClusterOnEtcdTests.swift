@@ -14,7 +14,7 @@ import Testing
     "A cluster on a real etcd", .contained, .serialized,
     .enabled(if: EtcdProcesses.isInstalled, "etcd-server and etcd-client are not installed"))
 struct ClusterOnEtcdTests {
-    /// A cluster of one node on `real`, up.
+    /// Boots a cluster of one node that stores its data in `real`.
     private static func boot(
         _ real: EtcdProcesses, _ keys: EtcdKeys? = nil, seed: UInt64 = 1,
         needsRealSecrets: Bool = false
@@ -51,7 +51,7 @@ struct ClusterOnEtcdTests {
             let cluster = try Self.boot(real, keys)
             var acknowledged: [String] = []
             for round in 0..<30 {
-                // The first in the list is the one that is asked.
+                // The client is connected to the first member.
                 if round == 10 { real.kill9(0) }
                 let name = "c\(round)"
                 let isTaken = try cluster.simulation.run {
@@ -63,7 +63,7 @@ struct ClusterOnEtcdTests {
             #expect(acknowledged.count >= 25)
             let found = try Self.names(cluster)
             #expect(Set(acknowledged).isSubset(of: found))
-            // Another life of the same cluster, later and with the same keys.
+            // Restart the same cluster. It continues at a later time, with the same keys.
             let again = try Self.boot(real, keys, seed: 2)
             #expect(again.simulation.now > cluster.simulation.now)
             #expect(again.pki.authority.certificatePEM == cluster.pki.authority.certificatePEM)
@@ -83,7 +83,7 @@ struct ClusterOnEtcdTests {
         }
     }
 
-    @Test("a registry of somebody else's is left alone")
+    @Test("an etcd with another cluster's registry is not modified")
     func foreign() async throws {
         try await onOwnThread {
             let real = try EtcdProcesses()
@@ -115,7 +115,7 @@ struct ClusterOnEtcdTests {
         "readwrite --prefix /registry/", "readwrite --prefix /kubarium/", "read compact_rev_key",
     ]
 
-    @Test("a role for its own keys is all that a cluster needs of an etcd with users")
+    @Test("with etcd authentication, a cluster needs only a role for its own keys")
     func ownKeysOnly() async throws {
         try await onOwnThread {
             let keys = try EtcdKeys()

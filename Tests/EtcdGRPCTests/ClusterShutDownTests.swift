@@ -7,7 +7,7 @@ import Testing
 
 @Suite("A cluster on an etcd outside its process", .contained)
 struct ClusterShutDownTests {
-    @Test("says what is not kept, and leaves no task when it is shut down")
+    @Test("warns about what is not saved, and leaves no task when it is shut down")
     func shutDown() async throws {
         try await onOwnThread {
             let keys = try EtcdKeys()

@@ -8,7 +8,7 @@ import Testing
 
 @testable import EtcdGRPC
 
-/// Several processes that want one etcd, on one of ours.
+/// Several processes compete for the lock on one of Kubarium's own etcd servers.
 @Suite("EtcdLock", .contained, .serialized)
 struct EtcdLockTests {
     private static let key = Key("/kubarium/lock")
@@ -25,7 +25,7 @@ struct EtcdLockTests {
         }
 
         func lock() throws -> EtcdLock {
-            // A tenth of the real times.
+            // Use a tenth of the production timeouts.
             try EtcdLock(
                 EtcdLockTests.key, addresses: addresses, credentials: try keys.credentials(),
                 seconds: 2, renewal: .milliseconds(200))
@@ -61,7 +61,7 @@ struct EtcdLockTests {
         try simulation.run { await simulation.outside { await lock.release() } }
     }
 
-    @Test("a second process is refused and told who the first is; given back, the lock is free")
+    @Test("a second process is refused with the holder's name, until the lock is released")
     func second() async throws {
         try await onOwnThread {
             let bench = try Bench()

@@ -3,7 +3,7 @@ import RealEtcd
 import TestSupport
 import Testing
 
-/// Debian's etcdctl against our etcd, line by line beside a real one.
+/// Runs Debian's etcdctl against our etcd and a real one, and compares the outputs.
 @Suite(
     "etcdctl", .contained, .serialized,
     .enabled(if: EtcdProcesses.isInstalled, "etcd-server and etcd-client are not installed"))
@@ -28,8 +28,7 @@ struct EtcdctlTests {
         return steps
     }
 
-    /// What a command prints, without the client's own log, and without numbers that are each
-    /// cluster's own.
+    /// A command's output without the client's log, and without cluster-specific numbers.
     private static func comparable(_ text: String, port: Int) -> String {
         var lines = text.components(separatedBy: "\n")
         lines.removeAll { $0.hasPrefix("{\"level\"") }
@@ -44,7 +43,7 @@ struct EtcdctlTests {
         return text
     }
 
-    @Test("every command prints the same, and ends the same, against ours and a real one")
+    @Test("every command has the same output and exit code against our etcd and a real one")
     func comparison() async throws {
         try await onOwnThread {
             let keys = try EtcdKeys()
@@ -64,7 +63,7 @@ struct EtcdctlTests {
         }
     }
 
-    @Test("a watch tells what happens, and a lease ends with its keys")
+    @Test("a watch reports changes, and an expired lease deletes its keys")
     func watching() async throws {
         try await onOwnThread {
             let keys = try EtcdKeys()
@@ -77,7 +76,7 @@ struct EtcdctlTests {
             let grant = try etcdctl("lease", "grant", "2")
             let lease = try #require(grant.split(separator: " ").dropFirst().first)
             #expect(try etcdctl("put", "brief", "1", "--lease=\(lease)") == "OK\n")
-            // The watch starts in the past, and is ended by the time that it may take.
+            // The watch starts at an old revision, and `timeout` ends it.
             let watch = try CommandLine.run(
                 ["timeout", "4"] + keys.etcdctl(own.port) + ["watch", "brief", "--rev=1"],
                 environment: ["ETCDCTL_API": "3"])

@@ -19,7 +19,7 @@ struct GarbageTests {
             Thread.detachNewThread {
                 let own = Result { try OwnEtcd(keys) }
                 continuation.resume(with: own.map(\.port))
-                // Its clients are asynchronous, so it must outlive this thread's turn.
+                // The clients are asynchronous, so keep the server alive until the test is over.
                 withExtendedLifetime(own) { isOver.wait() }
             }
         }
@@ -57,7 +57,7 @@ struct GarbageTests {
 }
 
 extension EtcdMethod {
-    /// The same method with requests of other bytes.
+    /// The same method, with requests that `encode` produces.
     fileprivate func sending(_ encode: @escaping @Sendable (Request) -> [UInt8]) -> EtcdMethod {
         var method = self
         method.request = MessageCoding(encode: encode, decode: request.decode)

@@ -9,10 +9,10 @@ import Testing
 
 @testable import EtcdGRPC
 
-/// Groups of our own members, asked as their real clients ask them.
-@Suite("A group of ours", .contained, .serialized)
+/// Tests clusters of Kubarium's own etcd members through their real clients.
+@Suite("A cluster of Kubarium's own etcd members", .contained, .serialized)
 struct OwnGroupTests {
-    @Test("three members behind gRPC behave as etcd does, case after case")
+    @Test("three members behind gRPC pass the etcd conformance cases")
     func overGRPC() async throws {
         try await onOwnThread {
             let keys = try EtcdKeys()

@@ -29,7 +29,8 @@ struct PingFilterTests {
         return found
     }
 
-    @Test("pings are answered and all else passes, however the bytes are cut", arguments: 1...40)
+    @Test(
+        "pings are answered and other frames pass, wherever the bytes are split", arguments: 1...40)
     func cuts(size: Int) {
         let stream = Self.settings + Self.ping + Self.data + Self.acknowledgement + Self.ping
         let found = take(stream, piece: size)
@@ -37,7 +38,7 @@ struct PingFilterTests {
         #expect(found.answers == Self.acknowledgement + Self.acknowledgement)
     }
 
-    @Test("a client's preface is no frame")
+    @Test("a client's preface is not parsed as a frame")
     func preface() {
         let preface = Array("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".utf8)
         let found = take(preface + Self.settings + Self.ping, piece: 5, behindPreface: true)
@@ -45,7 +46,7 @@ struct PingFilterTests {
         #expect(found.answers == Self.acknowledgement)
     }
 
-    @Test("a peer that does not read gets no answers from here")
+    @Test("pings are passed on while the peer does not read")
     func unread() {
         let found = take(Self.ping + Self.data, piece: 100, canAnswer: false)
         #expect(found.passed == Self.ping + Self.data && found.answers.isEmpty)

@@ -8,7 +8,7 @@ import Testing
 
 @testable import EtcdGRPC
 
-/// What is asked wrongly, or cannot be done, and etcd's own words for it.
+/// Invalid or impossible requests get etcd's own error messages.
 @Suite("Refusals over gRPC", .contained, .serialized)
 struct RefusalTests {
     private struct Step {
@@ -26,7 +26,7 @@ struct RefusalTests {
 
     private static let full = "Error: etcdserver: mvcc: database space exceeded"
 
-    /// Order matters: after the last steps etcd refuses writes, and clients without a password.
+    /// Order matters: after the last steps, etcd refuses writes and unauthenticated clients.
     private static let steps: [Step] = [
         Step("put big", "Error: etcdserver: request is too large", input: letters(1_600_000)),
         Step("member remove dead", "Error: etcdserver: member not found"),
@@ -63,7 +63,7 @@ struct RefusalTests {
     }
 
     @Test(
-        "Debian's etcdctl hears etcd's own errors from us, and may go on",
+        "Debian's etcdctl gets etcd's error messages from our server, and later requests work",
         .enabled(if: CommandLine.has("etcdctl"), "etcd-client is not installed"))
     func debian() async throws {
         try await onOwnThread {
@@ -80,7 +80,7 @@ struct RefusalTests {
         }
     }
 
-    @Test("our etcdctl hears the same, from one member and from three", arguments: [1, 3])
+    @Test("our etcdctl gets the same errors, from one member and from three", arguments: [1, 3])
     func ours(members: Int) async throws {
         try await onOwnThread {
             let keys = try EtcdKeys()

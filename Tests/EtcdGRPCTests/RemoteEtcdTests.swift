@@ -61,11 +61,11 @@ struct RemoteEtcdTests {
         }
     }
 
-    /// What Debian's etcd 3.4 does otherwise than 3.6.
+    /// The cases in which Debian's etcd 3.4 behaves differently from 3.6.
     private static let newerThan34 = [
         // Its answer does not say which revision was hashed.
         "a hash is of the keys at a revision",
-        // It raises this alarm, and heeds it at the next start only.
+        // etcd 3.4 raises this alarm, but enforces it only after a restart.
         "the alarm of corruption refuses everything about keys",
     ]
 
@@ -73,7 +73,7 @@ struct RemoteEtcdTests {
         promise.needs.isEmpty && !newerThan34.contains(promise.description)
     }
 
-    @Test("it behaves as etcd does, case after case on one cluster")
+    @Test("it passes the etcd conformance cases, all on one cluster")
     func conformance() async throws {
         try await onOwnThread {
             let real = try EtcdProcesses()
@@ -92,7 +92,7 @@ struct RemoteEtcdTests {
         }
     }
 
-    @Test("the cluster's time waits for its own writes to be seen")
+    @Test("the cluster's clock waits until its watches deliver its own writes")
     func ownWrites() async throws {
         try await onOwnThread {
             let real = try EtcdProcesses()
@@ -103,7 +103,7 @@ struct RemoteEtcdTests {
                 for round in 0..<50 {
                     try await etcd.put(PutRequest(Key("\(round)"), BytesPayload([])))
                     let written = simulation.now
-                    // Were time not held, an hour would pass before the event is here.
+                    // If the clock were not paused, an hour would pass before the event arrives.
                     try await simulation.sleep(for: .hours(1))
                     let before = simulation.now
                     _ = try await watch.next()
@@ -127,7 +127,7 @@ struct RemoteEtcdTests {
                 var acknowledged: [String] = []
                 for round in 0..<60 {
                     if round == 20 {
-                        // The member that is asked now.
+                        // Find the member that the client is connected to.
                         let status = try await etcd.status()
                         let members = try await etcd.members(isLinearizable: true).members
                         let own = try #require(members.first { $0.id == status.memberID })
@@ -142,7 +142,7 @@ struct RemoteEtcdTests {
                 let found = try await etcd.range(RangeRequest(.prefix(Key("/"))))
                 let keys = Set(found.keyValues.map(\.key.description))
                 #expect(acknowledged.allSatisfy(keys.contains))
-                // The watch has gone on elsewhere, and has missed nothing.
+                // The watch has resumed on another member, and has missed nothing.
                 var told: Set<String> = []
                 while told.count < keys.count {
                     for event in try #require(try await watch.next()) {
@@ -168,7 +168,7 @@ struct RemoteEtcdTests {
     }
 }
 
-/// What is said when etcd cannot be reached.
+/// The error messages for an etcd that cannot be reached.
 @Suite("RemoteEtcd without an etcd", .contained)
 struct UnreachableTests {
     private func failure(
@@ -183,7 +183,7 @@ struct UnreachableTests {
         }
     }
 
-    @Test("each reason has its sentence")
+    @Test("each kind of connection failure has its own message")
     func reasons() async throws {
         try await onOwnThread { [self] in
             let keys = try EtcdKeys()

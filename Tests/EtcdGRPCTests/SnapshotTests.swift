@@ -9,7 +9,7 @@ import Testing
 
 /// Snapshots go from our etcd to a real one, and back.
 @Suite(
-    "Snapshots of both", .contained, .serialized,
+    "Snapshots between our etcd and a real one", .contained, .serialized,
     .enabled(if: EtcdProcesses.isInstalled, "etcd-server and etcd-client are not installed"))
 struct SnapshotTests {
     /// Keys enough for several pages, a long value, a deletion, a compaction and a lease.
@@ -66,7 +66,7 @@ struct SnapshotTests {
         }
     }
 
-    @Test("our etcd serves what is in a real one's snapshot")
+    @Test("our etcd serves the data of a real etcd's snapshot")
     func fromRealEtcd() async throws {
         try await onOwnThread {
             let real = try EtcdProcesses()

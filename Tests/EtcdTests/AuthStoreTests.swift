@@ -6,7 +6,7 @@ import Testing
 @Suite("AuthStore", .contained)
 struct AuthStoreTests {
     @Test(
-        "intervals that touch or overlap are one",
+        "intervals that touch or overlap are merged",
         arguments: [
             ([.between(Key("a"), Key("c")), .between(Key("b"), Key("e"))], "a-e", "e"),
             ([.between(Key("a"), Key("b")), .between(Key("b"), Key("c"))], "a-c", "c"),
@@ -75,7 +75,7 @@ struct AuthStoreTests {
         #expect(store == before)
     }
 
-    @Test("a deleted role is taken from its users")
+    @Test("a deleted role is removed from its users")
     func deletedRole() throws {
         var store = try enabled()
         try store.apply(.addRole("r"))
@@ -88,7 +88,7 @@ struct AuthStoreTests {
         }
     }
 
-    @Test("a password is known by its salted hash alone")
+    @Test("only the salted hash of a password is stored")
     func passwords() throws {
         let one = PasswordHash(of: "pw", salt: [1])
         let other = PasswordHash(of: "pw", salt: [2])
@@ -106,7 +106,7 @@ struct AuthStoreTests {
         #expect(throws: EtcdError.authFailed) { try store.checkPassword("", of: "bob") }
     }
 
-    /// With authentication on, a root and an `alice` without roles.
+    /// A store with authentication enabled, a root user, and a user `alice` without roles.
     private func enabled() throws -> AuthStore {
         var store = AuthStore()
         let hash = Credential.hashed(PasswordHash(of: "pw", salt: [1]))

@@ -29,7 +29,7 @@ struct DataDirectoryTests {
         expectRefusal(before, folder) {
             _ = try EtcdMember(simulation: simulation, dataDirectory: folder)
         }
-        // What comes before a cluster, and etcdutl's defrag, look for the database first.
+        // Reading the history reports no error if there is no database, so skip that case.
         if damage != .noDatabase {
             expectRefusal(before, folder) { _ = try EtcdProcess.history(of: folder) }
         }
@@ -37,7 +37,7 @@ struct DataDirectoryTests {
     }
 
     @Test(
-        "a group whose member is damaged is refused as it was, the good members' folders too",
+        "a group with a damaged member is rejected, and no member's folder is changed",
         arguments: [Damage.flippedBitInLog, .cutLog, .emptiedDatabase, .garbage])
     func refusedGroup(_ damage: Damage) throws {
         let root = try TemporaryDirectory()
@@ -49,7 +49,7 @@ struct DataDirectoryTests {
         expectRefusal(before, folder) { _ = try Testbed(3, directory: folder) }
     }
 
-    @Test("a group of another size is refused as it was")
+    @Test("a group of a different size is rejected, and its folders are unchanged")
     func otherGroup() throws {
         let root = try TemporaryDirectory()
         try fill(root, members: 3)
@@ -61,7 +61,7 @@ struct DataDirectoryTests {
         }
     }
 
-    @Test("only a look at a folder leaves it as it was, too, and nothing is lost by it")
+    @Test("opening a folder without writing does not change it or lose data")
     func look() throws {
         let root = try TemporaryDirectory()
         try fill(root, members: 1)
@@ -78,7 +78,7 @@ struct DataDirectoryTests {
         #expect(count == 40)
     }
 
-    @Test("only their owner reads the files, in an open folder and after an earlier release too")
+    @Test("only the owner can read the files, even in an open folder or after an earlier release")
     func permissions() throws {
         let root = try TemporaryDirectory()
         let folder = root.path("d")
@@ -111,7 +111,6 @@ struct DataDirectoryTests {
         var bytes: Data
     }
 
-    /// Every file below `folder`.
     private func files(in folder: String) throws -> [String: File] {
         let manager = FileManager.default
         var files: [String: File] = [:]
@@ -137,7 +136,7 @@ struct DataDirectoryTests {
         #expect(changed == [], sourceLocation: place)
     }
 
-    /// Leaves in `killed` what a kill leaves of 20 old writes and 20 that are only in the log.
+    /// Fills `killed` with the files after a kill: 20 old writes, and 20 that are only in the log.
     private func fill(_ root: TemporaryDirectory, members: Int) throws {
         for life in 0...1 {
             let simulation: Simulation

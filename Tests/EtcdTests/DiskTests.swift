@@ -7,8 +7,8 @@ import Testing
 
 @Suite("Disk", .contained)
 struct DiskTests {
-    /// What a killed process leaves is what its files hold at that moment: they are copied then.
-    @Test("whatever was acknowledged is there after a kill at any moment")
+    /// A kill is simulated by copying the files at that moment.
+    @Test("every acknowledged write survives a kill at any moment")
     func kill() throws {
         let root = try TemporaryDirectory()
         let simulation = Simulation(seed: 1)
@@ -94,7 +94,7 @@ struct DiskTests {
         }
     }
 
-    @Test("two processes do not open one directory")
+    @Test("two processes cannot open the same directory")
     func lock() throws {
         let root = try TemporaryDirectory()
         let simulation = Simulation(seed: 1)
@@ -104,7 +104,7 @@ struct DiskTests {
         #expect(openError(root.path("d")) == nil)
     }
 
-    @Test("damage is found and said in one sentence", arguments: Damage.allCases)
+    @Test("damage is detected and reported in one sentence", arguments: Damage.allCases)
     func damage(_ damage: Damage) throws {
         let root = try TemporaryDirectory()
         let simulation = Simulation(seed: 1)
@@ -134,7 +134,7 @@ struct DiskTests {
 
     enum Damage: CaseIterable { case emptied, truncated, garbage, flippedByte, zeroedPage }
 
-    @Test("a directory that cannot be one is said so")
+    @Test("a path that cannot be a directory is reported")
     func notADirectory() throws {
         let root = try TemporaryDirectory()
         try Data("x".utf8).write(to: URL(filePath: root.path("file")))
@@ -201,7 +201,7 @@ struct DiskTests {
         }
     }
 
-    @Test("writers that a full disk refuses together all hear of it, and a lease ends later")
+    @Test("all writers of a batch get the error of a full disk, and a lease expires later")
     func refusedTogether() throws {
         let simulation = Simulation(seed: 1)
         try simulation.run {
@@ -227,7 +227,7 @@ struct DiskTests {
         }
     }
 
-    @Test("a write-ahead log that was cut or taken away is noticed", arguments: [0.0, 0.6])
+    @Test("a truncated or deleted write-ahead log is detected", arguments: [0.0, 0.6])
     func cutLog(_ part: Double) throws {
         let root = try TemporaryDirectory()
         let simulation = Simulation(seed: 1)
@@ -267,7 +267,7 @@ struct DiskTests {
         #expect(openError(root.path("d"))?.contains("is damaged: no etcd.db") == true)
     }
 
-    @Test("a directory remembers when it was last written, and in which world it began")
+    @Test("a directory records the time of its last write, and the simulation that created it")
     func history() throws {
         let root = try TemporaryDirectory()
         let path = root.path("d")
@@ -293,7 +293,7 @@ struct DiskTests {
         again.close()
     }
 
-    @Test("a directory that cannot be written is said so, in a sentence")
+    @Test("an unwritable directory is reported in one sentence")
     func readOnly() {
         #expect(openError("/proc/self")?.hasPrefix("etcd: cannot write in /proc/self: ") == true)
         #expect(openError("/proc/nowhere/d")?.hasPrefix("etcd: cannot create /proc/") == true)
@@ -308,7 +308,6 @@ struct DiskTests {
     }
 }
 
-/// The error that `body` ends with.
 private func failure(_ body: () async throws -> Void) async throws -> EtcdError? {
     do { try await body() } catch let error as EtcdError { return error }
     return nil

@@ -6,7 +6,7 @@ import Testing
 
 @Suite("EtcdProcess", .contained)
 struct EtcdProcessTests {
-    @Test("a watch from the past reads the history and then goes on with what happens")
+    @Test("a watch from a past revision reads the history, and then reports new changes")
     func watchFromThePast() throws {
         let simulation = Simulation(seed: 1)
         let seen = try simulation.run {
@@ -51,7 +51,7 @@ struct EtcdProcessTests {
         #expect(seen == ["put a=2@3", "put a=3@4", "put a=3@4"])
     }
 
-    @Test("a slow watcher gets every revision once and in order all the same")
+    @Test("a slow watcher still gets every revision once and in order")
     func slowWatcher() throws {
         let simulation = Simulation(seed: 1)
         let total = Defaults.watcherBufferRevisions * 3
@@ -70,7 +70,7 @@ struct EtcdProcessTests {
         #expect(revisions == (2...Int64(total + 2)).map { $0 })
     }
 
-    @Test("a watch that starts before the last compaction ends with the revision it may start at")
+    @Test("a watch from before the last compaction fails with the oldest available revision")
     func compactedWatch() throws {
         let simulation = Simulation(seed: 1)
         try simulation.run {
@@ -90,7 +90,7 @@ struct EtcdProcessTests {
         }
     }
 
-    @Test("a cancelled reader is told so")
+    @Test("a cancelled reader gets a cancellation error")
     func cancelledReader() throws {
         let simulation = Simulation(seed: 1)
         let error = try simulation.run {
@@ -114,7 +114,7 @@ struct EtcdProcessTests {
             let etcd = try EtcdProcess.open(simulation: simulation)
             let id = try await etcd.grantLease(timeToLive: 10, id: 0).id
             for key in ["a", "b", "c"] { try await etcd.put(key, "1", lease: id) }
-            // A key that is written without the lease leaves it.
+            // A key that is written without the lease is detached from it.
             try await etcd.put("c", "2")
             try await simulation.sleep(for: .seconds(6))
             #expect(try await etcd.keepLeaseAlive(id).timeToLive == 10)

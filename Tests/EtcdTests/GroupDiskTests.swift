@@ -8,8 +8,8 @@ import Testing
 /// Members of a group whose logs are on SQLite.
 @Suite("A group on disks", .contained)
 struct GroupDiskTests {
-    /// Writes one key after another to three members below `root/data`; `look` sees each moment
-    /// at which a write has just been acknowledged.
+    /// Writes one key after another to three members below `root/data`; `look` is called right
+    /// after each write is acknowledged.
     private func write(
         _ count: Int, in root: TemporaryDirectory,
         _ look: @escaping @Sendable (_ step: Int) throws -> Void = { _ in }
@@ -45,8 +45,8 @@ struct GroupDiskTests {
 
     private func expected(_ count: Int) -> Set<String> { Set((0..<count).map { "k\($0)" }) }
 
-    /// What killed processes leave is what their files hold at that moment: they are copied then.
-    @Test("whatever was acknowledged is there after a kill of all members at any moment")
+    /// A kill is simulated by copying the files at that moment.
+    @Test("every acknowledged write survives a kill of all members at any moment")
     func kill() throws {
         let root = try TemporaryDirectory()
         try write(8, in: root) { step in try root.copy("data", to: "copy\(step)") }
@@ -56,9 +56,9 @@ struct GroupDiskTests {
         }
     }
 
-    /// After a power cut the platter has all that was flushed and, of the write on its way, some
-    /// sectors in any order: the log of a later moment, with holes above what was safe.
-    @Test("a power cut in the middle of a later write loses nothing either", arguments: 1...4)
+    /// After a power cut, the disk has all flushed data and some sectors of the write in progress.
+    /// This is simulated with a later log that has holes after the flushed part.
+    @Test("a power cut during a later write loses no acknowledged write", arguments: 1...4)
     func powerCut(seed: UInt64) throws {
         let root = try TemporaryDirectory()
         try write(6, in: root) { step in
@@ -90,7 +90,7 @@ struct GroupDiskTests {
     enum Damage: CaseIterable { case flippedByte, emptied, truncated, cutLog, noLog, otherGroup }
 
     @Test(
-        "a damaged member says so and serves nothing; the others go on", arguments: Damage.allCases)
+        "a damaged member refuses to serve; the others continue", arguments: Damage.allCases)
     func damage(_ damage: Damage) throws {
         let root = try TemporaryDirectory()
         try write(40, in: root) { step in
@@ -129,7 +129,7 @@ struct GroupDiskTests {
         #expect(!text.contains("\n"))
     }
 
-    @Test("one member that has lost its directory is noticed; one member's etcd is no group's")
+    @Test("a member's lost directory is detected; a single etcd rejects a group's data")
     func lostMember() throws {
         let root = try TemporaryDirectory()
         try write(3, in: root)
@@ -153,7 +153,7 @@ struct GroupDiskTests {
             try bed.start()
             let member = try await bed.leader()
             _ = try await member.grantLease(timeToLive: 60, id: 7)
-            // More than the log of this group keeps.
+            // More entries than the group's log keeps.
             for step in 0..<150 { _ = try await member.transaction(put("k", "\(step)")) }
             try await member.compact(to: 100)
             try await member.changeAuth(.addRole("reader"))

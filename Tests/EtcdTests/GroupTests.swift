@@ -6,7 +6,7 @@ import Testing
 
 @Suite("A group of members", .contained)
 struct GroupTests {
-    @Test("what one member is told all have, and each names the same leader", arguments: [1, 3, 5])
+    @Test("a write reaches all members, which agree on the leader", arguments: [1, 3, 5])
     func agrees(count: Int) throws {
         let bed = try Testbed(count)
         try bed.simulation.run {
@@ -73,7 +73,7 @@ struct GroupTests {
         return hashes
     }
 
-    @Test("many who wait at a member without a leader leave one another alone until the time is up")
+    @Test("requests at a leaderless member do not wake each other before they time out")
     func crowdWithoutLeader() throws {
         let bed = try Testbed(3)
         try bed.simulation.run {
@@ -99,7 +99,7 @@ struct GroupTests {
         }
     }
 
-    @Test("a parted group goes on where the majority is; healed, the rest follows")
+    @Test("a partitioned group continues on the majority side; the minority catches up later")
     func brainSplit() throws {
         let bed = try Testbed(5)
         try bed.simulation.run {
@@ -125,7 +125,7 @@ struct GroupTests {
                 #expect(found == "green")
             }
 
-            // Stale, and said to be so by the one who asks for it.
+            // The read is stale, which a serializable request allows.
             do {
                 let found = try await friend.value("colour", isSerializable: true)
                 #expect(found == "blue")
@@ -148,7 +148,7 @@ struct GroupTests {
         }
     }
 
-    @Test("members crash and come back with what they had; without a majority nothing is written")
+    @Test("members keep their data across a crash; without a majority nothing is written")
     func crashes() throws {
         let bed = try Testbed(3)
         try bed.simulation.run {
@@ -175,7 +175,7 @@ struct GroupTests {
         }
     }
 
-    @Test("a lease ends once for all, later if a follower's client keeps it alive")
+    @Test("a lease expires once for the whole group, and can be renewed through a follower")
     func leases() throws {
         let bed = try Testbed(3)
         try bed.simulation.run {
@@ -204,7 +204,7 @@ struct GroupTests {
         }
     }
 
-    @Test("a member far behind gets the state itself, and its watchers miss nothing")
+    @Test("a member that is far behind gets a snapshot, and its watchers miss nothing")
     func snapshots() throws {
         let bed = try Testbed(3)
         try bed.simulation.run {
@@ -255,7 +255,7 @@ struct GroupTests {
         }
     }
 
-    @Test("all members answer in the name of one cluster, each in its own")
+    @Test("all members report the same cluster ID, and each its own member ID")
     func headers() throws {
         let bed = try Testbed(3)
         try bed.simulation.run {
@@ -272,7 +272,7 @@ struct GroupTests {
         }
     }
 
-    @Test("a watch that wants a leader ends where there is none; another stays, and misses nothing")
+    @Test("without a leader, a watch that requires one ends; other watches stay and miss nothing")
     func orphans() throws {
         let bed = try Testbed(3)
         try bed.simulation.run(limit: .minutes(5)) {
@@ -289,7 +289,7 @@ struct GroupTests {
             let before = bed.simulation.now
             try await expectFailure(.unavailable) { _ = try await orphan.nextResponse() }
             #expect(EtcdError.unavailable.description == "etcdserver: no leader")
-            // An election timeout to notice, and three more of patience.
+            // One election timeout to notice the loss, and three more before the watch ends.
             let waited = before.duration(to: bed.simulation.now)
             #expect((.seconds(3)...(.seconds(6))).contains(waited))
             try await expectFailure(.unavailable) { _ = try await alone.watch(request) }

@@ -6,7 +6,7 @@ import Testing
 
 @Suite("MVCCStore", .contained)
 struct MVCCStoreTests {
-    @Test("the first write has revision 2, and a transaction that writes nothing moves nothing")
+    @Test("the first write has revision 2, and a transaction without writes keeps the revision")
     func revisions() throws {
         var store = MVCCStore()
         #expect(try store.put("a", "1").revision == 2)
@@ -87,7 +87,7 @@ struct MVCCStoreTests {
         }
     }
 
-    @Test("what is unacceptable is refused whole")
+    @Test("an invalid transaction is rejected as a whole")
     func refusals() throws {
         var store = MVCCStore()
         func put(_ key: String, _ size: Int = 1, lease: Int64 = 0) -> TransactionRequest.Operation {
@@ -115,7 +115,7 @@ struct MVCCStoreTests {
                 .records.count == 128)
     }
 
-    @Test("a compaction drops what nobody can see any more, and reads below it fail")
+    @Test("a compaction drops superseded revisions, and reads before it fail")
     func compaction() throws {
         var store = MVCCStore()
         for value in ["1", "2", "3"] { _ = try store.put("a", value) }
@@ -132,8 +132,8 @@ struct MVCCStoreTests {
         #expect(try store.texts(.all, at: 0) == ["a=3", "c=1"])
     }
 
-    /// A store that keeps a whole copy for each revision is the measure.
-    @Test("any history of puts, deletes and compactions reads as copies would", arguments: 1...20)
+    /// The reference is a store that keeps a full copy for each revision.
+    @Test("random puts, deletes and compactions match a reference store", arguments: 1...20)
     func model(seed: Int) throws {
         var generator = SeededGenerator(seed: UInt64(seed))
         var store = MVCCStore()
@@ -178,7 +178,7 @@ struct MVCCStoreTests {
 }
 
 extension MVCCStore {
-    /// As a member does it: a look at the request, then the request.
+    /// Validates the request and then runs it, as a member does.
     fileprivate mutating func carryOut(
         _ request: TransactionRequest
     ) throws -> TransactionOutcome {

@@ -7,7 +7,7 @@ import Testing
 
 @Suite("Quota, settings and snapshots of a member", .contained)
 struct QuotaAndSettingsTests {
-    @Test("a full quota raises the alarm; deleting, compacting and disarming make way again")
+    @Test("a full quota raises the alarm; deleting, compacting and disarming allow writes again")
     func quota() throws {
         let simulation = Simulation(seed: 1)
         try simulation.run {
@@ -16,7 +16,7 @@ struct QuotaAndSettingsTests {
             let long = String(repeating: "x", count: 3000)
             for number in 0..<3 { try await etcd.put("k\(number)", long) }
             await #expect(throws: EtcdError.noSpace) { try await etcd.put("k3", long) }
-            // The alarm rings now, for however small a put.
+            // The alarm is now active, so even a small put fails.
             await #expect(throws: EtcdError.noSpace) { try await etcd.put("a", "1") }
             let alarms = try await etcd.alarm(AlarmRequest(.get)).alarms
             #expect(alarms.map(\.kind) == [.noSpace])
@@ -96,7 +96,7 @@ struct QuotaAndSettingsTests {
         }
     }
 
-    @Test("a quiet watch that wants to know is told every ten minutes how far it is")
+    @Test("an idle watch that asks for progress gets a notification every ten minutes")
     func progress() throws {
         let simulation = Simulation(seed: 1)
         try simulation.run {
@@ -113,7 +113,7 @@ struct QuotaAndSettingsTests {
         }
     }
 
-    @Test("a token is good for five minutes after it was last used")
+    @Test("a token is valid for five minutes after it was last used")
     func tokens() throws {
         let simulation = Simulation(seed: 1)
         try simulation.run {
@@ -132,7 +132,7 @@ struct QuotaAndSettingsTests {
             await #expect(throws: EtcdError.invalidAuthToken) {
                 try await root.range(RangeRequest(.all))
             }
-            // A certificate's name counts where there is no token.
+            // Without a token, the certificate's name identifies the user.
             let named = etcd.acting(as: EtcdCaller(commonName: "root"))
             _ = try await named.range(RangeRequest(.all))
             let stranger = etcd.acting(as: EtcdCaller(commonName: "eve"))

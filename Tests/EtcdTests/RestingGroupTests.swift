@@ -38,7 +38,7 @@ struct RestingGroupTests {
             + .microseconds(500 * Int.random(in: 0...5, using: &random))
     }
 
-    /// All that the actions of `seed` let a client or an observer see, with the instants.
+    /// Everything that a client or an observer sees during the actions of `seed`, with timestamps.
     private func play(seed: UInt64, rests: Bool) throws -> (seen: [String], jobs: Int) {
         var random = SeededGenerator(seed: seed)
         let bed = try Testbed([1, 3, 3, 5][Int(seed % 4)])
@@ -75,7 +75,7 @@ struct RestingGroupTests {
     }
 
     @Test(
-        "under random requests and faults it does what a group does that sends all heartbeats",
+        "under random requests and faults, skipping heartbeats does not change the behaviour",
         arguments: 1...UInt64(24))
     func sameAsRestless(seed: UInt64) throws {
         let resting = try play(seed: seed, rests: true)

@@ -8,7 +8,7 @@ import Testing
 struct StateMachineTests {
     private static let now = SimulatedInstant(nanosecondsSinceEpoch: 0)
 
-    /// Any commands at all: most succeed, some fail.
+    /// Random commands, of which most succeed and some fail.
     private func commands(seed: UInt64) -> [EtcdCommand] {
         var random = SeededGenerator(seed: seed)
         func key() -> Key { Key("k\(Int.random(in: 0..<20, using: &random))") }
@@ -123,7 +123,7 @@ struct StateMachineTests {
         #expect(machine.store.hash(at: 2) == 2_587_454_935)
     }
 
-    @Test("the list of alarms forbids what each of them is about")
+    @Test("each alarm blocks the requests that it applies to")
     func alarms() {
         var alarms = AlarmList()
         let put = EtcdCommand.Action.transaction(

@@ -1,6 +1,6 @@
 import Foundation
 
-/// A directory that goes away with the test.
+/// A directory that is deleted when the test ends.
 final class TemporaryDirectory: Sendable {
     private let folder: URL
 

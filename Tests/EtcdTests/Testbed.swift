@@ -13,8 +13,8 @@ final class Testbed: PeerTransport {
     private let news: Confined<[String]>
     private let sent: Confined<Int>
 
-    /// Each member keeps its data in a folder of `directory`, or in memory; each life begins an hour
-    /// after the one before.
+    /// Each member keeps its data in a folder of `directory`, or in memory; each `life` (restart of
+    /// the testbed) begins an hour after the previous one.
     init(_ count: Int, life: Int = 0, directory: String? = nil) throws {
         let birth = Simulation(seed: 1).now
         simulation = Simulation(seed: 1, start: birth.advanced(by: .hours(life)), life: life)
@@ -65,7 +65,7 @@ final class Testbed: PeerTransport {
         return member.map { PeerLink(to: $0, latency: Self.latency) }
     }
 
-    /// Lets no message of `one` reach `other`; the other way they still pass.
+    /// Blocks messages from `one` to `other`. The opposite direction still works.
     func cut(from one: EtcdMember, to other: EtcdMember) {
         simulation.noteChange()
         cuts.value.insert([one.configuration.memberID, other.configuration.memberID])
@@ -80,7 +80,7 @@ final class Testbed: PeerTransport {
         }
     }
 
-    /// Ends all members and lets go of their directories.
+    /// Ends all members and releases their directories.
     func close() { for member in all { member.close() } }
 
     func heal() {
@@ -100,7 +100,6 @@ final class Testbed: PeerTransport {
     }
 }
 
-/// A transaction of one put.
 func put(_ key: String, _ value: String) -> TransactionRequest {
     TransactionRequest(
         success: [.put(PutRequest(Key(key), BytesPayload(Array(value.utf8))))])

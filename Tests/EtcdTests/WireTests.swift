@@ -5,7 +5,7 @@ import Testing
 
 @testable import Etcd
 
-@Suite("etcd's wire", .contained)
+@Suite("etcd's wire format", .contained)
 struct WireTests {
     private func bytes(_ hex: String) -> [UInt8] {
         let digits = hex.filter(\.isHexDigit)
@@ -21,7 +21,7 @@ struct WireTests {
         }.joined()
     }
 
-    @Test("the messages of a real etcdctl are read, and written to the byte")
+    @Test("the messages of a real etcdctl are decoded, and encoded to identical bytes")
     func recorded() throws {
         // etcdctl 3.4.23: get foo --prefix --limit 2
         let range = try RangeRequest(wireBytes: bytes("0a03666f6f 1203666f70 1802"))
@@ -158,10 +158,10 @@ struct WireTests {
         }
     }()
 
-    /// The message again, by way of its bytes. Two messages are one if they are written alike.
+    /// Encodes and decodes the message, and returns the descriptions of the original and the copy.
     private func returned<Message: WireMessage>(_ message: Message) throws -> (String, String) {
         let copy = try Message(wireBytes: message.wireBytes)
-        // What is described in full has lost nothing on the way.
+        // Equal full descriptions show that the round trip lost nothing.
         return ("\(message)", "\(copy)")
     }
 
@@ -169,7 +169,7 @@ struct WireTests {
     func roundTrip() throws {
         for message in Self.samples + Self.commands {
             let (sent, received) = try returned(message)
-            // A range that was given by its prefix comes back by its end.
+            // A range that was given as a prefix is decoded as a start and an end.
             let isRenamed = sent.contains("prefix(")
             if !isRenamed { #expect(sent == received) }
             let again = try type(of: message).init(wireBytes: message.wireBytes)
@@ -177,7 +177,7 @@ struct WireTests {
         }
     }
 
-    @Test("every log entry is another, and one that says nothing is refused")
+    @Test("each kind of log entry has a distinct encoding, and an empty entry is rejected")
     func commandsDiffer() {
         #expect(Set(Self.commands.map(\.wireBytes)).count == Self.commands.count)
         #expect(throws: WireError.truncated) { try EtcdCommand(wireBytes: []) }
@@ -190,7 +190,7 @@ struct WireTests {
         for round in 0..<4000 {
             var bytes = random.bytes(random.int(in: 0..<60))
             if round.isMultiple(of: 2) {
-                // A true message with some bytes changed gets deeper.
+                // A valid message with a few changed bytes reaches deeper into the parser.
                 let all = Self.samples + Self.commands
                 bytes = all[random.int(in: 0..<all.count)].wireBytes
                 for _ in 0..<3 where !bytes.isEmpty {

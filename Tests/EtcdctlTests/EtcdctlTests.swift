@@ -274,7 +274,7 @@ struct EtcdctlTests {
         #expect(humanBytes(bytes) == expected)
     }
 
-    @Test("no command line stops the process", arguments: 1...200)
+    @Test("no command line crashes the process", arguments: 1...200)
     func nonsense(seed: Int) throws {
         var generator = SeededGenerator(seed: UInt64(seed))
         let pool = [

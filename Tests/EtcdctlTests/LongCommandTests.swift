@@ -82,13 +82,13 @@ struct LongCommandTests {
             #expect(try await member.leases().ids.count == 4)
             #expect(runs[0].output.text.split(separator: "\n").count > 8)
             #expect(runs[1].output.text.hasPrefix("l/") && runs[3].output.text.hasPrefix("e/"))
-            // The second in the queue gets its turn when the first leaves.
+            // The second in the queue gets the lock when the first leaves.
             #expect(runs[2].output.text.isEmpty)
             runs[1].task.cancel()
             #expect(await runs[1].task.value == 0)
             try await simulation.sleep(for: .seconds(1))
             #expect(runs[2].output.text.hasPrefix("l/"))
-            // Away for longer than a lease lasts, etcd has ended it.
+            // The lease expires if etcd is down for longer than the lease's TTL.
             member.stop()
             #expect(await runs[0].task.value == 0)
             #expect(runs[0].output.text.hasSuffix("lease \(id) expired or revoked.\n"))
@@ -143,7 +143,7 @@ struct LongCommandTests {
         }
     }
 
-    @Test("a mirror has what is there, and then whatever changes")
+    @Test("make-mirror copies the existing keys, and then each change")
     func mirror() throws {
         let simulation = Simulation(seed: 1)
         try simulation.run {
@@ -170,7 +170,7 @@ struct LongCommandTests {
         }
     }
 
-    @Test("the check of performance writes for a minute, judges, and leaves nothing behind")
+    @Test("check perf writes for a minute, prints a verdict, and deletes its keys")
     func performance() throws {
         let simulation = Simulation(seed: 1)
         try simulation.run {

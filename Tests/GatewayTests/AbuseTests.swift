@@ -4,12 +4,12 @@ import Gateway
 import TestSupport
 import Testing
 
-/// Requests that no decent client sends: each gets a clear answer, and the server lives on.
+/// Sends hostile requests. Each must get a clear answer, and the server must keep running.
 @Suite(
     "Abuse of the gateway", .contained, .serialized,
     .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/curl")))
 struct AbuseTests {
-    /// A server that tells what it was asked: method, path as it came, bytes of the body.
+    /// A server that echoes the method, the raw path and the size of the body.
     private static func echo(_ timeouts: ClientTimeouts = ClientTimeouts()) throws -> TestServer {
         try TestServer(timeouts: timeouts) { _ in
             { request in
@@ -20,13 +20,13 @@ struct AbuseTests {
         }
     }
 
-    /// What the server says to `lines`, sent as they are through TLS, until it hangs up.
+    /// Sends `lines` unchanged over TLS, and returns the server's output until it closes the connection.
     private func converse(with server: TestServer, _ lines: String) throws -> String {
         let answer = try converse(with: server, Array(lines.utf8), speaking: "http/1.1")
         return String(decoding: answer, as: UTF8.self)
     }
 
-    /// The same in bytes, until there `isEnough` of an answer.
+    /// Sends raw bytes, and reads until `isEnough` accepts the answer.
     private func converse(
         with server: TestServer, _ bytes: [UInt8], speaking version: String,
         until isEnough: (Data) -> Bool = { _ in false }
@@ -66,7 +66,7 @@ struct AbuseTests {
             to: server.directory.appendingPathComponent("flood"), atomically: true, encoding: .utf8)
         let many = try server.curl("/", ["--http1.1", "-H", "@flood", "-w", " %{http_code}"])
         #expect(many.hasSuffix("431"), "\(many)")
-        // Just more than there is room for: curl would not send it.
+        // Slightly over the limit. curl would refuse to send this header.
         let large = String(repeating: "b", count: 1 << 20)
         let single = try converse(with: server, "GET / HTTP/1.1\r\nX: \(large)\r\n\r\n")
         #expect(single.contains("431 Request Header Fields Too Large"), "\(single)")
@@ -104,7 +104,7 @@ struct AbuseTests {
         }
         head += [UInt8(rest)] + target.utf8
         var bytes = Array("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".utf8)
-        // The client's settings, and its word that it knows the server's.
+        // The client's SETTINGS, and its acknowledgement of the server's.
         bytes += frame(type: 4, stream: 0, []) + frame(type: 4, flags: 1, stream: 0, [])
         for start in stride(from: 0, to: head.count, by: 16_000) {
             let end = min(start + 16_000, head.count)
@@ -138,7 +138,7 @@ struct AbuseTests {
     }
 
     @Test(
-        "requests sent at once are answered in their order",
+        "pipelined requests are answered in order",
         .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/openssl")))
     func pipelining() throws {
         let server = try Self.echo()
@@ -152,7 +152,7 @@ struct AbuseTests {
         #expect(bodies == (0..<50).map { "GET /\($0) 0" } + ["GET /last 0"])
     }
 
-    @Test("bodies come in chunks or after 100 Continue, methods and paths as they were sent")
+    @Test("chunked bodies and 100 Continue work, and methods and paths arrive unchanged")
     func oddities() throws {
         let server = try Self.echo()
         defer { server.stop() }
@@ -179,7 +179,7 @@ struct AbuseTests {
         }
     }
 
-    @Test("many streams on one connection, and streams given up at once, leave it usable")
+    @Test("a connection stays usable after many streams, including immediately cancelled ones")
     func streams() throws {
         let server = try Self.echo()
         defer { server.stop() }
@@ -192,7 +192,7 @@ struct AbuseTests {
     }
 
     @Test(
-        "a client that opens streams only to reset them is told to calm down and disconnected",
+        "a client that opens streams only to reset them gets ENHANCE_YOUR_CALM and is disconnected",
         .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/openssl")))
     func rapidReset() throws {
         // A slow machine cannot read enough resets within the usual window.
@@ -214,7 +214,7 @@ struct AbuseTests {
     func manyResets() throws {
         let server = try Self.echo()
         defer { server.stop() }
-        // DATA that belongs to no stream: the error that ends the connection, and no other.
+        // DATA on stream 0 is a protocol error, which must be the only reason for closing.
         let last = Self.frame(type: 0, stream: 0, [0])
         let answer = [UInt8](
             try converse(with: server, Self.resets(of: 600) + last, speaking: "h2"))

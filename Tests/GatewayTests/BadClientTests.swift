@@ -6,7 +6,7 @@ import Simulation
 import TestSupport
 import Testing
 
-/// Clients that misbehave: each is given up in time, and harms nobody else.
+/// Misbehaving clients are disconnected in time, and do not affect other clients.
 @Suite("Bad clients of the gateway", .contained, .serialized)
 struct BadClientTests {
     private static var hurried: ClientTimeouts {
@@ -65,7 +65,7 @@ struct BadClientTests {
         #expect(try server.curl("/") == "ok")
     }
 
-    @Test("a socket that says nothing at all is closed, and its client reads the end")
+    @Test("a connection on which the client sends nothing is closed")
     func halfOpen() throws {
         let server = try TestServer(timeouts: Self.hurried) { _ in { _ in text("ok") } }
         defer { server.stop() }
@@ -74,7 +74,7 @@ struct BadClientTests {
         #expect(silent.readsEnd(within: 5))
     }
 
-    @Test("a client that closes its writing half still gets its answer, or an end")
+    @Test("a client that half-closes its connection gets its answer or a close")
     func halfClosed() throws {
         let server = try TestServer(timeouts: Self.hurried) { _ in { _ in text("ok") } }
         defer { server.stop() }
@@ -85,7 +85,9 @@ struct BadClientTests {
         #expect(try server.curl("/") == "ok")
     }
 
-    @Test("a reader that pauses for longer than any deadline gets the rest", arguments: [1, 2])
+    @Test(
+        "a client that pauses reading for longer than every timeout still gets the whole response",
+        arguments: [1, 2])
     func pausedReader(version: Int) throws {
         let stopped = DispatchSemaphore(value: 0)
         let server = try TestServer(timeouts: Self.hurried) { simulation in
@@ -100,14 +102,14 @@ struct BadClientTests {
             }
         }
         defer { server.stop() }
-        // curl stops reading as soon as nobody takes what it prints.
+        // curl stops reading from the socket when its own output is not read.
         let process = try server.start("/log", [version == 1 ? "--http1.1" : "--http2", "-N"])
         #expect(stopped.wait(timeout: .now() + 0.7) == .timedOut)
         #expect(try TestServer.output(of: process).utf8.count > 20_000_000)
         #expect(process.terminationStatus == 0)
     }
 
-    @Test("a server that ends gives its watchers an end in order", arguments: [1, 2])
+    @Test("a server that shuts down ends its watches cleanly", arguments: [1, 2])
     func farewell(version: Int) throws {
         let server = try TestServer { simulation in
             { _ in
@@ -127,7 +129,7 @@ struct BadClientTests {
         server.stop()
     }
 
-    @Test("a server that ends does not wait for clients that are stopped")
+    @Test("a server that shuts down does not wait for suspended clients")
     func stoppedClient() throws {
         let server = try TestServer { simulation in
             { _ in APIResponse(status: 200, body: .watch(WatchStream(simulation))) }
@@ -155,7 +157,7 @@ struct BadClientTests {
     }
 }
 
-/// A TCP connection without anything on top.
+/// A plain TCP connection, without TLS or HTTP.
 private struct RawSocket {
     struct Failure: Error {}
     private let descriptor: Int32
@@ -180,7 +182,6 @@ private struct RawSocket {
 
     func closeWriting() { _ = shutdown(descriptor, Int32(SHUT_WR)) }
 
-    /// Whether the server ends the connection in time.
     func readsEnd(within seconds: Int) -> Bool {
         var limit = timeval(tv_sec: seconds, tv_usec: 0)
         let size = socklen_t(MemoryLayout<timeval>.size)

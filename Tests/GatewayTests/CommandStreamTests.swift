@@ -6,7 +6,7 @@ import Simulation
 import TestSupport
 import Testing
 
-/// `exec` over WebSockets, before commands of the test's own.
+/// Tests `exec` over WebSockets with fake commands.
 @Suite("Streams of commands", .contained, .serialized)
 struct CommandStreamTests {
     private static let path = "/api/v1/namespaces/default/pods/web/exec"
@@ -58,7 +58,7 @@ struct CommandStreamTests {
         #expect(client.next() == .message([1]))
     }
 
-    @Test("input comes back as output, its end is told, and the status says success")
+    @Test("input is echoed, the end of input reaches the command, and the status is Success")
     func echo() throws {
         let server = try makeServer()
         defer { server.stop() }
@@ -110,7 +110,7 @@ struct CommandStreamTests {
         #expect(client.next() == .close(code: 1000))
     }
 
-    @Test("an exit code comes as the cause of a failure; a command that cannot start as its text")
+    @Test("an exit code is reported as the cause in the status, and a start failure as its message")
     func endings() throws {
         let server = try makeServer()
         defer { server.stop() }
@@ -128,7 +128,7 @@ struct CommandStreamTests {
         #expect(text.contains("Internal error occurred: executable file not found in $PATH"))
     }
 
-    @Test("the terminal's size reaches the command; nonsense does not harm it")
+    @Test("the terminal's size reaches the command, and an invalid size is ignored")
     func resize() throws {
         let server = try makeServer()
         defer { server.stop() }
@@ -144,7 +144,7 @@ struct CommandStreamTests {
         #expect(client.next(on: 1) == Array("132x43".utf8))
     }
 
-    @Test("the base64 form carries the same as text")
+    @Test("the base64 subprotocol carries the same data in text messages")
     func base64() throws {
         let server = try makeServer()
         defer { server.stop() }
@@ -180,7 +180,7 @@ struct CommandStreamTests {
                     status: 403, subprotocol: nil, body: "missing or bad WebSocket-Protocol"))
     }
 
-    @Test("a client that does not read stops the command; one that vanishes ends it")
+    @Test("a client that does not read blocks the command, and one that disconnects ends it")
     func slowClient() throws {
         let killed = DispatchSemaphore(value: 0)
         let server = try makeServer(killed: killed)
@@ -194,7 +194,7 @@ struct CommandStreamTests {
         #expect(killed.wait(timeout: .now() + 10) == .success)
     }
 
-    @Test("a client that breaks the protocol is told how, and its command ends")
+    @Test("a client that violates the protocol gets a close code, and its command ends")
     func hostileClients() throws {
         let killed = DispatchSemaphore(value: 0)
         let server = try makeServer(killed: killed)
@@ -215,7 +215,7 @@ struct CommandStreamTests {
         }
     }
 
-    @Test("input that the command does not read stays with the client")
+    @Test("input that the command does not read is not read from the client")
     func greedyClient() throws {
         let killed = DispatchSemaphore(value: 0)
         let server = try makeServer(killed: killed)
@@ -224,7 +224,7 @@ struct CommandStreamTests {
         open(client, "v5.channel.k8s.io")
         let block = [UInt8](repeating: 0, count: 1 << 19)
         for _ in 0..<48 { client.send(block, mask: [0, 0, 0, 0]) }
-        // The server is alive and has had time to read, if it wanted to.
+        // Give the server time to read more, and check that it still responds.
         for _ in 0..<5 {
             #expect(
                 try server.curl(Self.path, ["--http1.1"]).contains("Upgrade request required"))
@@ -235,7 +235,6 @@ struct CommandStreamTests {
     }
 }
 
-/// The commands of these tests.
 private func run(_ name: String, _ session: RemoteSession, _ simulation: Simulation) async -> Int {
     switch name {
     case "cat":

@@ -15,7 +15,7 @@ struct FrameMemoryTests {
             ])
     }
 
-    @Test("every watcher gets its own event in its own form, whatever was remembered")
+    @Test("every watcher gets the right event in its own format, whatever is cached")
     func frames() {
         var memory = FrameMemory()
         let events = [
@@ -28,7 +28,7 @@ struct FrameMemoryTests {
         }
     }
 
-    @Test("a second watcher that is a thousand events behind gets the bytes of the first one")
+    @Test("a watcher that is a thousand events behind reuses the bytes encoded for the first one")
     func backlog() {
         var memory = FrameMemory()
         let events = (1...1000).map {

@@ -51,7 +51,7 @@ struct GatewayTests {
         #expect(try server.curl("/", [version]) == numbers)
     }
 
-    @Test("the API server sees the client's certificate as it was shown")
+    @Test("the API server gets the client's certificate unchanged")
     func peerCertificate() throws {
         let server = try TestServer { _ in
             { request in text(Base64.encode(request.peer.certificateChain.first ?? [])) }
@@ -61,7 +61,7 @@ struct GatewayTests {
         #expect(shown == Base64.encode(server.client.chain[0]))
     }
 
-    @Test("nobody outside can ask for value trees")
+    @Test("outside clients cannot request the internal value-tree format")
     func valueTree() throws {
         let server = try TestServer { _ in { text($0.headers["Accept"] ?? "") } }
         defer { server.stop() }
@@ -116,7 +116,7 @@ struct GatewayTests {
         defer { server.stop() }
         let lines = (1...3).map { #"{"type":"ADDED","object":{"n":\#($0)}}"# + "\n" }
         #expect(try server.curl("/watch", [version]) == lines.joined())
-        // The end of a body that never came would be taken for the next answer.
+        // A chunked terminator after a HEAD response would be read as the next response.
         let head = try server.curl("/watch", [version, "-I"]).lowercased()
         #expect(head.contains("content-length: 0") && !head.contains("chunked"))
     }
@@ -130,7 +130,7 @@ struct GatewayTests {
     }
 
     @Test(
-        "a watcher that goes away is forgotten, one that does not read is waited for",
+        "a watch ends when its client disconnects, and waits while its client does not read",
         arguments: versions)
     func abort(version: String) throws {
         let stopped = DispatchSemaphore(value: 0)
@@ -156,7 +156,7 @@ struct GatewayTests {
         #expect(stopped.wait(timeout: .now() + 5) == .success)
     }
 
-    @Test("many clients at once get each their own answer")
+    @Test("concurrent clients each get their own response")
     func concurrency() throws {
         let server = try TestServer { simulation in
             { request in
@@ -175,7 +175,8 @@ struct GatewayTests {
         }
     }
 
-    @Test("plain HTTP is told what is wrong, and a server that is down hangs up")
+    @Test(
+        "plain HTTP gets an error message, and connections are closed while the API server is down")
     func refusals() throws {
         let server = try TestServer { _ in nil }
         defer { server.stop() }
@@ -190,7 +191,7 @@ struct GatewayTests {
         #expect(try server.curl("/", ["--http1.1"]).contains("Empty reply from server"))
     }
 
-    @Test("a busy port is refused with a sentence")
+    @Test("a port in use is refused with a message")
     func busyPort() throws {
         let server = try TestServer { _ in nil }
         defer { server.stop() }

@@ -6,7 +6,7 @@ import Testing
 
 @Suite("Gzip", .contained)
 struct GzipTests {
-    @Test("what is packed is much shorter and is read back")
+    @Test("compressed data is much shorter, and decompresses to the original")
     func roundTrip() throws {
         let text = [UInt8](repeating: 0x61, count: 200_000) + Array("end".utf8)
         let packed = try #require(Gzip.compress(text, level: 1))
@@ -15,7 +15,7 @@ struct GzipTests {
     }
 
     @Test(
-        "only the word gzip counts",
+        "only the exact word gzip in Accept-Encoding enables compression",
         arguments: [
             ("gzip", true), ("deflate, gzip", true), ("gzip;q=0", false), ("x-gzip", false),
             ("", false),

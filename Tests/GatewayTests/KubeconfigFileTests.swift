@@ -7,7 +7,7 @@ import Testing
 
 @testable import Gateway
 
-/// `serve --kubeconfig FILE`: the file of somebody who has other clusters, too.
+/// `serve --kubeconfig FILE` with a file that also has other clusters.
 @Suite("A kubeconfig that serve adds to", .contained)
 struct KubeconfigFileTests {
     private let folder: URL
@@ -57,7 +57,7 @@ struct KubeconfigFileTests {
 
         """
 
-    @Test("a new file has today's names; only its owner reads it")
+    @Test("a new file uses the default names, and only its owner can read it")
     func fresh() throws {
         defer { try? FileManager.default.removeItem(at: folder) }
         #expect(try file.add(entry(6443)) == nil)
@@ -65,13 +65,13 @@ struct KubeconfigFileTests {
         #expect(try names("clusters") == ["kubernetes"])
         let mode = try FileManager.default.attributesOfItem(atPath: path)[.posixPermissions]
         #expect(mode as? Int == 0o600)
-        // The same once more: nothing is doubled.
+        // Adding the same cluster again creates no duplicates.
         #expect(try file.add(entry(6443, seed: 2)) == nil)
         #expect(try names("users") == ["kubernetes-admin"])
         #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path) == ["config"])
     }
 
-    @Test("what else the file has stays as it was")
+    @Test("the file's other entries are unchanged")
     func merged() throws {
         defer { try? FileManager.default.removeItem(at: folder) }
         try Self.other.write(toFile: path, atomically: true, encoding: .utf8)
@@ -99,7 +99,7 @@ struct KubeconfigFileTests {
         #expect(try content()["current-context"] == "kubarium-6443")
     }
 
-    @Test("clusters on several ports stand side by side, each under the same names every time")
+    @Test("clusters on different ports get separate entries, with the same names each time")
     func severalClusters() throws {
         defer { try? FileManager.default.removeItem(at: folder) }
         for _ in 0..<2 {
@@ -110,7 +110,7 @@ struct KubeconfigFileTests {
         #expect(servers == ["https://127.0.0.1:6443", "https://127.0.0.1:7443"])
     }
 
-    @Test("a cluster that takes any port replaces its own last entry, if nobody listens there")
+    @Test("a cluster on a random port replaces its last entry if nothing listens there")
     func anyPort() throws {
         defer { try? FileManager.default.removeItem(at: folder) }
         let server = try TestServer { _ in nil }
@@ -183,7 +183,7 @@ struct KubeconfigFileTests {
         try JSONWriter.text(config).write(toFile: path, atomically: true, encoding: .utf8)
     }
 
-    @Test("a symbolic link leads where it led")
+    @Test("a symbolic link is kept, and its target is updated")
     func link() throws {
         defer { try? FileManager.default.removeItem(at: folder) }
         let target = folder.appendingPathComponent("target").path

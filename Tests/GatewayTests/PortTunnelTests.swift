@@ -10,7 +10,7 @@ import Testing
 /// Port-forward, from SPDY's bytes to whole tunnels.
 @Suite("Tunnels to ports of pods", .contained, .serialized)
 struct PortTunnelTests {
-    @Test("the dictionary of SPDY's headers is the one that everybody has")
+    @Test("the SPDY header dictionary is the standard one")
     func dictionary() {
         var low: UInt32 = 1
         var high: UInt32 = 0
@@ -22,7 +22,7 @@ struct PortTunnelTests {
         #expect(high << 16 | low == SPDYHeaders.dictionaryID)
     }
 
-    @Test("frames survive being cut anywhere, and headers keep their stream across frames")
+    @Test("frames can be split at any byte, and header compression continues across frames")
     func framing() throws {
         var writer = SPDYWriter()
         let frames: [SPDYFrame] = [
@@ -44,12 +44,12 @@ struct PortTunnelTests {
         }
     }
 
-    @Test("nonsense is refused, whatever it is")
+    @Test("random invalid bytes are refused")
     func nonsense() {
         for seed in 0..<200 {
             var generator = SeededGenerator(seed: UInt64(seed), stream: "nonsense")
             var bytes = (0..<64).map { _ in UInt8(truncatingIfNeeded: generator.next()) }
-            // A length that the bytes have, so that the body is looked at.
+            // Set a valid length, so that the body is parsed.
             bytes.replaceSubrange(0..<8, with: [0x80, 3, 0, 1, 0, 0, 0, 56])
             var reader = SPDYReader()
             #expect(throws: SPDYFrame.Failure.self) { try reader.read(bytes) }
@@ -113,7 +113,7 @@ struct PortTunnelTests {
         ]
         for frame in opening { client.send(writer.bytes(of: frame)) }
         let frames = try frames(client) { frames in
-            // The answers of tasks of their own; the ping is answered behind all that was asked.
+            // Wait for the separate tasks' final frames, and for the ping, which was sent last.
             frames.filter { if case .data(_, _, true) = $0 { true } else { false } }.count == 4
                 && frames.contains(.ping(id: 11))
         }
@@ -145,7 +145,7 @@ struct PortTunnelTests {
         #expect(frames.contains(.data(id: 3, bytes: Array("hello".utf8), isFinal: false)))
     }
 
-    @Test("the older form has two channels for each port, which begin with its number")
+    @Test("the older protocol has two channels for each port, each starting with the port number")
     func channels() throws {
         let server = try makeServer()
         defer { server.stop() }
@@ -163,7 +163,7 @@ struct PortTunnelTests {
     }
 }
 
-/// Port 80 gives back what it gets; elsewhere nobody listens.
+/// Port 80 echoes its input. All other ports are closed.
 private struct EchoPorts: PodPorts {
     let simulation: Simulation
 

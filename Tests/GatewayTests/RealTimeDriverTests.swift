@@ -7,7 +7,7 @@ import Testing
 
 @Suite("The driver of a served cluster", .contained)
 struct RealTimeDriverTests {
-    /// The clock on the wall, which a test can move on.
+    /// A wall clock that a test can advance.
     private final class Wall: Sendable {
         private let slept = Mutex(Duration.zero)
 
@@ -24,7 +24,7 @@ struct RealTimeDriverTests {
         let wall = Wall()
         let start = simulation.now
         let driver = RealTimeDriver(simulation) { wall.now }
-        // Something of the cluster's own that happens all the time.
+        // A periodic task of the cluster.
         let ticks = Confined(simulation, 0)
         simulation.spawn("ticks") {
             while (try? await simulation.sleep(for: .seconds(1))) != nil { ticks.value += 1 }
@@ -40,7 +40,9 @@ struct RealTimeDriverTests {
         #expect(start.duration(to: answer) < .minutes(2))
     }
 
-    @Test("a cluster that is slower than the wall answers requests, and the driver says so")
+    @Test(
+        "a cluster that cannot keep up with real time answers requests, and the driver reports the lag"
+    )
     func busyCluster() {
         let simulation = Simulation(seed: 1)
         let wall = Wall()

@@ -9,7 +9,7 @@ import Testing
 /// `exec` over SPDY, as client-go's older executor asks for it.
 @Suite("Commands over SPDY", .contained, .serialized)
 struct SPDYCommandTests {
-    /// A command that gives back what it reads, says so on its error stream, and exits with 3.
+    /// A command that echoes its input, writes a note to standard error, and exits with 3.
     private func makeServer() throws -> TestServer {
         try TestServer { simulation in
             { _ in
@@ -45,7 +45,7 @@ struct SPDYCommandTests {
         .synStream(id: id, headers: [SPDYHeader(name: "streamtype", value: kind)], isFinal: false)
     }
 
-    @Test("each stream of a command is one of the connection's, and ends by itself")
+    @Test("each stream of a command is a separate SPDY stream, and is closed separately")
     func streams() throws {
         let server = try makeServer()
         defer { server.stop() }

@@ -10,7 +10,9 @@ import Testing
     "The gateway's event loop", .contained, .serialized,
     .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/curl")))
 struct SharedLoopTests {
-    @Test("a cluster that is always behind the wall answers", arguments: GatewayTests.versions)
+    @Test(
+        "a cluster that is always behind real time still answers requests",
+        arguments: GatewayTests.versions)
     func busyCluster(version: String) throws {
         let server = try TestServer { _ in { _ in text("ok") } }
         defer { server.stop() }
@@ -20,7 +22,9 @@ struct SharedLoopTests {
         #expect(try server.curl("/", [version]) == "ok")
     }
 
-    @Test("a cluster that waits for the outside world answers", arguments: GatewayTests.versions)
+    @Test(
+        "a cluster that waits for work outside the simulation still answers requests",
+        arguments: GatewayTests.versions)
     func heldTime(version: String) throws {
         let server = try TestServer { simulation in
             { request in
@@ -35,7 +39,7 @@ struct SharedLoopTests {
         #expect(try Int(server.curl("/", [version])) ?? 0 > held)
     }
 
-    @Test("a stream without end leaves room for other clients", arguments: GatewayTests.versions)
+    @Test("an endless stream does not block other clients", arguments: GatewayTests.versions)
     func endlessStream(version: String) throws {
         let hasBegun = DispatchSemaphore(value: 0)
         let server = try TestServer { _ in

@@ -4,7 +4,7 @@ import Gateway
 import TestSupport
 import Testing
 
-/// What TLS says to clients and takes from them.
+/// The gateway's TLS handshake with clients.
 @Suite(
     "TLS of the gateway", .contained, .serialized,
     .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/openssl")))
@@ -21,7 +21,7 @@ struct TLSTests {
         return try TestServer.output(of: process)
     }
 
-    @Test("a client is told whose certificates are taken")
+    @Test("the handshake names the accepted client CAs")
     func authorities() throws {
         let server = try TestServer { _ in nil }
         defer { server.stop() }

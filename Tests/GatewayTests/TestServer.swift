@@ -8,7 +8,7 @@ import PKI
 import Simulation
 import Testing
 
-/// A gateway before a handler of the test's own, on a free port, with a CA and a client.
+/// A gateway in front of a test's handler, on a free port, with a CA and a client certificate.
 final class TestServer: Sendable {
     let simulation: Simulation
     let listener: GatewayListener
@@ -89,7 +89,6 @@ final class TestServer: Sendable {
     }
 }
 
-/// An answer of plain text.
 func text(_ text: String, status: Int = 200) -> APIResponse {
     APIResponse(
         status: status, headers: HTTPHeaders([("Content-Type", "text/plain")]),

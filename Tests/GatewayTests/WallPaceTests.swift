@@ -7,7 +7,7 @@ import Testing
 
 @Suite("WallPace", .contained)
 struct WallPaceTests {
-    @Test("the clock goes on although requests use up every turn")
+    @Test("the clock advances even if requests use up every turn")
     func flood() {
         let simulation = Simulation(seed: 1)
         var wall = ContinuousClock.now

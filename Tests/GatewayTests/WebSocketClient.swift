@@ -5,9 +5,9 @@ import NIOPosix
 import NIOSSL
 import Synchronization
 
-/// A small client for WebSockets that a test drives step by step; nothing waits without an end.
+/// A small WebSocket client that a test drives step by step. Every wait has a timeout.
 ///
-/// With `isPlain` it asks for SPDY, and its messages are bytes as they come and go.
+/// With `isPlain` it upgrades to SPDY, and its messages are raw bytes.
 final class WebSocketClient: Sendable {
     /// What comes from the server.
     enum Event: Equatable, Sendable {
@@ -22,7 +22,6 @@ final class WebSocketClient: Sendable {
     private let events: EventQueue
     private let unsent = Mutex(0)
 
-    /// Connects and asks for an upgrade.
     init(
         port: Int, path: String, subprotocols: [String], method: String = "GET",
         extraHeaders: [String] = [], isPlain: Bool = false
@@ -32,7 +31,7 @@ final class WebSocketClient: Sendable {
         var settings = TLSConfiguration.makeClientConfiguration()
         settings.certificateVerification = .none
         settings.applicationProtocols = ["http/1.1"]
-        // BoringSSL takes Ed25519 only from those who say so.
+        // BoringSSL enables Ed25519 only if it is listed explicitly.
         settings.verifySignatureAlgorithms = [.ed25519, .ecdsaSecp256R1Sha256]
         let context = try NIOSSLContext(configuration: settings)
         channel = try ClientBootstrap(group: group)
@@ -78,7 +77,7 @@ final class WebSocketClient: Sendable {
         return nil
     }
 
-    /// All of one stream until the connection's goodbye.
+    /// All data of one stream, until the connection is closed.
     func all(on stream: UInt8) -> [UInt8] {
         var bytes: [UInt8] = []
         while let more = next(on: stream) { bytes += more }
@@ -92,10 +91,10 @@ final class WebSocketClient: Sendable {
         }
     }
 
-    /// Unit: bytes written here that the connection has not taken.
+    /// The data that has been written but not sent yet. Unit: bytes.
     var bytesUnsent: Int { unsent.withLock { $0 } }
 
-    /// Sends a frame; `mask` nil breaks the rule that clients mask.
+    /// Sends a frame. A nil `mask` violates the rule that clients must mask their frames.
     func send(
         _ bytes: [UInt8], opcode: UInt8 = 2, isFinal: Bool = true, mask: [UInt8]? = [1, 2, 3, 4]
     ) {
@@ -121,17 +120,17 @@ final class WebSocketClient: Sendable {
         write(frame)
     }
 
-    /// Stops or goes on reading from the socket.
+    /// Pauses or resumes reading from the socket.
     func setReading(_ reads: Bool) {
         try? channel.setOption(.autoRead, value: reads).wait()
         if reads { channel.read() }
     }
 
-    /// Goes away without a goodbye.
+    /// Disconnects without a close frame.
     func vanish() {
         let channel = channel
         try? channel.eventLoop.submit {
-            // Below TLS, which would say goodbye.
+            // Close below the TLS handler, so that no close_notify is sent.
             try channel.pipeline.syncOperations.context(handlerType: NIOSSLClientHandler.self)
                 .close(promise: nil)
         }.wait()
@@ -152,7 +151,7 @@ final class EventQueue: Sendable {
     func next() -> WebSocketClient.Event? {
         guard arrivals.wait(timeout: .now() + 10) == .success else { return nil }
         return events.withLock { events in
-            // The end stays the end.
+            // Keep `.end` in the queue, so that every later call returns it.
             guard events.first == .end else { return events.isEmpty ? nil : events.removeFirst() }
             arrivals.signal()
             return .end

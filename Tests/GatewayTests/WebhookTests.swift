@@ -10,7 +10,7 @@ import Testing
 
 @Suite("Webhooks on this machine", .contained, .serialized)
 struct WebhookTests {
-    /// What one question came to, told from the simulation's thread to the test's.
+    /// Passes the result of one webhook call from the simulation's thread to the test's.
     private final class Outcome: Sendable {
         let text = Mutex("")
         let isThere = DispatchSemaphore(value: 0)
@@ -35,7 +35,7 @@ struct WebhookTests {
     }
 
     @Test(
-        "a question reaches a real HTTPS server, whose certificate must be of the authority named")
+        "a call reaches a real HTTPS server, whose certificate must be signed by the given CA")
     func question() throws {
         let server = try TestServer { _ in
             return { request in

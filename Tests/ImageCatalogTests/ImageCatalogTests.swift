@@ -18,7 +18,7 @@ struct ImageCatalogTests {
         return (simulation, try BaseImages(simulation, applets: BusyboxApplets.names))
     }
 
-    @Test("every row gives an image that has its command, and scripts that parse")
+    @Test("every row builds an image that contains its command and whose scripts parse")
     func rows() throws {
         let (_, bases) = try bases()
         #expect(ImageCatalog.names.count >= 200)
@@ -76,7 +76,7 @@ struct ImageCatalogTests {
         }
     }
 
-    @Test("every row that serves has a port")
+    @Test("every row with the field `serves` has a port")
     func ports() throws {
         for name in ImageCatalog.names {
             let row = try ImageCatalog.row(name)
@@ -111,7 +111,7 @@ struct ImageCatalogTests {
             ).contains(true))
     }
 
-    @Test("a shown digest pins its image, and a mistyped or made-up one fails")
+    @Test("an image can be pulled by its digest, but not by a mistyped or made-up digest")
     func digests() throws {
         let (simulation, bases) = try bases()
         let catalog = ImageCatalog(simulation, on: bases)

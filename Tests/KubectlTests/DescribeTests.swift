@@ -5,7 +5,7 @@ import Testing
 
 @testable import Kubectl
 
-/// What no recording has; the texts are those of kubectl 1.36 about the same objects.
+/// Cases that the recordings lack. The expected texts are the output of kubectl 1.36.
 @Suite("describe", .contained)
 struct DescribeTests {
     private func text(_ object: Value, _ write: (Value, inout Description) -> Void) -> String {
@@ -14,7 +14,7 @@ struct DescribeTests {
         return out.aligned
     }
 
-    @Test("a volume of a driver, for some nodes only")
+    @Test("a CSI volume with node affinity")
     func volume() {
         let term: Value = [
             "matchExpressions": [

@@ -51,7 +51,7 @@ struct DiffTests {
         #expect(request?.parameter("fieldManager") == "kubectl")
     }
 
-    @Test("what kubectl applied by itself becomes its own on the server, in four requests")
+    @Test("server-side apply takes over the fields of client-side apply, in four requests")
     func takeOver() throws {
         let server = FakeServer(simulation)
         let owned: Value = [

@@ -136,7 +136,7 @@ struct ExplainTests {
             try run("po.spec.containers.name").output.hasSuffix("DESCRIPTION:\n    <empty>\n\n"))
     }
 
-    @Test("--recursive goes down until a type comes again")
+    @Test("--recursive descends until a type repeats")
     func recursive() throws {
         #expect(
             try run("pod --recursive").output.hasSuffix(
@@ -156,7 +156,7 @@ struct ExplainTests {
                 """))
     }
 
-    @Test("a field that is not there is refused behind the head")
+    @Test("an unknown field gives an error after the KIND and VERSION lines")
     func missing() throws {
         let printed = try run("pod.nope")
         #expect(printed.output == "KIND:       Pod\nVERSION:    v1\n\n")

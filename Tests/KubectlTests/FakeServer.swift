@@ -138,7 +138,7 @@ final class FakeServer: APITransport {
     }
 }
 
-/// Files in memory; nothing can be written unless there is a place for it.
+/// Files in memory. Writes fail unless `changes` is set.
 struct MemoryFiles: KubectlFiles {
     /// What was written, and nil for what was removed.
     var changes: Confined<[String: [UInt8]?]>?

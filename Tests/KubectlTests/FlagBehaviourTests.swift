@@ -150,7 +150,7 @@ struct FlagBehaviourTests {
         #expect(printed.output.hasPrefix("NAME   AGE\np      "))
     }
 
-    @Test("a user to bind is no user of the kubeconfig")
+    @Test("--user of create rolebinding names the subject, not a kubeconfig user")
     func shadowedFlag() throws {
         let printed = try run(
             "create clusterrolebinding b --clusterrole=view --user=ann --dry-run=client -o name")
@@ -256,7 +256,7 @@ struct FlagBehaviourTests {
             ))
     }
 
-    @Test("annotating with the value that is there is no overwriting")
+    @Test("setting an annotation to its current value needs no --overwrite")
     func sameAnnotation() throws {
         let pod: Value = ["metadata": ["name": "p", "annotations": ["a": "1"]]]
         #expect(

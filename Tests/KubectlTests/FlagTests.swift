@@ -14,7 +14,7 @@ import Testing
 /// silently must stand in docs/reference/kubectl.md.
 @Suite("kubectl's flags", .contained)
 struct FlagTests {
-    /// Lines that lead each command past all that it does; `FLAG` is where the flag goes.
+    /// Sample command lines that cover each command's features. `FLAG` marks where the flag goes.
     static let samples: [String: [String]] = [
         "kubectl create": [
             "FLAG -f pod.yaml", "FLAG -f pod.yaml --raw=/x", "FLAG -f pod.yaml --edit",
@@ -281,7 +281,7 @@ struct FlagTests {
             read.insert("recursive")  // It is asked for in folders only; see below.
             for flag in command.flags where flag.treatment == .actedOn && !read.contains(flag.name)
             {
-                // Some are asked for only when another one is set: set the flag itself.
+                // Some flags are read only if they are set, so try again with the flag set.
                 let word = "--\(flag.name)" + (flag.valueIfBare == nil ? "=1" : "")
                 var isRead = false
                 for sample in samples where !isRead {
@@ -313,14 +313,14 @@ struct FlagTests {
         #expect(try created(["-R"]) == "configmap/two\nconfigmap/one\n")
     }
 
-    @Test("the flags that every command understands are read by one that asks the server")
+    @Test("kubectl get reads every global flag that is declared to have an effect")
     func globalFlags() throws {
         let read = try Self.read("kubectl get", "po", []).names
         let silent = GlobalFlags.all.filter { $0.treatment == .actedOn && !read.contains($0.name) }
         #expect(silent.map(\.name) == [])
     }
 
-    @Test("a refused flag says so by name, and what states upstream's default is no offence")
+    @Test("an unsupported flag is refused by name, unless it has upstream's default value")
     func refusals() throws {
         for command in Self.all {
             for flag in command.flags {

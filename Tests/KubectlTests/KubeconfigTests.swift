@@ -60,7 +60,7 @@ struct KubeconfigTests {
         try run([line], files: files).printed[0].error
     }
 
-    @Test("all files of KUBECONFIG count, and of two entries with one name the first")
+    @Test("all files of KUBECONFIG are merged, and the first entry with a name wins")
     func merging() throws {
         #expect(
             try output("config get-contexts") == """
@@ -76,7 +76,7 @@ struct KubeconfigTests {
         #expect(try run(["config view"], config: "/none").printed[0].code == 0)
     }
 
-    @Test("an entry is changed in its own file, a new one and the current context in the first")
+    @Test("an entry is changed in its file; new entries and current-context go to the first")
     func changes() throws {
         let (printed, files) = try run([
             "config use-context bert", "config set-context bert --namespace=x",
@@ -99,7 +99,7 @@ struct KubeconfigTests {
         #expect(printed[6].error == "error: cannot delete user nobody, not in /a\n")
     }
 
-    @Test("of several files that are all missing the last is made")
+    @Test("if all files of KUBECONFIG are missing, the last one is created")
     func newFile() throws {
         let files = try run(["config set-cluster lab --server=https://x"], config: "/x:/y").files
         #expect(files.keys.sorted() == ["/y"])
@@ -117,7 +117,7 @@ struct KubeconfigTests {
     }
 
     @Test(
-        "an entry that is not there is named",
+        "the error names a user, cluster or context that does not exist",
         arguments: [
             ("--user alice", "error: auth info \"alice\" does not exist\n"),
             ("--cluster alice", "error: cluster \"alice\" does not exist\n"),
@@ -136,7 +136,7 @@ struct KubeconfigTests {
     }
 
     @Test(
-        "damaged base64 is said whatever is asked for, and by the file's name",
+        "invalid base64 fails both get and config view, and the error names the file",
         arguments: [
             ("certificate-authority-data: aGVs!G8K", "", 4),
             ("", "client-certificate-data: aGVsbG8", 4), ("", "client-key-data: aGV$bG8K", 3),

@@ -55,7 +55,7 @@ struct ManifestFileTests {
         #expect(body(requests.last)["metadata"]["resourceVersion"] == "7")
     }
 
-    @Test("what apply remembers of an exported object is brought up to date")
+    @Test("create updates the last-applied annotation of an exported object")
     func remembered() throws {
         let text = Self.export.replacing(
             "uid: u", with: "annotations: {\(LastApplied.annotation): old}")
@@ -74,7 +74,7 @@ struct ManifestFileTests {
         #expect(printed.output == #"{"A":"1","B":"two words ","C":""}"#)
     }
 
-    @Test("so may a file with columns")
+    @Test("a custom-columns file may have Windows line endings")
     func columnsFile() throws {
         let map: Value = ["metadata": ["name": "a", "uid": "u"]]
         let (printed, _) = try run(

@@ -6,7 +6,7 @@ import Testing
 
 @testable import Kubectl
 
-/// A machine whose port is asked a few things as soon as it is open.
+/// A host that sends `requests` to a port as soon as kubectl listens on that port.
 struct FakeHost: KubectlHost {
     var requests: [APIRequest] = []
     let answers: Confined<[APIResponse]>
@@ -105,7 +105,7 @@ struct ProxyTests {
         #expect(try run("proxy --accept-hosts=(").printed.code == 1)
     }
 
-    @Test("requests go through, but not by another name and not into containers")
+    @Test("the proxy forwards requests, but rejects other host names and pod exec")
     func filter() throws {
         let answers = try run(
             "proxy",

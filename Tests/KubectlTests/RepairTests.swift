@@ -71,7 +71,7 @@ struct RepairTests {
                 """)
     }
 
-    @Test("what does not roll out has no status to wait for")
+    @Test("rollout status fails for a kind that has no rollouts")
     func noStatus() throws {
         let pod: Value = ["kind": "Pod", "metadata": ["name": "p"]]
         let (printed, _, _) = try run(
@@ -79,7 +79,7 @@ struct RepairTests {
         #expect(printed.error == "error: no status viewer has been implemented for Pod\n")
     }
 
-    @Test("undo brings the template before the newest back, or the one that was asked for")
+    @Test("rollout undo restores the previous template, or the requested revision")
     func undo() throws {
         let (printed, changes, bodies) = try run("rollout undo ds/d", Self.rollout)
         #expect(printed.output == "daemonset.apps/d rolled back\n")
@@ -147,7 +147,7 @@ struct RepairTests {
         #expect(main["args"] == nil && main["livenessProbe"] == nil)
     }
 
-    @Test("a pod to debug a node has the node's files, and goes where nothing else may")
+    @Test("a node debugging pod mounts the node's root folder, and tolerates all taints")
     func node() throws {
         let (printed, _, bodies) = try run("debug node/n1 --image=busybox", Self.pod)
         #expect(printed.output.hasPrefix("Creating debugging pod node-debugger-n1-"))
@@ -181,7 +181,7 @@ struct RepairTests {
                 == "error: certificate signing request \"c\" is already Denied\n")
     }
 
-    @Test("apply --prune deletes what was applied once and has left the files")
+    @Test("apply --prune deletes applied objects that are no longer in the files")
     func prune() throws {
         let maps = "/api/v1/namespaces/default/configmaps"
         func map(_ name: String, applied: Bool = true) -> Value {

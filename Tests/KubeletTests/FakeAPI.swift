@@ -1,9 +1,9 @@
 import API
 import Simulation
 
-/// An API server of a few lines: objects by path, merge patches, watches, graceful deletion.
+/// A minimal API server: objects by path, merge patches, watches, graceful deletion.
 ///
-/// It knows no schema, no defaults and no rights; the kubelet must not need them.
+/// It has no schemas, defaulting or authorization, so the kubelet must work without them.
 final class FakeAPI: APITransport, Sendable {
     private struct State {
         var objects: [String: Value] = [:]
@@ -152,7 +152,7 @@ final class FakeAPI: APITransport, Sendable {
         }
     }
 
-    /// The lists that a strategic merge patch merges, and by what.
+    /// The lists that a strategic merge patch merges, each with its merge key.
     private static let mergeKeys = ["conditions": "type", "podIPs": "ip", "hostIPs": "ip"]
 
     private func merged(_ old: [Value], _ changes: [Value], by key: String) -> [Value] {
@@ -162,7 +162,7 @@ final class FakeAPI: APITransport, Sendable {
             if change["$patch"].string == "delete" {
                 if let place { items.remove(at: place) }
             } else if let place {
-                // What is not named stays; the one field that is written as null is no deletion.
+                // Omitted fields are kept. Null deletes a field, except `lastProbeTime`, whose value is null.
                 for (name, value) in change.object ?? Object() {
                     items[place][name] = value.isNull && name != "lastProbeTime" ? nil : value
                 }
@@ -186,7 +186,7 @@ final class FakeAPI: APITransport, Sendable {
 
     func object(_ path: String) -> Value? { state.value.objects[path] }
 
-    /// How often those were told whose text begins so.
+    /// The total count of the events whose `reason: message` begins with `start`.
     func count(ofEvents start: String) -> Int {
         state.value.objects.filter { $0.key.contains("/events/") }.map(\.value)
             .filter {
@@ -194,7 +194,7 @@ final class FakeAPI: APITransport, Sendable {
             }.reduce(0) { $0 + ($1["count"].int ?? 0) }
     }
 
-    /// The messages of all events, in the order in which they were first told.
+    /// The messages of all events, in the order in which they were first recorded.
     var events: [String] {
         state.value.objects.filter { $0.key.contains("/events/") }.map(\.value)
             .sorted {

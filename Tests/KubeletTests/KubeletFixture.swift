@@ -104,8 +104,8 @@ final class KubeletFixture: Sendable {
             guard let listener = try? process.listen(8080) else { return 1 }
             while let connection = try? await listener.accept() {
                 _ = try? await connection.read(upTo: 4096)
-                let isWell = process.files.exists("/well")
-                try? await connection.write("HTTP/1.1 \(isWell ? 200 : 500) X\r\n\r\n")
+                let isHealthy = process.files.exists("/well")
+                try? await connection.write("HTTP/1.1 \(isHealthy ? 200 : 500) X\r\n\r\n")
                 connection.close()
             }
             return 0
@@ -121,7 +121,6 @@ final class KubeletFixture: Sendable {
         return programs
     }
 
-    /// Runs `body` beside the kubelet.
     func run(_ body: @escaping @Sendable () async throws -> Void) throws {
         try simulation.run {
             let task = self.simulation.spawn("kubelet") { await self.kubelet.run() }
@@ -131,7 +130,7 @@ final class KubeletFixture: Sendable {
         }
     }
 
-    /// Creates a pod bound to the node; `spec` is its spec but for that.
+    /// Creates a pod with `spec`, and binds it to the node.
     func create(_ name: String, metadata: Value = [:], _ spec: Value) async throws {
         var pod = Pod(namespace: "default", name: name)
         for (member, value) in metadata.object ?? Object() { pod.value["metadata"][member] = value }
@@ -160,7 +159,4 @@ final class KubeletFixture: Sendable {
         default: return String(decoding: output, as: UTF8.self)
         }
     }
-
-    /// Where the container `main` of a pod has its files.
-    func files(_ name: String) async throws -> String { try await exec(name, ["env"]) }
 }

@@ -10,7 +10,7 @@ import Testing
 
 @Suite("Kubelet: the node", .contained)
 struct NodeTests {
-    @Test("it registers its node, says it is Ready, and renews its lease each 10 seconds")
+    @Test("the kubelet registers its node, reports Ready, and renews its lease every 10 seconds")
     func registers() throws {
         let fixture = try KubeletFixture()
         try fixture.run {
@@ -46,7 +46,8 @@ struct NodeTests {
             #expect(mirror.status.podIP == "192.168.2.206")
             // An image without a tag gets the same default as in any other pod.
             #expect(mirror.spec.containers.first?.imagePullPolicy == "Always")
-            // Another text is another pod of the same name, which starts when the first has ended.
+            // A changed manifest defines a new pod with the same name, which starts after the old
+            // pod has stopped.
             let changed = manifest.replacing("99999", with: "88888")
             try fixture.host.write("/etc/kubernetes/manifests/etcd.yaml", Array(changed.utf8))
             try await fixture.wait(90)

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Kubelet
 
-@Suite("what a node grants", .contained)
+@Suite("Kubelet: resource allocation", .contained)
 struct PodAllocationsTests {
     private let simulation = Simulation(seed: 1)
     private let allocations: PodAllocations
@@ -41,7 +41,7 @@ struct PodAllocationsTests {
         #expect(score([:], ["priorityClassName": "system-node-critical"]) == -997)
     }
 
-    @Test("a resize is granted when there is room, waits for others, or can never be")
+    @Test("a resize is granted if it fits, and is otherwise deferred or infeasible")
     func resize() {
         _ = allocations.granted(pod("a", cpu: "500m"))
         _ = allocations.granted(pod("b", cpu: "1"))
@@ -67,7 +67,7 @@ struct PodAllocationsTests {
         #expect(allocations.pending("a") == nil)
     }
 
-    @Test("a node refuses more pods than it offers, also pods that request nothing")
+    @Test("a node rejects pods beyond its pod limit, even pods that request no resources")
     func podCount() {
         for name in ["a", "b", "c"] { _ = allocations.granted(pod(name, cpu: "0")) }
         let refusal = allocations.refusal(of: pod("d", cpu: "0"), node: nil)
@@ -77,7 +77,7 @@ struct PodAllocationsTests {
         #expect(allocations.refusal(of: pod("d", cpu: "0"), node: nil) == nil)
     }
 
-    @Test("a pod that the scheduler did not choose the node for may be refused")
+    @Test("a node can reject a pod that bypassed the scheduler")
     func refusal() {
         _ = allocations.granted(
             pod("a", cpu: "1500m"))

@@ -19,7 +19,7 @@ struct PodLifeTests {
         ]
     ]
 
-    @Test("a bound pod is pulled, created, started, and told as Running and Ready")
+    @Test("a bound pod is pulled, created, started, and reported as Running and Ready")
     func becomesRunning() throws {
         let fixture = try KubeletFixture()
         try fixture.run {
@@ -50,7 +50,7 @@ struct PodLifeTests {
         }
     }
 
-    @Test("a condition that somebody else writes stays, and a readiness gate waits for it")
+    @Test("the kubelet keeps another component's condition, and a readiness gate waits for it")
     func readinessGate() throws {
         let fixture = try KubeletFixture()
         try fixture.run {
@@ -84,14 +84,14 @@ struct PodLifeTests {
         }
     }
 
-    @Test("volumes that cannot be made are tried less and less often")
+    @Test("a failed volume setup is retried with increasing delays")
     func mountBackoff() throws {
         let fixture = try KubeletFixture()
         try fixture.run {
             var spec = sleeper
             spec["volumes"] = [["name": "shop", "configMap": ["name": "shop"]]]
             try await fixture.create("web", spec)
-            // Tried after 0.5, 1.5, 3.5, 7.5, 15.5, 31.5, 63.5 and 127.5 seconds.
+            // The attempts are at 0.5, 1.5, 3.5, 7.5, 15.5, 31.5, 63.5 and 127.5 seconds.
             try await fixture.wait(70)
             _ = fixture.api.put(
                 ["metadata": ["name": "shop", "namespace": "default"], "data": ["a": "1"]],
@@ -103,7 +103,7 @@ struct PodLifeTests {
         }
     }
 
-    @Test("a pod that the node refuses has failed, and says of which generation that was said")
+    @Test("a rejected pod has the phase Failed and an observedGeneration")
     func refusal() throws {
         let fixture = try KubeletFixture()
         try fixture.run {
@@ -119,7 +119,7 @@ struct PodLifeTests {
         }
     }
 
-    @Test("a deleted pod is stopped within its grace period and then taken out of the API")
+    @Test("a deleted pod is stopped within its grace period and then removed from the API")
     func deletion() throws {
         let fixture = try KubeletFixture()
         try fixture.run {
@@ -136,7 +136,7 @@ struct PodLifeTests {
         }
     }
 
-    @Test("a deleted pod that stops at once is there until the kubelet has reported its end")
+    @Test("a deleted pod that stops at once stays in the API until its final status is written")
     func quickDeletion() throws {
         let fixture = try KubeletFixture()
         try fixture.run {
@@ -156,7 +156,7 @@ struct PodLifeTests {
         }
     }
 
-    @Test("a second deletion with less time ends the first one's grace period")
+    @Test("a second deletion can shorten the grace period")
     func shorterGracePeriod() throws {
         let fixture = try KubeletFixture()
         try fixture.run {
@@ -172,7 +172,7 @@ struct PodLifeTests {
         }
     }
 
-    @Test("a container that fails is started again with longer and longer rests")
+    @Test("a failing container is restarted with increasing delays")
     func crashLoop() throws {
         let fixture = try KubeletFixture()
         try fixture.run {
@@ -191,7 +191,7 @@ struct PodLifeTests {
             try await fixture.wait(90)
             let later = try #require(fixture.pod("crash")?.status.containerStatuses.first)
             #expect(later.restartCount == 4)
-            // Another image is not held to what the last one did.
+            // Changing the image resets the back-off.
             var pod = try #require(fixture.pod("crash"))
             pod.spec.containers[0].image = "busybox:1.36"
             try await fixture.client.update(pod)
@@ -205,7 +205,7 @@ struct PodLifeTests {
         }
     }
 
-    @Test("a container that wants more memory than it may have is killed")
+    @Test("a container that exceeds its memory limit is killed")
     func outOfMemory() throws {
         let fixture = try KubeletFixture()
         try fixture.run {
@@ -288,7 +288,7 @@ struct PodLifeTests {
         }
     }
 
-    @Test("a container's input ends with the first who attached only if it is `stdinOnce`")
+    @Test("a container's stdin closes after the first client only if `stdinOnce` is set")
     func input() throws {
         let fixture = try KubeletFixture()
         try fixture.run {
@@ -307,7 +307,7 @@ struct PodLifeTests {
             }
             try await fixture.wait(5)
             for name in ["once", "open"] {
-                // Somebody who only looks ends nothing.
+                // A client that attaches without input does not close stdin.
                 for hasInput in [false, true] {
                     let session = RemoteSession(fixture.simulation, hasInput: hasInput)
                     fixture.kubelet.attach(
@@ -326,7 +326,7 @@ struct PodLifeTests {
         }
     }
 
-    @Test("an ephemeral container runs beside the others; a ready pod gives no reason")
+    @Test("an ephemeral container runs beside the others; a ready pod's conditions have no reason")
     func ephemeral() throws {
         let fixture = try KubeletFixture()
         try fixture.run {
@@ -355,7 +355,7 @@ struct PodLifeTests {
         }
     }
 
-    @Test("a failing liveness probe restarts the container, a failing readiness probe unreadies it")
+    @Test("a failed liveness probe restarts a container; a failed readiness probe makes it unready")
     func probes() throws {
         let fixture = try KubeletFixture()
         let get: Value = ["path": "/", "port": 8080]
@@ -388,7 +388,8 @@ struct PodLifeTests {
             #expect(
                 fixture.api.events.contains(
                     "Killing: Container main failed liveness probe, will be restarted"))
-            // Three failures settle it; while the container is being stopped nobody asks.
+            // Three failures reach the threshold. The probe does not run while the container is
+            // being stopped.
             #expect(fixture.api.count(ofEvents: "Unhealthy: Liveness") == 3)
         }
     }

@@ -17,7 +17,7 @@ struct ReadinessTests {
         fixture.pod(name)?.status[condition: "Ready"]?.isTrue
     }
 
-    @Test("a container that has just started is asked at once whether it is ready")
+    @Test("the readiness probe runs as soon as a container has started")
     func started() throws {
         let fixture = try KubeletFixture()
         try fixture.run {
@@ -59,7 +59,7 @@ struct ReadinessTests {
             _ = try await fixture.exec("old", ["touch", "/up"])
             try await fixture.wait(5)
             #expect(isReady(fixture, "old") == true)
-            // The program does not listen to the signal, and has 30 seconds.
+            // The program ignores SIGTERM, and the grace period is 30 seconds.
             _ = try await fixture.client.value("DELETE", "/api/v1/namespaces/default/pods/old")
             try await fixture.wait(2)
             #expect(isReady(fixture, "old") == true)
@@ -70,7 +70,7 @@ struct ReadinessTests {
         }
     }
 
-    @Test("a pod is not ready before its sidecars are")
+    @Test("a pod is not ready until its sidecars are ready")
     func sidecar() throws {
         let fixture = try KubeletFixture()
         try fixture.run {
@@ -87,14 +87,14 @@ struct ReadinessTests {
         }
     }
 
-    @Test("a file of variables is read as it is quoted")
+    @Test("quoted values in a file of environment variables are read literally")
     func environmentFile() throws {
         let text = "# comment\n\nCITY='Saint Petersburg'\nTWO='a\nb=c'\n"
         #expect(try EnvFile.parse(text) == ["CITY": "Saint Petersburg", "TWO": "a\nb=c"])
         #expect(throws: KubeletFailure.self) { try EnvFile.parse("CITY=Paris\n") }
     }
 
-    @Test("a pod may have any name, and may show its domain")
+    @Test("setHostnameAsFQDN and hostnameOverride determine a pod's hostname")
     func hostname() {
         var pod = Pod(namespace: "ns", name: "web-0")
         pod.value["spec"] = ["subdomain": "web", "setHostnameAsFQDN": true]

@@ -24,7 +24,7 @@ struct ServiceEnvironmentTests {
         return try await fixture.exec(name, ["env"])
     }
 
-    @Test("of two Services that give the same variable, the later name always wins")
+    @Test("if two Services define the same variable, the Service whose name sorts last wins")
     func sameVariable() throws {
         let fixture = try KubeletFixture()
         try fixture.run {
@@ -40,7 +40,7 @@ struct ServiceEnvironmentTests {
         }
     }
 
-    @Test("a pod gets the Services that exist when it starts, if it wants links")
+    @Test("with enableServiceLinks, a pod gets variables for the Services that exist at its start")
     func laterService() throws {
         let fixture = try KubeletFixture()
         try fixture.run {

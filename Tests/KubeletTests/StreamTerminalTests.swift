@@ -5,7 +5,7 @@ import Testing
 
 @testable import Kubelet
 
-@Suite("A terminal at the far end of a connection", .contained)
+@Suite("The terminal of a remote session", .contained)
 struct StreamTerminalTests {
     private func typed(_ text: String) -> (line: String, shown: String) {
         var line = EditedLine()
@@ -16,7 +16,7 @@ struct StreamTerminalTests {
         return (line.text, String(decoding: shown, as: UTF8.self))
     }
 
-    @Test("a line is edited as Linux does: erase, word, kill; arrows do nothing")
+    @Test("erase, word erase and kill edit a line as in Linux; arrow keys are ignored")
     func editing() {
         #expect(typed("ab\u{7f}c") == ("ac", "ab\u{8} \u{8}c"))
         #expect(typed("ls -l x\u{17}\u{17}").line == "ls -l")
@@ -26,14 +26,14 @@ struct StreamTerminalTests {
         #expect(typed("né\u{7f}").line == "n")
     }
 
-    @Test("keys become lines, Ctrl-C ends a line or tells the program in front, Ctrl-D is the end")
+    @Test("Ctrl-C discards the line or interrupts the foreground program; Ctrl-D ends the input")
     func lines() throws {
         let simulation = Simulation(seed: 1)
         try simulation.run {
             let session = RemoteSession(simulation)
             let terminal = StreamTerminal(simulation, session)
             try await session.standardInput.write("ls\rab\u{3}pwd\n\u{4}")
-            // What was typed before Ctrl-C is lost, and with it what nobody had read.
+            // Ctrl-C discards the current line and all earlier input that has not been read.
             let told = Confined(simulation, 0)
             let token = terminal.interrupts.push { told.value += 1 }
             try await simulation.sleep(for: .milliseconds(1))
@@ -49,7 +49,7 @@ struct StreamTerminalTests {
         }
     }
 
-    @Test("a program that shows more than anybody reads has to wait, and can be cancelled")
+    @Test("a program blocks when its output is not read, and can then be cancelled")
     func waits() throws {
         let simulation = Simulation(seed: 1)
         try simulation.run {

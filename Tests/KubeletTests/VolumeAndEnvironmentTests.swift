@@ -27,7 +27,7 @@ struct VolumeAndEnvironmentTests {
         ]
     }
 
-    @Test("the document's seven variables have the document's values")
+    @Test("seven downward API variables have the expected values")
     func downwardEnvironment() throws {
         let fixture = try KubeletFixture()
         try fixture.run {
@@ -79,7 +79,7 @@ struct VolumeAndEnvironmentTests {
         ]
     }
 
-    @Test("the document's downward volume has files of 337, 2, 7, 9, 8 and 7 bytes")
+    @Test("a downward API volume has files of 337, 2, 7, 9, 8 and 7 bytes")
     func downwardVolume() throws {
         let fixture = try KubeletFixture()
         try fixture.run {
@@ -140,7 +140,7 @@ struct VolumeAndEnvironmentTests {
         }
     }
 
-    @Test("a pod waits for a config map that is not there, and follows its changes")
+    @Test("a pod waits for a missing ConfigMap, and sees later changes to it")
     func configMap() throws {
         let fixture = try KubeletFixture()
         let path = "/api/v1/namespaces/default/configmaps/settings"
@@ -227,7 +227,7 @@ struct VolumeAndEnvironmentTests {
                     "drwxrwsrwt 2000 40 memory", "drwxrwsrwx 2000 4096 settings",
                     "drwxr-sr-x 2000 60 in", "-r--r----- 2000 1 a",
                 ])
-            // The modes that `fsGroup` gives are no reason to write the volume again.
+            // The file modes that `fsGroup` sets do not cause the volume to be rewritten.
             let version = try await fixture.exec("reader", ["ls", "-a", "/v/settings"])
             try await fixture.wait(200)
             #expect(version.contains("..20"))
@@ -235,7 +235,7 @@ struct VolumeAndEnvironmentTests {
         }
     }
 
-    @Test("a part of a volume is made as open as the volume; one that leads out of it is refused")
+    @Test("a new subPath gets the volume's permissions; a subPath outside the volume is rejected")
     func subPath() throws {
         let fixture = try KubeletFixture()
         try fixture.host.makeDirectory("/srv", mode: 0o777)
@@ -259,7 +259,7 @@ struct VolumeAndEnvironmentTests {
             let state = try #require(fixture.pod("curious")?.status.containerStatuses.first).state
             #expect(try fixture.host.stat("/srv/new/one").mode & 0o777 == 0o777)
             #expect(state.waiting?.reason == "CreateContainerConfigError")
-            // The cause is not told: it could say something of the host's files.
+            // The message omits the cause, which could reveal the host's files.
             #expect(
                 state.waiting?.message
                     == "failed to prepare subPath for volumeMount \"v\" of container \"main\"")
@@ -330,7 +330,7 @@ struct VolumeAndEnvironmentTests {
         ]
     }
 
-    @Test("a running pod's volumes, /proc and cgroup are not built until something looks into them")
+    @Test("a running pod's volumes, /proc and cgroup are not built until they are first used")
     func unusedFiles() throws {
         let fixture = try KubeletFixture()
         try fixture.run {
@@ -338,7 +338,7 @@ struct VolumeAndEnvironmentTests {
             try await fixture.wait(300)
             let id = try #require(fixture.runtime.containers(ofPod: nil).first?.id)
             let files = try #require(fixture.runtime.mainProcess(of: id)?.process.machine.files)
-            // These two are the node's, and were built for all of its containers.
+            // These two mounts belong to the node, and all of its containers share them.
             #expect(files.mounts.filter { !$0.source.isUnused }.map(\.path) == ["/dev", "/sys"])
             #expect(files.text("/info/name") == "web" && files.text("/etc/hostname") == "web\n")
             #expect(

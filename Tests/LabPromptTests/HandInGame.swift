@@ -57,7 +57,7 @@ final class HandInGame {
         try computer.put(laptop.files[name], name)
     }
 
-    /// Each attempt says who has made it.
+    /// Makes an attempt whose first command names the learner.
     private func work(as learner: String, steps: Int, at computer: TestLearner) throws
         -> TestLearner.Window
     {
@@ -75,7 +75,7 @@ final class HandInGame {
         let window = try work(as: learner, steps: steps, at: computer)
         let file = pick(["01-first-\(learner).proof", "\(learner).txt"])
         let command = file.hasSuffix(".txt") ? "submit \(file)" : "submit"
-        // The first learner has no name to rely on.
+        // The first learner always gives a name, because Kubarium remembers none yet.
         if !best.isEmpty, pick([true, false]) { try submit(command, in: window) }
         try submit("\(command) --name \(learner)", in: window)
 

@@ -13,7 +13,7 @@ final class ShelvedCourse {
 
     private let learner: TestLearner
     private let shelf: CourseShelf
-    /// The lab of the course on the shelf; nil while there is no course.
+    /// The lab of the installed course; nil while no course is installed.
     private var lab: String?
     private var count = 0
 

@@ -15,7 +15,7 @@ extension LabLibrary {
 }
 
 extension LabParser {
-    /// Reads a lab of one file, which is a lesson or has its steps in fences.
+    /// Parses a single-file lab, which is either a lesson or has its steps in fenced blocks.
     package static func parse(_ text: String, file: String, name: String, transcript: Transcript)
         throws(LabError) -> Lab
     {

@@ -97,8 +97,8 @@ package final class TestLearner {
         }?.handIn
     }
 
-    /// What `kubarium`, `kubarium run N` or `kubarium run N --attempt K` opens.
-    /// With `judges`, it tells what the teacher will see. With `wallClock`, it can hold an exam.
+    /// Opens a session as `kubarium`, `kubarium run N` or `kubarium run N --attempt K` does. With
+    /// `judges`, the session reports the graded points. With `wallClock`, exams are available.
     package func window(
         lab: Lab? = nil, attempt: Int? = nil, hasWorkspace: Bool = true, judges: Bool = false,
         wallClock: (() -> Int)? = nil

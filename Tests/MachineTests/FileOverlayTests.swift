@@ -80,7 +80,7 @@ struct FileOverlayTests {
         }
     }
 
-    @Test("a file that is as in the base again has no record, so a newer base shows through")
+    @Test("a file that matches the base again has no record, so a newer base takes effect")
     func newerBase() throws {
         var disk = Disk()
         var files = try fresh()

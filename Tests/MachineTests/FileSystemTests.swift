@@ -46,7 +46,7 @@ struct FileSystemTests {
         #expect(try text(container, "/etc/a") == "two")
     }
 
-    @Test("links are followed inside the file system that is looked at, even through a mount")
+    @Test("a link is resolved in the reader's file system, even inside a mount")
     func linksThroughMounts() throws {
         let volume = FileSystem(simulation)
         try volume.makeDirectory("/..2023")
@@ -61,7 +61,7 @@ struct FileSystemTests {
         #expect(try files.linkStat("/etc/downward/labels").kind == .link)
     }
 
-    @Test("a rename replaces a link at once, and what was mounted shows it")
+    @Test("a rename replaces a link atomically, and existing mounts show the change")
     func atomicRename() throws {
         let volume = FileSystem(simulation)
         for version in ["..1", "..2"] {
@@ -107,7 +107,7 @@ struct FileSystemTests {
         #expect(try text(files, "/etc/hosts") == "12")
     }
 
-    @Test("errors are Linux's")
+    @Test("failed operations report the same errors as Linux")
     func errors() throws {
         let files = FileSystem(simulation)
         try files.makeDirectory("/a/b", withParents: true)

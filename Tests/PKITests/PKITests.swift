@@ -52,7 +52,7 @@ struct PKITests {
         }
     }
 
-    /// Python 3.13 and later refuse a certificate that does not.
+    /// Python 3.13 and later reject a certificate without an authority key identifier.
     @Test("a certificate names its authority's key")
     func keyIdentifiers() throws {
         let authority = try CertificateAuthority(commonName: "kubernetes", simulation: simulation)
@@ -69,8 +69,8 @@ struct PKITests {
             try key(in: authority.certificate, after: subject) == key(in: leaf, after: issuer))
     }
 
-    /// A client on a real socket may have made it by a clock that is a little ahead.
-    @Test("a certificate that was made a moment from now is good, one of tomorrow is not")
+    /// A real client may have created the certificate with a clock that is slightly ahead.
+    @Test("a certificate that starts in a few seconds is valid, but not one of tomorrow")
     func clockSkew() throws {
         let authority = try CertificateAuthority(commonName: "ca", simulation: simulation)
         let chain = try authority.issue(commonName: "a", names: ["a"], for: .server).chain
@@ -84,7 +84,7 @@ struct PKITests {
         }
     }
 
-    @Test("a kept cluster's authority stays the same, and its leaves are of the present")
+    @Test("a persistent cluster keeps its CA, and new leaf certificates are valid now")
     func laterLife() throws {
         let first = try CertificateAuthority(commonName: "kubernetes", simulation: simulation)
         func later(_ years: Int) throws -> (CertificateAuthority, SimulatedInstant) {
@@ -98,7 +98,7 @@ struct PKITests {
             return (authority, now)
         }
         #expect(try later(3).0.certificate == first.certificate)
-        // Renewed after ten years, with the same key: what it has signed is still good.
+        // The CA is renewed after ten years with the same key, so its certificates stay valid.
         let (renewed, now) = try later(12)
         #expect(renewed.certificate != first.certificate)
         let old = try later(11).0.issue(commonName: "b", for: .client)
@@ -106,7 +106,7 @@ struct PKITests {
             .verifyClient(chain: old.chain, now: now.advanced(by: .hours(-24 * 360)))
     }
 
-    @Test("what stands on sockets is good for its own root, and over the bridge for the cluster's")
+    @Test("a socket's certificate is valid for the socket CA and for the cluster's CA")
     func socketAuthority() throws {
         let authority = try CertificateAuthority(commonName: "kubernetes", simulation: simulation)
         let now = simulation.now
@@ -122,7 +122,7 @@ struct PKITests {
         }
         #expect(server.privateKeyPEM.hasPrefix("-----BEGIN EC PRIVATE KEY-----\n"))
         #expect(PEM.decode(server.privateKeyPEM, type: "EC PRIVATE KEY").first?.count == 121)
-        // A client of an earlier life, whose certificate the next one's server takes.
+        // After a restart, the server still accepts a client certificate from the earlier run.
         let admin = try sockets.issue(commonName: "admin", for: .client)
         let again = try SocketAuthority(
             beside: try CertificateAuthority(
@@ -188,7 +188,7 @@ struct PKITests {
         -----END CERTIFICATE REQUEST-----
         """
 
-    @Test("a request of somebody else's making is read, and signed for its own name and key")
+    @Test("a request made by openssl is parsed, and signed for its own name and key")
     func request() throws {
         let wish = try #require(CertificateRequest(pem: Self.request))
         #expect(wish.commonName == "jane")

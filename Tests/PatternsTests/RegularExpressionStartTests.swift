@@ -6,7 +6,7 @@ import Testing
 @Suite("Where a match can begin", .contained)
 struct RegularExpressionStartTests {
     @Test(
-        "no match is passed over",
+        "the search finds the same match as trying every start position",
         arguments: [
             "b", "B", "[^b]", "[a-c]*d", "a*b", "(a|bc)+", "(a|)c", "^b", "b$", "\\bb", "c?", ".b",
             "(a*)(b?)d", "(a)?\\1d", "x{0,2}y", "x{1,2}y", "\\<c", "()", "(^a|d$)",

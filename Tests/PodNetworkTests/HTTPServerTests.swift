@@ -11,7 +11,7 @@ struct HTTPServerTests {
         weak let connection: Connection?
     }
 
-    @Test("a server that goes on running frees each connection that has ended")
+    @Test("a running server frees each connection that has ended")
     func endedConnections() throws {
         let simulation = Simulation(seed: 1)
         let host = SimulatedNetwork(simulation).makeHost("a", addresses: [IPv4Address(10, 0, 0, 2)])

@@ -7,7 +7,7 @@ import Testing
 
 @Suite("IPAM", .contained)
 struct IPAMTests {
-    @Test("a node whose block is full takes the next that nobody has")
+    @Test("a node whose block is full takes the next unassigned block")
     func furtherBlocks() {
         let simulation = Simulation(seed: 1)
         let ipam = IPAM(simulation, pool: IPv4Block(IPv4Address(10, 244, 0, 0), prefixLength: 24))
@@ -17,7 +17,7 @@ struct IPAMTests {
         #expect(given.first == IPv4Address(10, 244, 0, 1))
         #expect(given.last == IPv4Address(10, 244, 0, 64))
         given += (0..<191).compactMap { _ in ipam.allocate(on: "a") }
-        // All but the 64 of the other node.
+        // All addresses except the 64 of the other node.
         #expect(Set(given).count == 192)
         #expect(ipam.allocate(on: "a") == nil)
         ipam.release(IPv4Address(10, 244, 0, 70))

@@ -5,7 +5,7 @@ import Testing
 
 @testable import PodNetwork
 
-@Suite("the way of a packet", .contained)
+@Suite("the path of a packet", .contained)
 struct PacketRulesTests {
     let simulation = Simulation(seed: 3)
     let network: SimulatedNetwork
@@ -30,7 +30,7 @@ struct PacketRulesTests {
         #expect(throws: SocketError.timedOut) { try network.route(from: client, to: target) }
     }
 
-    @Test("rules and routes that lead in a circle lose the packet")
+    @Test("a loop of rules or routes drops the packet")
     func circles() {
         let lost = Endpoint(IPv4Address(172, 16, 0, 1), 80)
         for (from, to) in [(node, other), (other, node)] {
@@ -45,7 +45,7 @@ struct PacketRulesTests {
         }
     }
 
-    @Test("what no policy allows vanishes, but a pod's own host always reaches it")
+    @Test("traffic that no policy allows is dropped, except from the pod's own host")
     func policies() throws {
         let target = Endpoint(web.addresses[0], 80)
         let ports = [PodPolicy.Ports(.tcp, 80...80)]

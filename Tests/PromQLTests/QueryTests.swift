@@ -5,8 +5,8 @@ import Testing
 
 @testable import PromQL
 
-/// `samples.txt` has a value each 15 seconds, or `_` for none. `answers.txt` has the answers of
-/// Prometheus 2.42 to `queries.txt`; `make compare WITH=prometheus` records them.
+/// `samples.txt` has one value every 15 seconds, or `_` for a missing value. `answers.txt` has the
+/// answers of Prometheus 2.42 to `queries.txt`; `make compare WITH=prometheus` records them.
 @Suite("PromQL", .contained)
 struct QueryTests {
     private static let start = 1_700_000_000_000
@@ -30,7 +30,8 @@ struct QueryTests {
         return store
     }
 
-    /// With numbers to twelve digits, and the series sorted unless the query orders them.
+    /// Normalizes a result: rounds numbers to twelve digits, and sorts the series unless the query
+    /// orders them.
     private func normal(_ value: Value, isOrdered: Bool) -> String {
         if let number = value.string.flatMap(Double.init), number.isFinite {
             return String(format: "%.11e", number + 0)
@@ -82,7 +83,7 @@ struct QueryTests {
     }
 
     @Test(
-        "what is missing is refused by name",
+        "an unsupported feature fails with an error that names it",
         arguments: [
             "up[5m:1m]", "rate(up[1m])[5m:]", "up @ 1", "up * on (a) group_left up",
             "deriv(up[1m])", "stddev(up)", String(repeating: "(", count: 9999),
@@ -92,7 +93,7 @@ struct QueryTests {
         #expect(error?.description.hasSuffix("is not supported by Kubarium") == true)
     }
 
-    @Test("a scraped line has the same sample with a timestamp, an exemplar, or blanks in a label")
+    @Test("a timestamp, an exemplar or spaces in a label do not change a scraped sample")
     func scrapedLines() throws {
         let ends = [" 2", "  2", "\t2", " 2 ", " 2 1678918200000", #" 2 # {trace="7"} 3"#, " 2\r"]
         for end in ends + ends {
@@ -105,7 +106,7 @@ struct QueryTests {
         }
     }
 
-    @Test("a series that its target no longer reports ends at once")
+    @Test("a series becomes stale as soon as its target stops reporting it")
     func staleness() throws {
         var store = SeriesStore()
         store.write(

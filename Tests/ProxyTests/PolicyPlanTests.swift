@@ -40,7 +40,7 @@ struct PolicyPlanTests {
     private let web = IPv4Address(10, 244, 1, 1)
     private let db = IPv4Address(10, 244, 1, 2)
 
-    @Test("a policy without rules closes the pods that it selects, and no others")
+    @Test("a policy without rules isolates only the pods that it selects")
     func deny() {
         let all = plan(["podSelector": [:], "policyTypes": ["Ingress"]])
         #expect(all == [web: PodPolicy(ingress: []), db: PodPolicy(ingress: [])])
@@ -48,7 +48,7 @@ struct PolicyPlanTests {
         #expect(one == [db: PodPolicy(egress: [])])
     }
 
-    @Test("peers are pods of the same namespace, or of those that are selected; ports have names")
+    @Test("peers are pods in the policy's namespace or in selected namespaces; ports can be named")
     func peers() {
         let labels: Value = ["matchLabels": ["app": "web"]]
         let ports = [PodPolicy.Ports(.tcp, 8080...8080)]

@@ -43,7 +43,7 @@ struct ProxyPlanTests {
         #expect(plan.ports.first?.nodePort == 30080)
     }
 
-    @Test("terminating endpoints serve when there is no ready one; without any it rejects")
+    @Test("terminating endpoints are used if none is ready; with no endpoints, traffic is rejected")
     func terminating() {
         let web = service(["clusterIP": "10.96.0.20", "ports": ports])
         let ending = ProxyPlan(
@@ -53,7 +53,7 @@ struct ProxyPlanTests {
         #expect(empty.ports.first?.endpoints == [])
     }
 
-    @Test("the Local policies keep to the node's own endpoints")
+    @Test("the Local traffic policies use only the node's own endpoints")
     func local() {
         let web = service([
             "clusterIP": "10.96.0.20", "ports": ports, "externalTrafficPolicy": "Local",

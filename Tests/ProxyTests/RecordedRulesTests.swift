@@ -7,7 +7,7 @@ import Testing
 @testable import Proxy
 
 /// The Services of the recorded node, in the order in which its kube-proxy wrote them to iptables.
-@Suite("kube-proxy's rules beside a real node's", .contained)
+@Suite("kube-proxy's rules compared with a real node's", .contained)
 struct RecordedRulesTests {
     private let node = IPv4Address(192, 168, 49, 2)
     private let pods = IPv4Block("10.244.0.0/16")
@@ -63,7 +63,7 @@ struct RecordedRulesTests {
         IPTablesRules(clusterCIDR: pods).write(ports(webPods: [6, 7, 8]), to: &tables)
         let file = "70-kube-proxy-iptables.txt"
         for (table, command) in [(tables.nat, "nat | grep -v CNI-"), (tables.filter, "filter")] {
-            // The canary of the kubelet is not kube-proxy's.
+            // Ignore the kubelet's chains, which kube-proxy does not write.
             let real = try recorded("iptables-save -t " + command, in: file).dropFirst().dropLast()
                 .filter { !$0.contains("KUBELET") }
             #expect(IPTablesText(table: table).saved.difference(from: real).isEmpty)

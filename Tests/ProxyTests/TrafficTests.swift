@@ -15,7 +15,7 @@ struct TrafficTests {
         nodePort: 30_080,
         endpoints: (1...3).map { Endpoint(IPv4Address(10, 244, 1, $0), 8080) })
 
-    /// Each pod answers with its own address and its client's.
+    /// Each pod answers with its own address and its client's address.
     init() throws {
         let network = SimulatedNetwork(simulation)
         node = network.makeHost("node", addresses: [IPv4Address(192, 168, 2, 5)])
@@ -64,7 +64,7 @@ struct TrafficTests {
     }
 
     @Test(
-        "rules choose at random with equal chances",
+        "the rules choose each endpoint with equal probability",
         arguments: [ProxyConfiguration.Mode.iptables, .nftables])
     func random(mode: ProxyConfiguration.Mode) throws {
         try proxy(mode, web)
@@ -76,7 +76,7 @@ struct TrafficTests {
     }
 
     @Test(
-        "ipvs and userspace take turns; only userspace hides the client",
+        "ipvs and userspace use round-robin; only userspace hides the client's address",
         arguments: [ProxyConfiguration.Mode.ipvs, .userspace])
     func roundRobin(mode: ProxyConfiguration.Mode) throws {
         try proxy(mode, web)
@@ -87,7 +87,7 @@ struct TrafficTests {
     }
 
     @Test(
-        "a client keeps its endpoint until it is silent for too long",
+        "with session affinity, a client keeps its endpoint until it is idle for too long",
         arguments: [ProxyConfiguration.Mode.iptables, .nftables, .ipvs, .userspace])
     func affinity(mode: ProxyConfiguration.Mode) throws {
         var sticky = web
@@ -98,7 +98,7 @@ struct TrafficTests {
     }
 
     @Test(
-        "a node port hides the client unless the policy is Local",
+        "a node port hides the client's address unless the traffic policy is Local",
         arguments: [ProxyConfiguration.Mode.iptables, .nftables, .ipvs])
     func nodePort(mode: ProxyConfiguration.Mode) throws {
         let target = Endpoint(node.addresses[0], 30_080)

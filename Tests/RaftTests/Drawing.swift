@@ -44,7 +44,7 @@ enum Drawing {
         }
     }
 
-    /// One line per member; the bar in the log stands behind what is committed.
+    /// One line per member. The bar in a log follows the last committed entry.
     static func state(_ stage: Stage) -> String {
         stage.everyone.map { id in
             guard let node = stage.actors[id]?.node else { return "\(id) down" }

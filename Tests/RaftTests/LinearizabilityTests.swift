@@ -5,7 +5,8 @@ import Testing
 
 @Suite("LinearizabilityChecker", .contained)
 struct LinearizabilityTests {
-    /// Writes and reads as `w1 0 5`: what, called at, returned at (`-`: never).
+    /// Checks a history whose operations have the form `w1 0 5`: the operation, its call time, and
+    /// its return time (`-` for never).
     private func judge(_ story: String) -> Bool {
         var history = History()
         for (number, line) in story.split(separator: ",").enumerated() {
@@ -23,7 +24,7 @@ struct LinearizabilityTests {
     }
 
     @Test(
-        "possible histories are believed",
+        "linearizable histories are accepted",
         arguments: [
             "w1 0 1, r1 2 3", "w1 0 10, r0 1 2, r1 3 4", "w1 0 -, r0 1 2, r1 3 4, r1 5 6",
             "w1 0 5, w2 1 6, r1 7 8, r1 9 10", "w1 0 -, w2 1 2, r2 3 4",
@@ -31,7 +32,7 @@ struct LinearizabilityTests {
     func possible(story: String) { #expect(judge(story)) }
 
     @Test(
-        "impossible histories are not",
+        "histories that are not linearizable are rejected",
         arguments: [
             "w1 0 1, r0 2 3", "w1 0 1, w2 2 3, r1 4 5", "w1 0 10, r1 1 2, r0 3 4",
             "w1 0 -, w2 1 2, r1 3 4, r2 5 6, r1 7 8", "r7 0 1",

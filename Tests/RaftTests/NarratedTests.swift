@@ -4,11 +4,11 @@ import Testing
 @testable import Raft
 @testable import RaftSimulation
 
-/// Each file of `testdata` is a story: a verb, and what the members then say or are.
+/// Each file of `testdata` is a scenario: commands, each followed by the members' expected output or state.
 @Suite("Raft, narrated", .contained)
 struct NarratedTests {
     @Test(
-        "the stories of the testdata happen as they are told",
+        "the scenarios in testdata produce their expected output",
         arguments: [
             "election.txt", "prevote.txt", "replication.txt", "figure8.txt", "partition.txt",
             "readindex.txt", "transfer.txt", "membership.txt", "snapshot.txt",
@@ -23,7 +23,7 @@ struct NarratedTests {
         #expect(stage.checker.violation == nil)
     }
 
-    @Test("had the leader of figure 8 called x committed, the checker would have seen x lost")
+    @Test("the checker detects the lost entry if the leader of figure 8 commits x")
     func figure8() throws {
         var stage = Stage()
         try stage.play("small-messages, group 5, campaign 1, deliver, part 1 2 / 3 4 5")
@@ -31,7 +31,7 @@ struct NarratedTests {
         try stage.play("campaign 5, deliver 4, lose, propose 5 y, lose, crash 5, heal, restart 1")
         try stage.play("tick 2 20, tick 3 20, tick 4 20, lose, campaign 1, deliver")
         try stage.play("campaign 1, cut 1 4, deliver 8, lose")
-        // The mistake: x is on three of five, and is applied, though it is of an earlier term.
+        // The bug: x is on three of five members and is applied, although it is from an earlier term.
         let leader = try #require(stage.actors[1]?.node)
         let reached = leader.membership.quorum.reached {
             leader.leadership.progress[$0]?.match ?? 0
@@ -67,14 +67,14 @@ struct NarratedTests {
 }
 
 extension Stage {
-    /// Does what several lines say, for a story that nobody reads.
+    /// Runs several scenario lines and discards their output.
     mutating func play(_ lines: String) throws {
         for line in lines.split(separator: ",") {
             _ = try carryOut(line.split(separator: " ").map(String.init))
         }
     }
 
-    /// Does what a line of a story says.
+    /// Runs one line of a scenario.
     mutating func carryOut(_ words: [String]) throws -> String {
         let numbers = words.dropFirst().compactMap { UInt64($0) }
         let ids = numbers.map { NodeID($0) }
@@ -99,7 +99,8 @@ extension Stage {
         return told.joined(separator: "\n")
     }
 
-    /// `deliver`: until all is said; `deliver 2`: two rounds; `deliver quietly`: untold.
+    /// `deliver` runs until no messages are left, `deliver 2` runs two rounds, and `deliver
+    /// quietly` prints nothing.
     private mutating func deliver(_ words: [String]) throws {
         let rounds = words.count > 1 ? Int(words[1]) ?? 100 : 100
         for _ in 0..<rounds where !letters.isEmpty { deliverRound() }
@@ -116,7 +117,7 @@ extension Stage {
         }
     }
 
-    /// What is asked of one member: the first number names it.
+    /// Runs a command for one member, which the first number identifies.
     private mutating func ask(_ words: [String], _ ids: [NodeID]) throws {
         let id = ids[0]
         switch words[0] {

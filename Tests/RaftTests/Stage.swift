@@ -7,7 +7,7 @@ struct Word: RaftCommand, Hashable {
     var byteCount: Int { text.utf8.count }
 }
 
-/// A group on a stage: nothing moves unless the script says so, and everything can be drawn.
+/// A scripted Raft group: nothing happens without a command, and all state can be drawn.
 ///
 /// Disks write at once; messages wait until they are delivered, or lost.
 struct Stage {
@@ -30,10 +30,10 @@ struct Stage {
     var founders: [NodeID] = []
     var letters: [Letter] = []
     var cuts: Set<[NodeID]> = []
-    /// What is told since the last verb.
+    /// The output since the last command.
     var told: [String] = []
     var settings = RaftSettings()
-    /// Looks on, as in the simulation.
+    /// Checks the invariants, as in the simulation.
     var checker = InvariantChecker<Word>()
 
     var everyone: [NodeID] { actors.keys.sorted() }
@@ -64,7 +64,7 @@ struct Stage {
         settle(id)
     }
 
-    /// Lets `id` do all it wants to do: write, send (into the heap of letters), apply.
+    /// Processes all pending work of `id`: write, send (by adding to `letters`), and apply.
     mutating func settle(_ id: NodeID) {
         while var actor = actors[id], actor.node?.hasReady == true,
             let ready = actor.node?.takeReady()
@@ -107,7 +107,7 @@ struct Stage {
         checker.applied(entry, fingerprint: fingerprint(actor.words), by: id)
     }
 
-    /// Delivers the letters that are there; their answers wait for the next round.
+    /// Delivers the pending messages. Their responses wait for the next round.
     mutating func deliverRound() {
         let round = letters
         letters = []

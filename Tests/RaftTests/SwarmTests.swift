@@ -3,7 +3,7 @@ import RaftSimulation
 import TestSupport
 import Testing
 
-/// Worlds of misfortunes, by seed; `SEEDS=1000` looks at more of them.
+/// Runs Raft under random faults, chosen by seed. `SEEDS=1000` runs more seeds.
 @Suite("Raft, simulated", .contained)
 struct SwarmTests {
     static let seeds: [UInt64] = {
@@ -11,7 +11,7 @@ struct SwarmTests {
         return Array(1...max(count, 1))
     }()
 
-    @Test("no seed breaks a promise of Raft", arguments: [0, 1])
+    @Test("no seed violates an invariant of Raft", arguments: [0, 1])
     func seeds(part: UInt64) {
         for seed in Self.seeds where seed % 2 == part {
             var swarm = Swarm(seed: seed)
@@ -20,7 +20,7 @@ struct SwarmTests {
         }
     }
 
-    @Test("the same seed tells the same story")
+    @Test("the same seed gives the same run")
     func determinism() {
         let stories = (0..<2).map { _ in
             var story: [String] = []
@@ -32,7 +32,7 @@ struct SwarmTests {
         #expect(!stories[0].isEmpty)
     }
 
-    @Test("a mistake made on purpose is noticed", arguments: Sabotage.allCases)
+    @Test("a deliberate bug is detected", arguments: Sabotage.allCases)
     func sabotage(_ sabotage: Sabotage) throws {
         let caught = (1...100).lazy.compactMap { (seed: UInt64) -> String? in
             var swarm = Swarm(seed: seed, sabotage: sabotage)
@@ -42,7 +42,7 @@ struct SwarmTests {
         #expect(violation.hasPrefix(Self.expected[sabotage] ?? "?"), "\(violation)")
     }
 
-    /// The promise that each mistake breaks first, in these seeds.
+    /// The invariant that each bug violates first with these seeds.
     static let expected: [Sabotage: String] = [
         .doubleVote: "election safety", .lostFlush: "leader completeness",
         .staleRead: "linearizability", .forgottenVote: "election safety",

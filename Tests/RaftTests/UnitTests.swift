@@ -11,7 +11,7 @@ struct RaftLogTests {
         }
     }
 
-    @Test("an old message takes nothing away (figure 2, AppendEntries 3)")
+    @Test("a stale message removes no entries (figure 2, AppendEntries 3)")
     func oldMessage() {
         var log = RaftLog(entries: entries([1, 1, 2, 2]))
         #expect(log.take(entries([1]), after: Position()) == 1)
@@ -59,7 +59,7 @@ struct QuorumTests {
         #expect(quorum.size == needed)
     }
 
-    @Test("an election is lost once it can not be won")
+    @Test("an election is lost once it cannot be won")
     func verdict() {
         let quorum = Quorum(voters: [1, 2, 3, 4])
         #expect(quorum.verdict([1: true, 2: true]) == .open)

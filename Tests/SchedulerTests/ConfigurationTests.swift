@@ -13,7 +13,7 @@ extension SchedulingCycleTests {
     }
 
     @Test(
-        "a profile's plugins, weights and strategy decide",
+        "a profile's plugins, weights and strategy determine the chosen node",
         arguments: [
             ("{}", "idle"),
             (

@@ -97,7 +97,7 @@ struct DeviceTests {
         #expect(failure(guarded) == nil)
     }
 
-    @Test("devices that must be alike are looked for until they are found")
+    @Test("the search backtracks until it finds devices with matching attributes")
     func constraints() {
         let pair: Value = [
             "requests": [Self.request(["count": 2])],
@@ -108,7 +108,7 @@ struct DeviceTests {
         #expect(Self.allocate(["requests": [Self.request(["count": 2])]], on: "b") == ["b1", "b2"])
     }
 
-    @Test("devices that must differ in an attribute do")
+    @Test("devices with a distinctAttribute constraint get different values")
     func distinct() {
         func devices(_ count: Value) -> Value {
             [
@@ -120,7 +120,7 @@ struct DeviceTests {
         #expect(Self.allocate(devices(3), on: "a") == nil)
     }
 
-    @Test("a field of a request or of a device that would be ignored is named")
+    @Test("an unsupported field of a request or a device is reported by name")
     func unsupported() {
         func field(_ members: Value, device: Value) -> String? {
             var slice = Self.slice("a", [])
@@ -136,7 +136,7 @@ struct DeviceTests {
     }
 
     @Test(
-        "all means all: one that is in use spoils it; the first alternative that can be had counts")
+        "mode All fails if a device is in use; the first available alternative is chosen")
     func modes() {
         let all = Self.request(["allocationMode": "All"])
         #expect(Self.allocate(["requests": [all]], on: "a") == ["a0", "a1", "a2"])

@@ -53,7 +53,7 @@ struct NeighbourTests {
         )
     }
 
-    @Test("a pod goes where the neighbours are that it demands")
+    @Test("a pod goes to a domain that has the pods that its affinity requires")
     func affinity() {
         let cluster = Self.cluster(["a1": [Self.pod("db", app: "db")]])
         let near = Self.places(Self.pod("web", Self.near("db", "zone")), cluster)
@@ -97,7 +97,7 @@ struct NeighbourTests {
         #expect(candidate.node == "b2")
     }
 
-    @Test("what two pods think of each other counts both ways")
+    @Test("the affinity terms of both the new pod and the existing pods apply")
     func antiAffinity() {
         let hermit = Self.pod(
             "hermit", app: "db", Self.near("web", "zone", kind: "podAntiAffinity"))
@@ -126,7 +126,7 @@ struct NeighbourTests {
         return ["topologySpreadConstraints": [constraint]]
     }
 
-    @Test("a place that is ahead by more than maxSkew is refused, or liked less")
+    @Test("a domain that would exceed maxSkew is rejected or gets a lower score")
     func topologySpread() {
         let cluster = Self.cluster(["a1": [Self.pod("w1")]])
         let strict = Self.spread(["topologyKey": "zone", "whenUnsatisfiable": "DoNotSchedule"])
@@ -182,7 +182,7 @@ struct PreemptionTests {
         SchedulingCycle().decide(pod, in: cluster) { _ in 0 }
     }
 
-    @Test("the least important pods go, and no more than must")
+    @Test("only the necessary and least important pods are preempted")
     func victims() {
         let cluster = Self.cluster([
             [Self.pod("middle", priority: 5, cpu: "4")],
@@ -203,7 +203,7 @@ struct PreemptionTests {
         #expect(error.description == "0/2 nodes are available: 2 Insufficient cpu.")
     }
 
-    @Test("a budget keeps its pods where others can go")
+    @Test("pods that a budget protects are spared if other pods can be preempted")
     func budgets() {
         var cluster = Self.cluster([
             [Self.pod("kept", priority: 0, cpu: "4", app: "db")],
@@ -222,7 +222,7 @@ struct PreemptionTests {
         #expect(candidate.node == "n1")
     }
 
-    @Test("a pod that may not preempt says so; promised room is not given to lesser pods")
+    @Test("a pod that may not preempt reports that; lower-priority pods respect nominations")
     func limits() {
         var polite = Self.pod("polite", priority: 8, cpu: "1").pod
         polite.spec.preemptionPolicy = "Never"

@@ -5,7 +5,7 @@ import Testing
 
 @Suite("The search for feasible nodes", .contained)
 struct NodeSearchTests {
-    @Test("a small cluster is searched whole, a large one in turns, and a named node alone")
+    @Test("a small cluster is searched fully, a large one in parts, and a named node alone")
     func turns() {
         var search = NodeSearch()
         func tested(_ count: Int, named: [Int] = []) -> [Int] {

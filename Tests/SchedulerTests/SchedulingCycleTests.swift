@@ -65,7 +65,7 @@ struct SchedulingCycleTests {
         #expect(PodInfo(pod).requests.milliCPU == 2000)
     }
 
-    @Test("the reasons are counted and told in upstream's words")
+    @Test("the reasons are counted and reported with upstream's wording")
     func fitError() {
         let nodes = [
             node("master", taint: "node-role.kubernetes.io/control-plane"), node("a"), node("b"),
@@ -81,7 +81,7 @@ struct SchedulingCycleTests {
                 + "Preemption is not helpful for scheduling.")
     }
 
-    @Test("a full node could be helped by evicting, an impossible wish could not")
+    @Test("preemption can help on a full node, but not with a request that exceeds the node")
     func resolvable() {
         var full = node("full")
         full.add(pod("other", cpu: "4"))
@@ -186,7 +186,7 @@ struct SchedulingQueueTests {
         #expect(queue.pop(at: now) == nil)
     }
 
-    @Test("a hopeless pod waits for a change and then for its back-off")
+    @Test("an unschedulable pod waits for a change and then for its back-off")
     func unschedulable() {
         var queue = SchedulingQueue()
         queue.add(pod("a"), at: now)

@@ -16,7 +16,7 @@ struct PodFieldTests {
         case refused
         /// The API server rejects it here, as upstream's does.
         case forbidden
-        /// It can change no result, and `UnsimulatedFields` has the prompt name it.
+        /// The field cannot change any result. The prompt reports it through `UnsimulatedFields`.
         case announced
     }
 
@@ -151,7 +151,7 @@ struct PodFieldTests {
         }
     }
 
-    /// The fields of a type, and those inside the ones that act. `key` is that of `treatments`.
+    /// Returns a type's fields, and the subfields of those marked `acts`. `key` indexes `treatments`.
     private func fields(of name: String = "core/v1.PodSpec", at path: String = "spec") throws
         -> [(key: String, path: String)]
     {
@@ -180,7 +180,7 @@ struct PodFieldTests {
 
     @Test("the prompt names each announced field, wherever in the spec it can occur")
     func announced() throws {
-        // A name with a value, such as `protocol: SCTP`, is a field that acts with other values.
+        // A name with a value, such as `protocol: SCTP`, means that other values are simulated.
         let named = UnsimulatedFields.all[0].names.map { String($0.prefix { $0 != ":" }) }
         let all = try fields()
         let announced = all.filter { treatments[$0.key] == .announced }.map(\.path)

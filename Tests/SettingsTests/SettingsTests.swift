@@ -25,7 +25,7 @@ struct SettingsTests {
         #expect(table.settings.compactMap(\.field).allSatisfy { table[$0]?.acts == true })
     }
 
-    @Test("a value may follow as a word, an underscore is a dash, and lists add up")
+    @Test("a value may be a separate argument, `_` equals `-`, and repeated lists are joined")
     func spellings() throws {
         let read = try settings(
             .apiServer, "--secure_port 7443 --anonymous-auth --etcd-servers=a,b --etcd-servers=c")
@@ -46,7 +46,7 @@ struct SettingsTests {
         #expect(try read.add(file: ["logging": .null]).isEmpty)
     }
 
-    @Test("a setting that does not act is announced once, unless its value is what Kubarium does")
+    @Test("an unsimulated setting is reported once, unless Kubarium behaves as its value says")
     func announcing() throws {
         let read = try settings(.apiServer, "--allow-privileged=true --profiling=true --v=2")
         for _ in 0..<2 { #expect(try read.announceUnsimulated() == ["--profiling"]) }
@@ -65,7 +65,7 @@ struct SettingsTests {
         #expect(throws: SettingError.self) { try read.announceUnsimulated() }
     }
 
-    @Test("a field of an object counts only with a value that would change something")
+    @Test("an unsimulated field is reported only if its value would have an effect")
     func objects() {
         let ports: Value = [["protocol": "TCP"], ["protocol": "SCTP"]]
         let pod: Value = [

@@ -18,7 +18,7 @@ struct ClampedArithmeticTests {
         #expect(Int32(clamping: -2.9) == -2)
     }
 
-    @Test("instants may be as far apart as there are years")
+    @Test("extreme instants, and the durations between them, are clamped")
     func instants() {
         let first = SimulatedInstant(secondsSinceEpoch: .min)
         let last = SimulatedInstant(secondsSinceEpoch: .max)
@@ -30,7 +30,7 @@ struct ClampedArithmeticTests {
     }
 
     @Test(
-        "a time keeps its year, whatever the clock can count",
+        "a civil time keeps its year even outside the simulated clock's range",
         arguments: [
             "0001-01-01T00:00:00Z", "1600-02-29T23:59:59Z", "1969-12-31T23:59:59Z",
             "9999-12-31T23:59:59Z",
@@ -41,7 +41,7 @@ struct ClampedArithmeticTests {
         #expect(time.inUTC == time)
     }
 
-    @Test("a time elsewhere is the same moment in UTC")
+    @Test("a time with an offset converts to the same moment in UTC")
     func inUTC() throws {
         let time = try #require(CivilTime(rfc3339: "1600-01-01T05:00:00.25+08:00"))
         #expect(time.inUTC.rfc3339(fractionDigits: 2) == "1599-12-31T21:00:00.25Z")

@@ -30,7 +30,7 @@ struct EndlessWorkTests {
         task.cancel()
     }
 
-    @Test("a controller is named with the object that it looks at")
+    @Test("the report of an endless loop names the controller and the object")
     func spinningController() {
         let told = told()
         let task = simulation.spawn("worker") { [simulation] in
@@ -78,7 +78,7 @@ struct EndlessWorkTests {
         #expect(ticks(stops: 0) == ticks(stops: 20))
     }
 
-    @Test("much honest work at one instant moves no clock")
+    @Test("a large but finite amount of work at one instant does not advance the clock")
     func honestWork() throws {
         let told = told()
         let start = simulation.now

@@ -32,7 +32,7 @@ struct RoutineTests {
     }
 
     @Test(
-        "after a jump, each loop has counted all passes, and goes on at the instants of the slow way",
+        "after a jump, each loop has the same pass count and timing as without skipping",
         arguments: 1...UInt64(20))
     func phases(seed: UInt64) throws {
         func play(skips: Bool) throws -> [Record] {

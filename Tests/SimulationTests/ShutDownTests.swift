@@ -16,7 +16,7 @@ struct ShutDownTests {
         }
     }
 
-    /// Outlives the simulation, whose own boxes are reset.
+    /// Returns a box that survives the shutdown, which resets the tested simulation's own boxes.
     private func notebook<Value>(_ value: Value) -> Confined<Value> {
         Confined(Simulation(seed: 2), value)
     }

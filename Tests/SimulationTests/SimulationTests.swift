@@ -100,7 +100,7 @@ struct SimulationTests {
         simulation.onForeignWork(nil)
     }
 
-    @Test("requests without end from outside do not keep a timer from its turn")
+    @Test("an endless stream of outside requests does not starve a timer")
     func flood() {
         let simulation = Simulation(seed: 1)
         let requests = Confined(simulation, 0)
@@ -126,7 +126,7 @@ struct SimulationTests {
         #expect(requests.value == 1)
     }
 
-    @Test("what came from outside during a pause runs at the new instant, not in the past")
+    @Test("outside work that arrives during a pause runs at the new instant, not in the past")
     func arrivalsRunNow() {
         let simulation = Simulation(seed: 1)
         let seen = Confined<SimulatedInstant?>(simulation, nil)
@@ -136,7 +136,7 @@ struct SimulationTests {
         #expect(seen.value == end)
     }
 
-    @Test("a driver that admits once does not wait while time is held, and admits all the same")
+    @Test("while time is held, `admittingOnce` runs outside work and returns without waiting")
     func admitsWhileHeld() {
         let simulation = Simulation(seed: 1)
         let start = simulation.now
@@ -172,7 +172,7 @@ struct SimulationTests {
         }
     }
 
-    @Test("a question to the outside world ends with the task that put it")
+    @Test("a call to the outside world is cancelled with the task that made it")
     func outsideCancelled() async throws {
         try await onOwnThread {
             let simulation = Simulation(seed: 1)
@@ -200,7 +200,7 @@ struct SimulationTests {
         #expect(name == "etcd lease")
     }
 
-    @Test("another life of one seed draws otherwise, and the same each time")
+    @Test("each restart with one seed gets different, but reproducible, random numbers")
     func lives() {
         let uids = [0, 1, 2, 2].map { Simulation(seed: 7, life: $0).random("uids").uuid() }
         #expect(Set(uids).count == 3)
@@ -215,7 +215,7 @@ struct SimulationTests {
         #expect(CivilTime(time.instant).rfc3339 == "2023-03-15T14:12:07Z")
         #expect(CivilTime(time.instant).httpDate == "Wed, 15 Mar 2023 14:12:07 GMT")
         #expect(CivilTime(rfc3339: "2023-03-15") == nil)
-        // A year beyond all instants is no reason to stop.
+        // A year beyond the clock's range does not crash.
         let future = try #require(CivilTime(rfc3339: "9023-03-15T22:12:07Z"))
         #expect(future.instant > time.instant)
     }

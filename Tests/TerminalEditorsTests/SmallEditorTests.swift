@@ -87,7 +87,7 @@ struct SmallEditorTests {
         #expect(saved("a port\nb port\n", first + save) == "a port\nb Xport\n")
     }
 
-    @Test("Ctrl-\\ replaces the places that the learner confirms, once around the text")
+    @Test("Ctrl-\\ replaces the matches that the learner confirms, and wraps around once")
     func replaces() {
         let start: [Any] = [Key.down, Key.control("\\"), "a", Key.enter, "aa", Key.enter]
         let save: [Any] = [Key.control("o"), Key.enter]

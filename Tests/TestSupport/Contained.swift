@@ -10,7 +10,7 @@ package import Testing
 package struct Contained: SuiteTrait, TestTrait, TestScoping {
     package let isRecursive: Bool
 
-    private static let turns = Turns(free: max(1, ProcessInfo.processInfo.activeProcessorCount - 1))
+    private static let slots = Slots(free: max(1, ProcessInfo.processInfo.activeProcessorCount - 1))
 
     package func provideScope(
         for test: Test, testCase: Test.Case?,
@@ -18,14 +18,14 @@ package struct Contained: SuiteTrait, TestTrait, TestScoping {
     ) async throws {
         // A suite inside another suite has the trait twice.
         guard SimulationScope.current == nil else { return try await function() }
-        await Self.turns.take()
+        await Self.slots.take()
         let scope = SimulationScope()
         var failure: (any Error)?
         do { try await SimulationScope.$current.withValue(scope) { try await function() } } catch {
             failure = error
         }
         try await onOwnThread { scope.shutDown() }
-        await Self.turns.release()
+        await Self.slots.release()
         if let failure { throw failure }
     }
 }
@@ -39,7 +39,7 @@ extension Trait where Self == Contained {
 }
 
 /// Admits a limited number of tests, in the order in which they ask.
-private actor Turns {
+private actor Slots {
     private var free: Int
     private var waiting: [CheckedContinuation<Void, Never>] = []
 

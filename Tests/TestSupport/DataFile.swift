@@ -15,8 +15,7 @@ package struct DataFile {
         url = URL(filePath: file).deletingLastPathComponent().appending(path: "testdata/\(name)")
     }
 
-    /// Carries out every command of the file, and throws a `Mismatch` that names those whose answer
-    /// is another.
+    /// Runs each command of the file. Throws a `Mismatch` that lists those with unexpected output.
     package func check(_ carryOut: (_ command: String) throws -> String) throws {
         let text = try String(contentsOf: url, encoding: .utf8)
         var rewritten: [String] = []

@@ -21,11 +21,11 @@ struct DestructionTests {
         "ControlPlane/Etcd/Disk/DataDirectory.swift": "a database's own files",
     ]
 
-    @Test("only UserFiles and the listed exceptions do")
+    @Test("only UserFiles and the listed exceptions remove or replace real files")
     func onlyTheKeeper() throws {
         let calls = try NSRegularExpression(pattern: Self.calls)
         let found = try TidyTests.sources().filter { source in
-            // The system's calls are out of reach of a file that imports no module of the system.
+            // A file that imports no system module cannot make system calls.
             let text = source.lines.joined(separator: "\n")
             guard text.range(of: "import (Foundation|Glibc)", options: .regularExpression) != nil
             else { return false }

@@ -60,7 +60,7 @@ struct TidyTests {
     @Test("nothing in a component breaks determinism")
     func determinism() throws {
         var findings: [String] = []
-        // One search of each file spares most files a search of each line for each pattern.
+        // Search each file once for all patterns, so that most files need no line-by-line search.
         let any = try NSRegularExpression(
             pattern: Self.banned.map(\.pattern).joined(separator: "|"))
         for source in try Self.sources() where !source.isWorkbench && !source.isSimulation {

@@ -10,14 +10,14 @@ struct OutputRepairTests {
     ) -> [String] {
         var repair = OutputRepair(expected, words: words, bindings: bindings)
         let lines = repair.repaired(to: output)
-        var trial = bindings
+        var tentative = bindings
         let pattern = try? OutputPattern(lines, words: words)
-        #expect(pattern?.compare(output, &trial) == nil, "\(lines)")
+        #expect(pattern?.compare(output, &tentative) == nil, "\(lines)")
         #expect(pattern != nil)
         return lines
     }
 
-    @Test("what still fits stays, word by word")
+    @Test("the words that still match keep their patterns")
     func table() {
         #expect(
             repaired(
@@ -47,7 +47,7 @@ struct OutputRepairTests {
                 == ["ip 10.0.0.2"])
     }
 
-    @Test("an output in any order keeps its own order; a subset stays one")
+    @Test("an any-order output keeps its order, and a subset gets no new lines")
     func unordered() {
         #expect(
             repaired(["A=${:int}", "B = x"], ["B = y", "A=7", "C=1"], [.anyOrder])
@@ -86,7 +86,7 @@ struct TranscriptRewriterTests {
         #expect(TranscriptRewriter(text).rewritten([]) == text)
     }
 
-    @Test("an output is laid beside what is expected: what is in the holes, what is hidden")
+    @Test("an alignment gives the text of each hole and the lines that three dots match")
     func alignment() throws {
         var bindings: [String: String] = [:]
         let pattern = try OutputPattern(["a ${x:int} ${:ip}", "...", "b ${x:int}"])

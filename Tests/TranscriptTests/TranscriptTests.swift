@@ -24,7 +24,7 @@ struct TranscriptTests {
 
         """
 
-    @Test("console text is taken apart and put together again")
+    @Test("console text is parsed and rendered again without changes")
     func parse() throws {
         let transcript = try Transcript(parsing: text)
         #expect(transcript.sections.map(\.name) == ["create", "list"])
@@ -53,7 +53,7 @@ struct TranscriptTests {
         #expect(others.commands.map(\.isEditor) == [true, true, true, false, false, false])
     }
 
-    @Test("an unknown word or output without a command is told with its line")
+    @Test("an unknown section word, or output without a command, is reported with its line number")
     func errors() {
         #expect(throws: Transcript.SyntaxError.self) { try Transcript(parsing: "=== a sorted\n") }
         #expect(throws: Transcript.SyntaxError.self) { try Transcript(parsing: "hello\n") }
@@ -67,7 +67,7 @@ struct TranscriptTests {
         return try OutputPattern(expected, words: words).compare(output, &bindings)
     }
 
-    @Test("holes bind once and must agree after")
+    @Test("a named hole binds its first match, and later matches must be equal")
     func holes() throws {
         #expect(
             try difference(["IP=${ip:ip}", "again ${ip:ip}"], ["IP=10.0.0.1", "again 10.0.0.1"])
@@ -96,7 +96,7 @@ struct TranscriptTests {
         #expect(try difference(["a", "...", "z"], ["a", "b"]) != nil)
     }
 
-    @Test("any-order and subset")
+    @Test("any-order ignores the order of lines, and subset allows additional lines")
     func unordered() throws {
         #expect(try difference(["b", "a"], ["a", "b"], [.anyOrder]) == nil)
         #expect(try difference(["b", "a"], ["a", "b", "c"], [.anyOrder])?.found == "c")

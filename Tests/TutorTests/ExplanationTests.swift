@@ -159,7 +159,7 @@ struct ExplanationTests {
         }
     }
 
-    /// A change to the manifest, what the server says of it, and what is to be explained.
+    /// Each case has an edit of the manifest, the server's error, and the expected explanations.
     static let changes: [(String, String, String, [String])] = [
         (
             "image: busybox", "image: busibox", "",

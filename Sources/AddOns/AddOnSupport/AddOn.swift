@@ -1,25 +1,25 @@
 import API
 import Encoding
 
-/// A component that a cluster gets from others: a manifest, and the programs of its images.
+/// A third-party cluster component: a manifest, and the programs of its images.
 package struct AddOn: Sendable {
     /// Runs until the task is cancelled.
     ///
-    /// - Throws: What the program prints before it exits with 1.
+    /// - Throws: An error that the program prints before it exits with code 1.
     package typealias Body = @Sendable (AddOnContainer) async throws -> Void
 
-    /// As `addons` and `--addons` call it.
+    /// The name used by the command `addons` and the flag `--addons`.
     package let name: String
     /// Where the simulated Internet serves the manifest.
     package let url: String
-    /// By the names that the rows of `ImageCatalog` use.
+    /// The programs, keyed by the program names that the rows of `ImageCatalog` use.
     package let programs: KeyValuePairs<String, Body>
-    /// The flags that its programs read, without dashes; any other is announced as not simulated. Nil if the programs
-    /// announce those themselves.
+    /// The flags that the programs read, without dashes. Any other flag is reported as not
+    /// simulated. Nil if the programs report such flags themselves.
     package let flags: [String]?
-    /// The add-on that defines the kinds of its objects; a cluster that starts with this one gets that, too.
+    /// The add-on that defines this one's kinds. A cluster that starts with this add-on gets that one too.
     package let needs: String?
-    /// YAML; written only when somebody asks for it.
+    /// Generates the YAML manifest on demand.
     private var source: @Sendable () -> String
 
     /// An add-on with these parts.
@@ -46,7 +46,7 @@ package struct AddOn: Sendable {
         return copy
     }
 
-    /// The definitions of kinds without schemas. Each entry is a kind and its short names.
+    /// Generates CustomResourceDefinitions without schemas. Each entry is a kind and its short names.
     package static func kinds(of group: String, _ namespaced: [String], global: String...) -> String
     {
         (namespaced + global).reduce("# Only the kinds: Kubarium has no controller for them.\n") {

@@ -5,13 +5,13 @@ package import PodNetwork
 package import Simulation
 package import Userland
 
-/// What the program of an add-on has in its container.
+/// The facilities that an add-on's program can use in its container.
 package struct AddOnContainer: Sendable {
-    /// Its arguments, files and network.
+    /// The program's process, with its arguments, files and network.
     package let process: Process
     /// Calls the API server with the pod's service account.
     package let client: KubeClient
-    /// Tells the prompt that a setting is accepted, but not simulated.
+    /// Notifies the user that a setting is accepted, but not simulated.
     package let announce: @Sendable (String) -> Void
 
     /// Where the kubelet puts the service account's `token` and `ca.crt`.
@@ -26,7 +26,7 @@ package struct AddOnContainer: Sendable {
         self.announce = announce
     }
 
-    /// Announces each flag of the command line that is not among `read`, names without dashes.
+    /// Reports each command-line flag that is not in `read` as not simulated. The names have no dashes.
     package func announceFlags(besides read: [String]) {
         for word in process.arguments.dropFirst() where word.hasPrefix("-") {
             let flag = word.splitOnce("=")?.0 ?? word
@@ -36,7 +36,7 @@ package struct AddOnContainer: Sendable {
 
     /// The cluster's clock and scheduler.
     package var simulation: Simulation { process.simulation }
-    /// Calls other servers.
+    /// An HTTP client for calling other servers.
     package var web: WebClient { WebClient(process: process) }
 
     /// Writes a line with the time to the container's log.

@@ -13,7 +13,7 @@ package struct Operator: Sendable {
     private let informers: SharedInformers
     private let controllers: Confined<[Controller]>
 
-    /// An operator without loops; `name` appears in Events and in `why`.
+    /// Creates an operator that has no loops yet. `name` appears in Events and in the output of `why`.
     package init(_ name: String, in container: AddOnContainer) {
         self.container = container
         events = EventRecorder(client: container.client, component: name)
@@ -21,7 +21,7 @@ package struct Operator: Sendable {
         controllers = Confined(container.simulation, [])
     }
 
-    /// A cache of the objects of a kind. Order: before `run`.
+    /// Returns an informer for a kind. Order: call this before `run`.
     package func watch<Kind>(_: Kind.Type, fieldSelector: String = "") -> Informer<Kind> {
         informers.make(fieldSelector: fieldSelector)
     }
@@ -88,7 +88,7 @@ package struct Operator: Sendable {
     }
 }
 
-/// An informer without its kind.
+/// An informer with its kind erased.
 package protocol ChangeSource: Sendable {
     /// Calls `handler` after each change of the cache.
     func onAnyChange(_ handler: @escaping @Sendable () -> Void)
@@ -109,7 +109,7 @@ extension KubeClient {
             subresource: "status", type: MediaType.mergePatch, ["status": fields])
     }
 
-    /// Adds or removes a finalizer, unless that is done already.
+    /// Adds or removes a finalizer. Does nothing if the object is already in that state.
     package func setFinalizer(_ name: String, _ isSet: Bool, on object: some APIObject)
         async throws(Status)
     {

@@ -3,7 +3,7 @@ import Encoding
 extension String {
     /// Replaces each `%KEY%` of an embedded file with the value for `KEY`, as in the rows of images.
     ///
-    /// Any other `%` stays, such as those of Helm's `printf "%s-%s"`. The values are not searched
+    /// Any other `%` is kept, such as those of Helm's `printf "%s-%s"`. The values are not searched
     /// for placeholders, so they may come from a user.
     package func filling(_ values: [String: String]) -> String {
         var rest = parts(between: "%")[...]

@@ -10,7 +10,7 @@ extension AddOn {
         programs: ["cert-manager-controller": runController],
         flags: ["cluster-resource-namespace"], manifest: certManagerSchemas + Embedded.controller)
 
-    /// Its kinds alone, which the guides for Helm install first.
+    /// Only the CRDs of cert-manager, which the installation guides for Helm apply first.
     package static let certManagerKinds = AddOn(
         "cert-manager-kinds", url: releases + "cert-manager.crds.yaml", manifest: certManagerSchemas
     )

@@ -5,9 +5,10 @@ import Encoding
 import PKI
 import Simulation
 
-/// Keeps the Secret of each Certificate up to date. Each pass makes one step, and the change that it causes brings the next.
+/// Keeps the Secret of each Certificate up to date. Each pass performs one step, and the resulting
+/// change triggers the next pass.
 ///
-/// It reads from the API server, because after a step its caches do not show that step yet.
+/// The controller reads from the API server, because its caches may not show its last write yet.
 struct CertificateController: Sendable {
     let container: AddOnContainer
     let events: EventRecorder
@@ -44,7 +45,7 @@ struct CertificateController: Sendable {
         certificates.onChange { wake($0.object.metadata.namespace) }
     }
 
-    /// Returns when to look again if nothing changes.
+    /// Reconciles a Certificate. Returns the time of the next check, which applies if nothing changes.
     private func sync(_ original: Certificate, among rivals: [Certificate]) async throws
         -> SimulatedInstant?
     {
@@ -68,7 +69,8 @@ struct CertificateController: Sendable {
 
     /// Writes the status.
     ///
-    /// If another replica has written first, deletes the Secret with the new key, which no status refers to.
+    /// If another replica has written first, this deletes the Secret with the new key, because no
+    /// status refers to it.
     private func update(_ certificate: Certificate, from original: Certificate) async throws {
         do { _ = try await client.updateStatus(certificate) } catch {
             let known = original.value["status"][Self.nextKeyField].string
@@ -296,7 +298,7 @@ extension Certificate {
     /// How many certificates have been issued for it.
     fileprivate var revision: Int { min(value["status"]["revision"].int ?? 0, Int(Int32.max)) }
 
-    /// Of two Certificates for one Secret, the one with the lesser age keeps it.
+    /// A sort key by creation time. If two Certificates name the same Secret, the older one owns it.
     fileprivate var age: String {
         (value["metadata"]["creationTimestamp"].string ?? "") + metadata.name
     }
@@ -305,7 +307,7 @@ extension Certificate {
         revision > 0 ? "\(metadata.name)-\(revision)" : ""
     }
 
-    /// The metadata of an object that goes when the Certificate does.
+    /// The metadata for an object that is garbage-collected with the Certificate.
     fileprivate var metadataOfDependent: Value {
         [
             "namespace": .string(metadata.namespace),

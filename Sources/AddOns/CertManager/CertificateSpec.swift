@@ -3,7 +3,7 @@ import Encoding
 import PKI
 import Simulation
 
-/// What a Certificate asks for.
+/// The parsed spec of a Certificate.
 struct CertificateSpec {
     let certificate: Certificate
     var spec: Value { certificate.value["spec"] ?? [:] }
@@ -15,7 +15,8 @@ struct CertificateSpec {
     ]
     private static let usualUsages = ["digital signature", "key encipherment"]
 
-    /// Of a Certificate's or a request's `spec`. Source: cert-manager, 90 days, and at least an hour.
+    /// The duration in the `spec` of a Certificate or a request. Source: cert-manager's default of
+    /// 90 days and minimum of one hour.
     static func duration(in spec: Value) -> Duration {
         max(.hours(1), GoDuration.parse(spec.text("duration")) ?? .hours(90 * 24))
     }
@@ -24,7 +25,7 @@ struct CertificateSpec {
         spec.texts("usages").isEmpty ? usualUsages : spec.texts("usages")
     }
 
-    /// The fields that it sets, and on which nothing acts.
+    /// The fields that the spec sets, but that are not simulated.
     var unsimulated: [String] {
         let top = [
             "additionalOutputFormats", "emailAddresses", "encodeUsagesInRequest", "keystores",
@@ -42,7 +43,7 @@ struct CertificateSpec {
             + (spec.texts("ipAddresses").contains { $0.contains(":") } ? ["an IPv6 address"] : [])
     }
 
-    /// A request for its names with `key`, as PEM text.
+    /// A PEM certificate request for the spec's names, made with `key`.
     func request(with key: [UInt8]) throws -> String {
         let name = spec.text("commonName")
         let subject =
@@ -55,7 +56,7 @@ struct CertificateSpec {
         ).request()
     }
 
-    /// The fields in which `request` asks for something else.
+    /// The fields in which `request` differs from this spec.
     func differences(from request: SigningRequest) -> [String] {
         let other = request.value["spec"] ?? [:]
         guard let asked = CertificateRequest(base64: other.text("request")), let wanted else {
@@ -73,16 +74,16 @@ struct CertificateSpec {
         ].filter { !$0.1 }.map { "spec." + $0.0 }
     }
 
-    /// Its names as a certificate would have them. The key does not matter.
+    /// The spec's names in the form that a certificate would have. The key is irrelevant.
     private var wanted: CertificateRequest? {
         (try? request(with: Array(repeating: 1, count: 32))).flatMap(CertificateRequest.init(pem:))
     }
 
-    /// What `secret` holds.
+    /// The certificate in `secret`.
     ///
-    /// - Throws: Why a new certificate is needed, apart from its age.
+    /// - Throws: The reason why a new certificate is needed. Expiry is not checked here.
     ///
-    /// `request` is the one that led to it, if that is still there.
+    /// `request` is the request that produced the certificate, if it still exists.
     func contents(of secret: Secret?, from request: SigningRequest?) throws(Cause)
         -> CertificateVerifier.Subject
     {
@@ -131,7 +132,7 @@ struct CertificateSpec {
             GoDuration.parse(spec.text("renewBefore"))
             ?? spec["renewBeforePercentage"].int.map { life * min(100, max(0, $0)) / 100 }
         let before = asked.flatMap { (.zero..<life).contains($0) ? $0 : nil } ?? life / 3
-        // Without a least time of use, the controller would never rest.
+        // Keep each certificate for at least a minute, or the controller would renew it continuously.
         return leaf.notBefore.advanced(by: .seconds(max(60, (life - before).components.seconds)))
     }
 

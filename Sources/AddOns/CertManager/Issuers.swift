@@ -6,13 +6,13 @@ import Encoding
 import PKI
 import Simulation
 
-/// Says whether each issuer is ready, and approves and signs the requests that name one.
+/// Reports the readiness of each issuer, and approves and signs the requests for these issuers.
 struct Issuers: Sendable {
-    /// What an issuer signs with.
+    /// The key that an issuer signs with.
     private enum Signer {
         /// The key of the request itself.
         case selfSigned
-        /// `chain` is what follows a leaf in `tls.crt`, and `root` what goes into `ca.crt`.
+        /// `chain` follows the leaf certificate in `tls.crt`, and `root` is written to `ca.crt`.
         case authority(CertificateAuthority, chain: [[UInt8]], root: [UInt8])
     }
 
@@ -207,11 +207,11 @@ struct Issuers: Sendable {
 }
 
 extension SigningRequest {
-    /// Names the Secret with the key that is to be signed.
+    /// The annotation that names the Secret with the request's private key.
     static let keyAnnotation = certManagerGroup + "/private-key-secret-name"
 
     var hasFailed: Bool { condition("Ready")["reason"] == "Failed" || holds("Denied") }
 
-    /// Whether nothing will change its status any more.
+    /// Whether the request's status is final.
     var isSettled: Bool { holds("Ready") || hasFailed }
 }

@@ -3,7 +3,7 @@ import Simulation
 
 let certManagerGroup = "cert-manager.io"
 
-/// Asks for a Secret with a key and a certificate that is kept up to date.
+/// A request for a Secret with a key and a certificate that is renewed automatically.
 struct Certificate: APIObject {
     static let resource = GroupVersionResource(
         group: certManagerGroup, version: "v1", resource: "certificates")
@@ -14,7 +14,7 @@ struct Certificate: APIObject {
     init(_ value: Value) { self.value = value }
 }
 
-/// Asks an issuer to sign one key once.
+/// A request to an issuer to sign one key, once.
 struct SigningRequest: APIObject {
     static let resource = GroupVersionResource(
         group: certManagerGroup, version: "v1", resource: "certificaterequests")
@@ -25,7 +25,7 @@ struct SigningRequest: APIObject {
     init(_ value: Value) { self.value = value }
 }
 
-/// Signs for the Certificates of its namespace.
+/// Signs certificates for the Certificates in its own namespace.
 struct Issuer: APIObject {
     static let resource = GroupVersionResource(
         group: certManagerGroup, version: "v1", resource: "issuers")
@@ -36,7 +36,7 @@ struct Issuer: APIObject {
     init(_ value: Value) { self.value = value }
 }
 
-/// Signs for the Certificates of all namespaces.
+/// Signs certificates for the Certificates in all namespaces.
 struct ClusterIssuer: APIObject {
     static let resource = GroupVersionResource(
         group: certManagerGroup, version: "v1", resource: "clusterissuers")
@@ -47,7 +47,7 @@ struct ClusterIssuer: APIObject {
     init(_ value: Value) { self.value = value }
 }
 
-/// The real cert-manager acts on annotations of this kind and of the next three.
+/// The real cert-manager acts on annotations on Ingresses and on the three kinds below.
 struct AnnotatedIngress: APIObject {
     static let resource = GroupVersionResource(
         group: "networking.k8s.io", version: "v1", resource: "ingresses")
@@ -93,7 +93,7 @@ struct AnnotatedDefinition: APIObject {
     init(_ value: Value) { self.value = value }
 }
 
-/// Why something is not ready, or why it is.
+/// The reason and the message of a condition.
 struct Cause: Error {
     let reason: String
     let message: String

@@ -1,13 +1,13 @@
 import PodNetwork
 import Simulation
 
-/// The plugin `cache`: keeps answers for their time to live, and for a limited time at most.
+/// The plugin `cache`: keeps each answer for its time to live, up to a configured maximum.
 ///
 /// Upstream: coredns plugin/cache.
 struct AnswerCache: Sendable {
-    /// What the plugin's directive says.
+    /// The settings in the plugin's directive.
     struct Rules: Sendable {
-        /// Unit: seconds.
+        /// The maximum time for which an answer is cached. Unit: seconds.
         private var limit: UInt32 = 3600
         private var zones: [DNSName]
         private var noSuccesses = [DNSName]()
@@ -36,7 +36,7 @@ struct AnswerCache: Sendable {
             }
         }
 
-        /// Unit: seconds for which `reply` is kept; nil if it is not.
+        /// How long to cache `reply`; nil if it must not be cached. Unit: seconds.
         fileprivate func life(of reply: DNSMessage, to name: DNSName) -> UInt32? {
             guard name.isWithin(zones), [.noError, .nameError].contains(reply.responseCode),
                 !name.isWithin(reply.answers.isEmpty ? noDenials : noSuccesses),
@@ -58,7 +58,7 @@ struct AnswerCache: Sendable {
         Key(name: question.name.lowercased.description, type: Int(question.type.number))
     }
 
-    /// The reply that is kept for `question`, with the time that is left.
+    /// The cached reply to `question`, with its remaining time to live.
     func reply(to query: DNSMessage, _ question: DNSQuestion, now: SimulatedInstant) -> DNSMessage?
     {
         guard let entry = entries[Self.key(question)], now < entry.end else { return nil }
@@ -68,7 +68,7 @@ struct AnswerCache: Sendable {
         return reply
     }
 
-    /// Keeps `reply` if `rules` say so, and returns it as the client gets it.
+    /// Caches `reply` if `rules` allow it, and returns the reply to send to the client.
     mutating func keep(
         _ reply: DNSMessage, to question: DNSQuestion, _ rules: Rules, now: SimulatedInstant
     ) -> DNSMessage {

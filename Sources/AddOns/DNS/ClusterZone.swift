@@ -2,7 +2,7 @@ import API
 import Encoding
 import PodNetwork
 
-/// The names of a cluster: what CoreDNS answers from services and their endpoints.
+/// The cluster's DNS records, which CoreDNS derives from Services and their endpoints.
 ///
 /// ```
 ///   web.default.svc.cluster.local               A of the cluster IP
@@ -24,7 +24,7 @@ struct ClusterZone: Sendable {
     let serial: UInt32
     /// Unit: seconds.
     var timeToLive: UInt32 = 30
-    /// Whether names made of addresses are believed, as `pods insecure` says.
+    /// Whether pod names such as `10-244-1-5` are resolved without a check, as with `pods insecure`.
     var answersForPods = true
 
     init(
@@ -43,7 +43,7 @@ struct ClusterZone: Sendable {
     enum Found: Equatable {
         /// No such name.
         case nothing
-        /// The name is there; these are its records, of whatever type.
+        /// The name exists and has these records, of any type.
         case records([DNSRecord])
     }
 
@@ -69,7 +69,7 @@ struct ClusterZone: Sendable {
         }
     }
 
-    /// The A records of the hosts that SRV records name, which save the client further questions.
+    /// The A records for the targets of SRV records, which save the client further queries.
     private func addresses(ofTargets records: [DNSRecord]) -> [DNSRecord] {
         var seen: Set<String> = []
         return records.flatMap { record -> [DNSRecord] in
@@ -111,7 +111,8 @@ struct ClusterZone: Sendable {
         return kind == "pod" ? pod(front, as: owner) : service(front, in: namespace, as: owner)
     }
 
-    /// `10-244-1-5`: CoreDNS in `pods insecure` mode believes every address.
+    /// Resolves a name such as `10-244-1-5`. In the mode `pods insecure`, CoreDNS does not check
+    /// that the pod exists.
     private func pod(_ front: [String], as owner: DNSName) -> Found {
         guard answersForPods, front.count == 1,
             let address = IPv4Address(
@@ -163,7 +164,7 @@ struct ClusterZone: Sendable {
         return .records(Set(addresses).sorted().map { a(owner, $0) })
     }
 
-    /// `_http._tcp.web`: where a named port is.
+    /// `_http._tcp.web`: the SRV records of a named port.
     private func ports(
         _ port: String, _ transport: String, of service: Service, as owner: DNSName
     ) -> Found {
@@ -229,7 +230,7 @@ struct ClusterZone: Sendable {
 
     // MARK: - Addresses back to names
 
-    /// The names of an address: its service's, or those of the endpoints with it.
+    /// The names for a reverse lookup: those of the Service or the endpoints that have the address.
     func names(
         of address: IPv4Address, services: [Service]
     ) -> [DNSName] {

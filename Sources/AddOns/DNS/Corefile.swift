@@ -7,7 +7,7 @@
 ///     }
 /// }
 /// ```
-/// What the directives mean is `ServerBlock`'s matter.
+/// `ServerBlock` interprets the directives.
 ///
 /// Upstream: coredns/caddy caddyfile/parse.go.
 struct Corefile: Sendable {
@@ -20,7 +20,7 @@ struct Corefile: Sendable {
         var words: [String]
         /// The words of each line between its braces.
         var lines: [[String]] = []
-        /// Where it begins, from 1.
+        /// The number of its first line, counted from 1.
         var number: Int
 
         var name: String { words[0] }
@@ -30,7 +30,7 @@ struct Corefile: Sendable {
     static let path = "/etc/coredns/Corefile"
     private(set) var blocks: [Block] = []
 
-    /// - Throws: With the place and what is wrong there, in CoreDNS's words.
+    /// - Throws: A syntax error with its line number, worded as in CoreDNS.
     init(_ text: String) throws(CorefileError) {
         var lines = text.split(separator: "\n", omittingEmptySubsequences: false).enumerated()
             .map { (number: $0 + 1, words: Self.words(of: $1)) }
@@ -65,7 +65,6 @@ struct Corefile: Sendable {
         }
     }
 
-    /// The words of a line without its comment.
     private static func words(of line: Substring) -> [String] {
         let words = line.split { $0 == " " || $0 == "\t" || $0 == "\r" }
         return words.prefix { !$0.hasPrefix("#") }.map { word in
@@ -75,16 +74,16 @@ struct Corefile: Sendable {
     }
 }
 
-/// Why CoreDNS does not start with a Corefile.
+/// An error in a Corefile that prevents CoreDNS from starting.
 struct CorefileError: Error, CustomStringConvertible {
     let description: String
 
-    /// What the parser complains of.
+    /// A syntax error.
     init(line: Int, _ problem: String) {
         description = "\(Corefile.path):\(line) - Error during parsing: \(problem)"
     }
 
-    /// What a plugin complains of.
+    /// An error in a plugin's settings.
     init(plugin: String, _ problem: String) { description = "plugin/\(plugin): \(problem)" }
 }
 

@@ -14,16 +14,17 @@ import Simulation
 package final class DNSServerProcess: Sendable {
     package let name = "coredns"
 
-    /// What the server finds in its container.
+    /// The parts of its container that the server uses.
     package struct Container: Sendable {
         var network: NetworkNamespace
         var read: @Sendable (_ path: String) -> String?
         var write: @Sendable (_ line: String) async -> Void
 
-        /// `read` gives a file's text, nil if there is none; `write` puts a line into the log.
-        /// Hears of a plugin or a property that is accepted but not simulated.
+        /// Called for each plugin or property that is accepted but not simulated.
         package var announce: @Sendable (String) -> Void = { _ in }
 
+        /// `read` returns the text of a file in the container, or nil if it cannot be read. `write`
+        /// prints one line to the container's log.
         package init(
             network: NetworkNamespace, read: @escaping @Sendable (_ path: String) -> String?,
             write: @escaping @Sendable (_ line: String) async -> Void
@@ -46,11 +47,11 @@ package final class DNSServerProcess: Sendable {
     private let blocks: Confined<[ServerBlock]>
     private let forwarded: Confined<Int>
     private let cache: Confined<AnswerCache>
-    /// The name that the plugin `loop` has asked for, and how often that question has come in.
+    /// The name that the plugin `loop` has queried, and how often the server has received that query.
     private let loopProbe: Confined<(name: DNSName, count: Int)?>
     private let shutDownRequests: Mailbox<Void>
 
-    /// - Throws: What is wrong with the Corefile.
+    /// - Throws: If the Corefile is invalid.
     package init(client: KubeClient, container: Container) throws {
         self.container = container
         simulation = client.simulation
@@ -126,7 +127,8 @@ package final class DNSServerProcess: Sendable {
         for setting in blocks.value.flatMap(\.unsimulated) { container.announce(setting) }
     }
 
-    /// The plugin `loop`: asks itself for a random name, and must not hear that question again and again.
+    /// The plugin `loop`: queries this server for a random name, and detects a loop if the query
+    /// keeps coming back.
     private func findLoop() async -> String? {
         guard let zone = blocks.value.first(where: { $0.switches.contains(.loop) })?.zones.first,
             (try? await simulation.sleep(for: .seconds(1))) != nil
@@ -145,7 +147,7 @@ package final class DNSServerProcess: Sendable {
             + "Query: \"HINFO \(name).\""
     }
 
-    /// The plugin `reload`: looks at the Corefile again and again.
+    /// The plugin `reload`: periodically checks the Corefile for changes.
     private func reload() async {
         await Routine(simulation, every: Self.reloadInterval).run {
             let reloads = blocks.value.contains { $0.switches.contains(.reload) }
@@ -168,13 +170,13 @@ package final class DNSServerProcess: Sendable {
 
     /// The plugins `health` and `ready`.
     private func tell(
-        on port: (ServerBlock) -> Int?, _ isWell: @escaping @Sendable () async -> Bool
+        on port: (ServerBlock) -> Int?, _ isHealthy: @escaping @Sendable () async -> Bool
     ) async {
         guard let port = blocks.value.compactMap(port).first,
             let listener = try? container.network.listen(port)
         else { return }
         await HTTPServer(simulation) { _, _ in
-            await isWell() ? .health(isHealthy: true, "OK") : .health(isHealthy: false, "")
+            await isHealthy() ? .health(isHealthy: true, "OK") : .health(isHealthy: false, "")
         }.serve(listener)
     }
 
@@ -191,7 +193,7 @@ package final class DNSServerProcess: Sendable {
         container.network.stopAnswering(at: endpoint)
     }
 
-    /// The same questions by TCP: one after another on each connection.
+    /// Serves queries over TCP, one at a time on each connection.
     private func serveStreams() async {
         guard let listener = try? container.network.listen(53) else {
             return simulation.note(name, "port 53: address already in use")
@@ -251,7 +253,7 @@ package final class DNSServerProcess: Sendable {
         return bytes
     }
 
-    /// The answer after the plugins `errors`, `cache` and `loadbalance`.
+    /// The reply after the plugins `errors`, `cache` and `loadbalance` have processed it.
     private func reply(of server: NameServer, _ query: DNSMessage, _ question: DNSQuestion) async
         -> DNSMessage
     {

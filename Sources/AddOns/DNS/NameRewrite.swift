@@ -10,7 +10,7 @@ struct NameRewrite: Sendable {
     private let from: String
     private let to: String
 
-    /// What else the rule asks for.
+    /// The parts of the rule that are not simulated.
     let unsimulated: [String]
 
     /// Reads `rewrite name [exact|prefix|suffix|substring] FROM TO`, on one line or in braces.
@@ -39,7 +39,7 @@ struct NameRewrite: Sendable {
         (name.hasSuffix(".") ? String(name.dropLast()) : name).lowercased()
     }
 
-    /// The name to look up instead; nil if the rule is not about this one.
+    /// The name to look up instead; nil if the rule does not match `name`.
     func apply(to name: DNSName) -> DNSName? {
         let text = name.lowercased.description
         switch match {

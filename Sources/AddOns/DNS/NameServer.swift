@@ -4,7 +4,7 @@ import Encoding
 import PodNetwork
 import Simulation
 
-/// Answers one question by the server block whose zone fits best.
+/// Answers a query with the server block whose zone matches best.
 struct NameServer: Sendable {
     let blocks: [ServerBlock]
     let network: NetworkNamespace
@@ -32,7 +32,7 @@ struct NameServer: Sendable {
         guard question.type == .a, reply.answers.count == 1,
             case .cname(let target)? = reply.answers.first?.data
         else { return reply }
-        // One step only, so that two names cannot point at each other for ever.
+        // Follow only one CNAME, so that two names that point at each other cannot cause an endless loop.
         reply.answers += await found(DNSMessage(id: query.id), DNSQuestion(target, .a)).answers
         return reply
     }
@@ -115,7 +115,8 @@ struct NameServer: Sendable {
 
     // MARK: - The plugin forward
 
-    /// As `max_concurrent` in kubeadm's Corefile. It also ends forwarding loops.
+    /// The limit on concurrent forwarded queries, like `max_concurrent` in kubeadm's Corefile. It
+    /// also stops forwarding loops.
     private static let forwardedMax = 1000
 
     /// The reply of the first server that answers; a failure if none does.

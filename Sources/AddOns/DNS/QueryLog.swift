@@ -16,7 +16,7 @@ struct QueryLog {
     var sizes: (query: Int, reply: Int)
     var duration: Duration
 
-    /// What the property `class` chooses from.
+    /// The values of the property `class`.
     enum ResponseClass: String, CaseIterable {
         case success, denial, error
 

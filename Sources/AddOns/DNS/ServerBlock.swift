@@ -2,12 +2,12 @@ import Encoding
 import PodNetwork
 import Simulation
 
-/// What one server block of a Corefile does with a question, plugin after plugin.
+/// The plugins of one server block of a Corefile, with their settings.
 ///
-/// The order is CoreDNS's own, whatever the order of the lines: log, rewrite, hosts, kubernetes,
-/// forward.
+/// The plugins run in CoreDNS's fixed order, regardless of the order of the lines: log, rewrite,
+/// hosts, kubernetes, forward.
 struct ServerBlock: Sendable {
-    /// The names that are its business; `.` is all.
+    /// The zones that the block is responsible for; `.` matches all names.
     var zones: [DNSName] = []
     /// The answers for which the plugin `log` writes a line.
     var loggedClasses: Set<QueryLog.ResponseClass> = []
@@ -16,11 +16,9 @@ struct ServerBlock: Sendable {
     var cluster: ClusterNames?
     var forwards: [Forward] = []
     var cache: AnswerCache.Rules?
-    /// The plugins without settings that it has: `errors`, `loadbalance`, `loop`, `reload`.
+    /// The enabled plugins that have no settings: `errors`, `loadbalance`, `loop`, `reload`.
     var switches: Set<Switch> = []
-    /// The port of the plugin `health`.
     var healthPort: Int? = nil
-    /// The port of the plugin `ready`.
     var readyPort: Int? = nil
     /// How long the server goes on answering after SIGTERM: `lameduck` of the plugin `health`.
     var lameDuck: Duration?
@@ -129,7 +127,7 @@ struct ServerBlock: Sendable {
         }
     }
 
-    /// Notes the properties of `directive` whose name or whole line is not among `known`.
+    /// Records the properties of `directive` as not simulated, unless their name or whole line is in `known`.
     private mutating func noteProperties(of directive: Corefile.Directive, besides known: [String])
     {
         unsimulated += directive.lines.filter {

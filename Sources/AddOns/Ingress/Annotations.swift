@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// What the `nginx.ingress.kubernetes.io/` annotations of an Ingress ask for.
+/// The parsed `nginx.ingress.kubernetes.io/` annotations of an Ingress.
 struct Annotations: Sendable {
     var rewriteTarget: String?
     var usesRegex = false
@@ -15,28 +15,28 @@ struct Annotations: Sendable {
     var bodyLimit = 1 << 20
     /// Unit: seconds.
     var readTimeout = 60
-    /// Empty allows all clients.
+    /// The allowed client addresses. An empty list allows all clients.
     var allowed: [IPv4Block] = []
     var denied: [IPv4Block] = []
     var canary: Canary?
     var affinity: CookieAffinity?
     var login: BasicLogin?
     var sharing: CrossOrigin?
-    /// Those that the controller does not read. Order: sorted.
+    /// The annotations that the controller does not read. Order: sorted.
     private(set) var unsimulated: [String] = []
 
-    /// Parts of the names of annotations that can turn a client away.
+    /// Substrings that identify annotations that restrict access.
     private static let restrictions = [
         "/auth-", "/limit-rp", "/limit-connections", "/global-rate-limit", "/satisfy", "-snippet",
         "modsecurity", "/proxy-ssl-verify",
     ]
 
-    /// The first of `unsimulated` that can turn a client away. An Ingress with one serves no request.
+    /// The first annotation in `unsimulated` that restricts access. An Ingress with such an
+    /// annotation rejects all requests.
     var unsupportedRestriction: String? {
         unsimulated.first { key in Self.restrictions.contains { key.hasPart($0) } }
     }
 
-    /// As without annotations.
     init() {}
 
     /// - Throws: For a value that ingress-nginx refuses.
@@ -71,7 +71,7 @@ struct Annotations: Sendable {
     }
 }
 
-/// Hands out annotations by their names without the prefix, and knows which nobody has asked for.
+/// Looks up annotations by their names without the prefix, and tracks which ones were never read.
 struct AnnotationReader {
     static let prefix = "nginx.ingress.kubernetes.io/"
     private var left: [String: String]
@@ -93,7 +93,7 @@ struct AnnotationReader {
         return value
     }
 
-    /// The value in lower case. Another one than `choices` stays unread.
+    /// The value in lower case. If it is not one of `choices`, the annotation counts as unread.
     mutating func choice(_ name: String, among choices: [String]) -> String? {
         guard let text = left[Self.prefix + name]?.lowercased(), choices.contains(text) else {
             return nil
@@ -110,7 +110,7 @@ struct AnnotationReader {
 
     mutating func word(_ name: String) throws(Status) -> String? { try parsed(name, \.asWord) }
 
-    /// Text for a header.
+    /// The value for use in an HTTP header. Throws if it contains a newline.
     mutating func line(_ name: String) throws(Status) -> String? {
         try parsed(name) { $0.contains(where: \.isNewline) ? nil : $0 }
     }
@@ -125,6 +125,6 @@ struct AnnotationReader {
 }
 
 extension String {
-    /// Nil with a blank in it: a word becomes part of a request line or a header.
+    /// The string, or nil if it contains whitespace, which would corrupt a request line or a header.
     fileprivate var asWord: String? { contains(where: \.isWhitespace) ? nil : self }
 }

@@ -1,6 +1,6 @@
 import API
 
-/// Basic authentication against the key `auth` of a Secret, a file as `htpasswd` writes it.
+/// Basic authentication against the `htpasswd` file in the key `auth` of a Secret.
 struct BasicLogin: Sendable {
     /// `NAME` or `NAMESPACE/NAME`.
     let secret: String

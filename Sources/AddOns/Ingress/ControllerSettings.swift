@@ -3,11 +3,11 @@ import Encoding
 
 /// The keys of the Ingress controller's ConfigMap, which apply to all its Ingresses.
 struct ControllerSettings: Sendable {
-    /// The values for annotations that an Ingress does not have, by their names without the prefix.
+    /// The default values of annotations, by annotation name without the prefix.
     private(set) var defaults: [String: String] = [:]
     /// The keys that the controller does not read. Order: sorted.
     private(set) var unsimulated: [String] = []
-    /// The first of `unsimulated` that can turn a client away. With one, no Ingress serves a request.
+    /// The first key in `unsimulated` that restricts access. If there is one, all Ingresses reject requests.
     private(set) var unsupportedRestriction: String?
 
     /// The keys that have an annotation of the same name.
@@ -15,7 +15,7 @@ struct ControllerSettings: Sendable {
         "whitelist-source-range", "denylist-source-range", "proxy-body-size", "proxy-read-timeout",
         "ssl-redirect", "force-ssl-redirect",
     ]
-    /// Matched against the start of a key.
+    /// The prefixes of the keys that restrict access.
     private static let restrictions = [
         "block-", "global-auth-url", "enable-modsecurity", "use-proxy-protocol", "main-snippet",
         "http-snippet", "server-snippet", "location-snippet",
@@ -42,7 +42,7 @@ struct ControllerSettings: Sendable {
         var all = annotations
         let prefix = AnnotationReader.prefix
         for (name, value) in defaults where all[prefix + name] == nil {
-            // An Ingress may have its own list under either name.
+            // Either of the annotation's two names overrides the default.
             if name == "whitelist-source-range", all[prefix + "allowlist-source-range"] != nil {
                 continue
             }

@@ -22,7 +22,7 @@ struct IngressController: Sendable {
     private let classes: Informer<IngressClass>
     private let directory: ServiceDirectory
     private let secrets: Informer<Secret>
-    /// Has only the ConfigMap that `--configmap` names; nil without that flag.
+    /// Watches only the ConfigMap that `--configmap` names; nil if the flag is not set.
     private let configuration: Informer<ConfigMap>?
     private let statuses: StatusWriter
 
@@ -75,7 +75,7 @@ struct IngressController: Sendable {
         return classes.get(name: name)?.value["spec"]["controller"].string == controller
     }
 
-    /// Tells the author of an Ingress what becomes of it.
+    /// Reports whether the controller accepts an Ingress, and any problems with it.
     private func check(_ ingress: IngressObject) async {
         guard isOwn(ingress) else {
             return await container.log(

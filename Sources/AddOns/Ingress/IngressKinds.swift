@@ -1,6 +1,6 @@
 import API
 
-/// Rules that lead HTTP requests to Services.
+/// Rules that route HTTP requests to Services.
 struct IngressObject: APIObject {
     static let resource = GroupVersionResource(
         group: "networking.k8s.io", version: "v1", resource: "ingresses")

@@ -10,7 +10,8 @@ struct NginxConfiguration {
     let table: RoutingTable
     let endpoints: [Backend: [String]]
 
-    /// The only certificate in the file. As in ingress-nginx, a host's own one is chosen during the handshake.
+    /// The only certificate in the file. As in ingress-nginx, a host's own certificate is chosen
+    /// during the handshake.
     static let certificateFile = "/etc/ingress-controller/ssl/default-fake-certificate.pem"
 
     var text: String {

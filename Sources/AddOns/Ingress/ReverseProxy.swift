@@ -8,7 +8,7 @@ import PodNetwork
 import Simulation
 import Userland
 
-/// The nginx of an Ingress or Gateway controller: passes each request straight to a pod, in turn.
+/// The nginx of an Ingress or Gateway controller: sends requests directly to pods, round-robin.
 final class ReverseProxy: Sendable {
     let table: Confined<RoutingTable>
     /// `HOST:PORT` of each pod, or of the name of an ExternalName Service.
@@ -17,12 +17,12 @@ final class ReverseProxy: Sendable {
     /// Whether each request gets a line in the log.
     private let logs: Bool
     private let container: AddOnContainer
-    private let turns: Confined<[Backend: Int]>
+    private let requestCounts: Confined<[Backend: Int]>
     private let open: Confined<Int>
 
-    /// nginx's `worker_connections`; it also ends a route that leads back to the proxy.
+    /// nginx's `worker_connections`. The limit also stops a route that loops back to the proxy.
     private static let openMax = 512
-    /// The header of a mirrored request, which is not mirrored again if it comes back.
+    /// The header that marks a mirrored request, so that it is not mirrored again if it comes back.
     private static let copyMark = "X-Mirrored"
 
     init(
@@ -34,7 +34,7 @@ final class ReverseProxy: Sendable {
         self.secret = secret
         table = Confined(container.simulation, RoutingTable())
         endpoints = Confined(container.simulation, [:])
-        turns = Confined(container.simulation, [:])
+        requestCounts = Confined(container.simulation, [:])
         open = Confined(container.simulation, 0)
     }
 
@@ -48,7 +48,7 @@ final class ReverseProxy: Sendable {
         ]
     }
 
-    /// A response, and who gave it.
+    /// A response and its source.
     struct Answer {
         var response: HTTPResponse
         var backend: Backend?
@@ -57,8 +57,8 @@ final class ReverseProxy: Sendable {
         var isFromPod = false
     }
 
-    /// Shows each host the certificate in the Secret that `name` gives. Any other host gets a self-signed one with the
-    /// subject and name of `fallback`, or is refused if that is nil.
+    /// TLS options that present the certificate in the Secret that `name` returns for the host. Other hosts
+    /// get a self-signed certificate for `fallback`, or are rejected if `fallback` is nil.
     func tls(
         otherwise fallback: (subject: String, name: String)?,
         _ name: @escaping @Sendable (_ host: String) -> NamespacedName?
@@ -92,7 +92,7 @@ final class ReverseProxy: Sendable {
         return answer.response
     }
 
-    /// Answers by the table of Ingresses.
+    /// Serves a request according to the routing table of the Ingresses.
     func answer(_ request: HTTPRequest, _ connection: Connection) async -> HTTPResponse {
         await logged(request, connection) {
             if let key = table.value.settings.unsupportedRestriction {
@@ -123,7 +123,7 @@ final class ReverseProxy: Sendable {
         }
     }
 
-    /// Passes a request on as it is.
+    /// Forwards a request unchanged.
     func pass(
         _ request: HTTPRequest, _ connection: Connection, to backend: Backend,
         within limit: Duration?
@@ -135,7 +135,7 @@ final class ReverseProxy: Sendable {
         )
     }
 
-    /// Passes a copy of a request on, and drops the answer.
+    /// Forwards a copy of a request, and discards the response.
     func copy(_ request: HTTPRequest, _ connection: Connection, to backend: Backend) {
         guard request.headers[Self.copyMark] == nil else { return }
         var request = request
@@ -145,7 +145,7 @@ final class ReverseProxy: Sendable {
         }
     }
 
-    /// `location`, with the backend of a canary for the same path if that takes the request.
+    /// Returns `location`, with a canary's backend if a canary for the same path selects the request.
     private func choose(
         beside location: Location, of server: RoutingTable.Server, _ request: HTTPRequest
     ) -> Location {
@@ -159,7 +159,7 @@ final class ReverseProxy: Sendable {
             annotations: location.annotations)
     }
 
-    /// The answer to a client that has to log in; nil if it may pass.
+    /// The response that asks a client to log in; nil if the client is allowed.
     private func challenge(_ request: HTTPRequest, _ location: Location) -> HTTPResponse? {
         guard let login = location.annotations.login else { return nil }
         let (namespace, name) =
@@ -178,14 +178,14 @@ final class ReverseProxy: Sendable {
         return response
     }
 
-    /// The answer on a path that the annotation `key` would restrict in a way that Kubarium lacks.
+    /// The response for a path that has the unsupported access restriction `key`.
     static func refusal(ofAnnotation key: String) -> HTTPResponse {
         .text(
             "The annotation \(key) is not supported by Kubarium; remove it from the Ingress.\n",
             status: 501)
     }
 
-    /// An answer for which no pod is asked.
+    /// A response that the proxy generates without contacting a pod.
     private func refusal(
         _ request: HTTPRequest, _ connection: Connection, _ wishes: Annotations, hasTLS: Bool
     ) -> HTTPResponse? {
@@ -207,7 +207,7 @@ final class ReverseProxy: Sendable {
         return wishes.bodyLimit > 0 && request.body.count > wishes.bodyLimit ? Self.page(413) : nil
     }
 
-    /// Tries up to three pods, each for `limit`.
+    /// Tries up to three pods, each with the timeout `limit`.
     private func forward(
         _ request: HTTPRequest, _ connection: Connection, to location: Location,
         within limit: Duration
@@ -256,12 +256,12 @@ final class ReverseProxy: Sendable {
     }
 
     private func next(of pods: [String], _ backend: Backend) -> String {
-        // A check must not change which pod gets the learner's next request.
+        // A lab's check must not change which pod gets the learner's next request.
         if Peek.isQuiet {
             return pods[container.simulation.random("ingress").int(in: pods.indices)]
         }
-        turns.value[backend, default: -1] += 1
-        return pods[turns.value[backend, default: 0] % pods.count]
+        requestCounts.value[backend, default: -1] += 1
+        return pods[requestCounts.value[backend, default: 0] % pods.count]
     }
 
     static func page(_ status: Int, to location: String? = nil) -> HTTPResponse {
@@ -271,7 +271,6 @@ final class ReverseProxy: Sendable {
 }
 
 extension ReverseProxy.Answer {
-    /// The proxy's own page.
     init(_ status: Int) { self.init(response: ReverseProxy.page(status)) }
 }
 

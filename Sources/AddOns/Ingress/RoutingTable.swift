@@ -1,6 +1,6 @@
 import API
 
-/// The port of a Service that a rule leads to.
+/// The port of a Service that a rule routes to.
 struct Backend: Hashable, Sendable {
     let service: NamespacedName
     /// A number or a name.
@@ -20,7 +20,7 @@ struct Backend: Hashable, Sendable {
     var name: String { "\(service.namespace)-\(service.name)-\(port)" }
 }
 
-/// Which paths a rule takes.
+/// The paths that a rule matches.
 struct PathMatch: Sendable {
     enum Kind: Sendable {
         case exact
@@ -38,10 +38,10 @@ struct PathMatch: Sendable {
         self.kind = kind
     }
 
-    /// Without a slash at the end.
+    /// The path without a trailing slash.
     var stem: String { path.hasSuffix("/") ? String(path.dropLast()) : path }
 
-    /// Of several that match, the greatest wins.
+    /// If several paths match, the one with the highest rank is used.
     var rank: Int { if case .exact = kind { .max } else { path.count } }
 
     func matches(_ requested: String) -> Bool {
@@ -78,16 +78,16 @@ struct RoutingTable: Sendable {
     struct Server: Sendable {
         var paths: [Location] = []
         var fallback: Location?
-        /// The paths of canary Ingresses, which serve only beside another one's.
+        /// The paths of canary Ingresses. Each applies only if a regular Ingress has the same path.
         var canaries: [Location] = []
         /// The Secret with its certificate; nil without TLS.
         var secret: NamespacedName?
 
-        /// Order: by precedence; of equal ones, that of the older Ingress comes first.
+        /// Order: by precedence. On a tie, the location of the older Ingress comes first.
         var locations: [Location] { paths + (fallback.map { [$0] } ?? []) }
     }
 
-    /// By host; `_` takes all other hosts.
+    /// The servers by host. The server `_` handles all other hosts.
     private(set) var servers = ["_": Server()]
     /// Set it before the first `add`.
     var settings = ControllerSettings()

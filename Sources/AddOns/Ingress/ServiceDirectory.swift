@@ -4,7 +4,7 @@ import Client
 import Encoding
 import PodNetwork
 
-/// Knows which pods stand behind the port of a Service.
+/// Finds the pods behind a Service port.
 struct ServiceDirectory: Sendable {
     let services: Informer<Service>
     private let slices: Informer<EndpointSlice>
@@ -21,7 +21,7 @@ struct ServiceDirectory: Sendable {
         Dictionary(uniqueKeysWithValues: backends.map { ($0, pods(of: $0)) })
     }
 
-    /// Those of the Service `NAMESPACE/NAME`; none if it does not exist.
+    /// The published addresses of the Service `NAMESPACE/NAME`; empty if the Service does not exist.
     func publishedAddresses(of name: String) -> [String] {
         name.splitOnce("/").flatMap { services.get(namespace: $0.0, name: $0.1) }?
             .publishedAddresses ?? []
@@ -52,7 +52,6 @@ struct ServiceDirectory: Sendable {
 }
 
 extension Service {
-    /// The addresses that its load balancer has got.
     var balancerAddresses: [String] {
         status["loadBalancer"].list("ingress").compactMap { $0["ip"].string }
     }
@@ -64,7 +63,7 @@ extension Service {
 }
 
 extension Array where Element: APIObject {
-    /// The order in which objects get what several of them ask for.
+    /// The objects sorted oldest first, which is their priority when they conflict.
     var oldestFirst: [Element] {
         sorted { $0.metadata.creationTimestamp ?? "" < $1.metadata.creationTimestamp ?? "" }
     }

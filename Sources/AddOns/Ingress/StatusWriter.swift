@@ -5,11 +5,11 @@ import Simulation
 
 /// Writes the status of Ingresses and of the Gateway API's objects.
 ///
-/// Replicas elect no leader, and two controllers may claim one object. So a writer does not repeat what it has written
-/// last: otherwise two of them, each with its own address, would overwrite each other without end.
+/// Replicas do not elect a leader, and two controllers may claim the same object. A writer therefore never
+/// repeats its last write. Otherwise two writers with different addresses would overwrite each other forever.
 struct StatusWriter: Sendable {
     private let client: KubeClient
-    /// By kind and name.
+    /// The last status that was written to each object, by kind and name.
     private let written: Confined<[String: (uid: String, fields: Value)]>
 
     init(_ container: AddOnContainer) {
@@ -17,7 +17,8 @@ struct StatusWriter: Sendable {
         written = Confined(container.simulation, [:])
     }
 
-    /// Merges `fields` into the status of `object`, unless it has them. `isBlank` says that no controller has written it.
+    /// Merges `fields` into the status of `object`, unless they are already there. `isBlank` means
+    /// that no controller has written the status yet.
     func write<Kind: APIObject>(_ fields: Value, of object: Kind, isBlank: Bool) async throws {
         let key = "\(Kind.kind) \(object.namespacedName)"
         let uid = object.metadata.uid
@@ -27,7 +28,6 @@ struct StatusWriter: Sendable {
         written.value[key] = (uid, fields)
     }
 
-    /// Makes `ingresses` show `addresses`.
     func publish(_ addresses: [String], in ingresses: [IngressObject]) async throws {
         let entries = addresses.map { Value(stringMap: ["ip": $0]) }
         for ingress in ingresses {

@@ -3,7 +3,7 @@ import Digests
 import Encoding
 import PodNetwork
 
-/// Which requests go to the backend of a canary Ingress instead of the one with the same host and path.
+/// Decides which requests go to a canary Ingress instead of the main Ingress with the same host and path.
 ///
 /// Upstream: ingress-nginx rootfs/etc/nginx/lua/balancer.lua `route_to_alternative_balancer`.
 struct Canary: Sendable {
@@ -22,7 +22,7 @@ struct Canary: Sendable {
         guard try reader.bool("canary") == true else { return nil }
     }
 
-    /// The header decides first, then the cookie, then `draw`, which gives a number below its argument.
+    /// Checks the header first, then the cookie, then the weight. `draw(n)` returns a random number below n.
     func takes(_ request: HTTPRequest, draw: (Int) -> Int) -> Bool {
         let words = ["always": true, "never": false]
         let given = header.flatMap { request.headers[$0] }
@@ -35,7 +35,7 @@ struct Canary: Sendable {
     }
 }
 
-/// Keeps a client with its pod by a cookie.
+/// Uses a cookie to send a client to the same pod each time.
 struct CookieAffinity: Sendable {
     private let name: String
     private let path: String?
@@ -50,7 +50,6 @@ struct CookieAffinity: Sendable {
         guard reader.choice("affinity", among: ["cookie"]) != nil else { return nil }
     }
 
-    /// The one of `pods` that the request's cookie names.
     func pod(of request: HTTPRequest, among pods: [String]) -> String? {
         pods.first { Self.token($0) == request.cookie(name) }
     }
@@ -88,7 +87,7 @@ struct CrossOrigin: Sendable {
         guard try reader.bool("enable-cors") == true else { return nil }
     }
 
-    /// None for an origin that is not allowed.
+    /// Returns no headers if the origin is not allowed.
     func headers(for request: HTTPRequest) -> [(String, String)] {
         let origin = origins.first { $0 == "*" || $0 == request.headers["Origin"] }
         return origin.map { [("Access-Control-Allow-Origin", $0)] + fields } ?? []

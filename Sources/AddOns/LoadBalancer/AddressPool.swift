@@ -11,7 +11,8 @@ struct IPAddressPool: APIObject {
 
     init(_ value: Value) { self.value = value }
 
-    /// From entries such as `192.168.2.240-192.168.2.250` and `192.168.2.240/28`; nil for an invalid one.
+    /// The address ranges, parsed from entries such as `192.168.2.240-192.168.2.250` and
+    /// `192.168.2.240/28`. An invalid entry is nil.
     var ranges: [ClosedRange<UInt32>?] {
         (value["spec"]["addresses"].array ?? []).map { entry in
             let text = entry.string ?? ""

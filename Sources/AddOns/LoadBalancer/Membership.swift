@@ -9,7 +9,7 @@ import Simulation
 ///
 /// Differs: a speaker notices after exactly five seconds that another one is gone; MetalLB's speakers gossip.
 struct Membership: ChangeSource {
-    /// The port on which the speakers hear one another. Upstream: `METALLB_ML_BIND_PORT`.
+    /// The port on which the speakers communicate. Upstream: `METALLB_ML_BIND_PORT`.
     static let port = 7946
     private static let detectionTime = Duration.seconds(5)
 
@@ -29,7 +29,7 @@ struct Membership: ChangeSource {
 
     func onAnyChange(_ handler: @escaping @Sendable () -> Void) { handlers.value.append(handler) }
 
-    /// Follows the network until the task is cancelled.
+    /// Tracks which speakers are reachable until the task is cancelled.
     func run() async throws {
         while true {
             if !reachableNodes.isSuperset(of: members.value) {

@@ -136,7 +136,7 @@ struct Elasticsearch: Sendable {
         return (200, ["acknowledged": true])
     }
 
-    /// The index of this name, or all that begin with what stands before a `*`.
+    /// The index with this name or, if the name has a `*`, all indexes that begin with the text before it.
     private func select(_ name: String) throws(SearchError) -> [SearchIndex] {
         if name.hasSuffix("*") {
             return indices.value.values.filter { $0.name.hasPrefix(name.dropLast()) }.sorted {
@@ -164,7 +164,7 @@ struct Elasticsearch: Sendable {
         return indices.value[name, default: empty].write(source, id: id)
     }
 
-    /// Each document is a line after a line with its action.
+    /// Handles a bulk request, in which an action line precedes each document line.
     private func bulk(_ body: [UInt8], into name: String) throws(SearchError) -> Value {
         var lines = body.split(separator: 10)[...]
         var items = [Value]()
@@ -226,7 +226,7 @@ struct Elasticsearch: Sendable {
         ]
     }
 
-    /// As `?pretty` has it, with a blank before each colon.
+    /// Formats JSON as `?pretty` does, with a space before each colon.
     private static func pretty(_ value: Value, indent: String = "") -> String {
         let inner = indent + "  "
         let members = value.object?.map { "\(pretty(.string($0))) : \(pretty($1, indent: inner))" }

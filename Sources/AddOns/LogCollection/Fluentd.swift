@@ -14,7 +14,7 @@ struct Fluentd: Sendable {
     let container: AddOnContainer
 
     private static let directory = "/var/log/containers"
-    /// Holds the time before which all lines were sent, so that a new pod sends none twice.
+    /// The file that records the time up to which lines were sent, so that a new pod does not resend them.
     private static let positionFile = "/var/log/fluentd-containers.log.pos"
     private static let linesPerRequest = 500
     private var process: Process { container.process }

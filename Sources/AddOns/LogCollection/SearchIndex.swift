@@ -35,7 +35,7 @@ struct SearchIndex: Sendable {
     private(set) var documents: [String: Document] = [:]
     private var writes: Int64 = 0
 
-    /// The oldest tenth is dropped when an index has more documents.
+    /// When an index exceeds this number of documents, the oldest 10% are dropped.
     private static let documentsMax = 100_000
 
     init(_ name: String) throws(SearchError) {

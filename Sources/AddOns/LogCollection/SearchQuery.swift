@@ -86,7 +86,7 @@ indirect enum SearchQuery: Sendable {
         }
     }
 
-    /// Lower case, without punctuation; dots within a word stay, as in an address.
+    /// Splits text into lower-case words without punctuation. Dots inside a word, as in an address, are kept.
     private static func words(_ text: String) -> [Substring] {
         text.lowercased().split { !($0.isLetter || $0.isNumber || $0 == "_" || $0 == ".") }.map {
             $0.dropLast($0.hasSuffix(".") ? 1 : 0)
@@ -103,7 +103,7 @@ extension Substring {
 }
 
 extension Value {
-    /// The values at or below a dotted path; nil for the whole document.
+    /// The values at or below a dotted path, or in the whole document if `path` is nil.
     func texts(at path: String?) -> [String] {
         let steps = path?.split(separator: ".").filter { $0 != "keyword" } ?? []
         guard let value = steps.reduce(Optional(self), { $0[String($1)] }) else { return [] }

@@ -19,7 +19,7 @@ func runExampleApp(_ container: AddOnContainer) async throws {
         MetricFamily(
             "http_request_duration_seconds", .histogram(bounds: [0.01, 0.1, 0.25, 0.5, 1, 2.5]),
             labels: labels, help: "How long answers took."))
-    // A counter that starts with its first request would hide that request from `rate`.
+    // Start the counters at zero. Otherwise `rate` would miss the first request.
     for code in ["200", "404"] { requests.value.set(0, [code, "get"]) }
     try await container.serve(on: 8080) { request, _ in
         if request.path == "/metrics" {

@@ -7,7 +7,7 @@ import PromQL
 import Simulation
 import Userland
 
-/// Asks each kubelet what its containers use, and serves the newest figures as `metrics.k8s.io`.
+/// Collects container usage from each kubelet, and serves the latest values as `metrics.k8s.io`.
 ///
 /// ```
 ///   kubectl top, autoscaler ─▶ API server ─(APIService)─▶ metrics-server ─▶ kubelet /metrics/resource
@@ -19,7 +19,7 @@ struct MetricsServer: Sendable {
     private struct Usage {
         var cpuSeconds = 0.0
         var bytes = 0.0
-        /// Known from the second scrape on.
+        /// The CPU usage, which is known only after the second scrape.
         var cpus: Double?
 
         var json: Value {
@@ -36,7 +36,7 @@ struct MetricsServer: Sendable {
         var node = Usage()
         var pods: [NamespacedName: [String: Usage]] = [:]
 
-        /// What the API serves about the pods.
+        /// The pod metrics that the API serves.
         var figures: [NamespacedName: [String: Value]] { pods.mapValues { $0.mapValues(\.json) } }
     }
 
@@ -44,7 +44,7 @@ struct MetricsServer: Sendable {
     private let loops: Operator
     private let nodes: Informer<Node>
     private let pods: Informer<Pod>
-    /// By node.
+    /// The last scrape of each node.
     private let scrapes: Confined<[String: Scrape]>
     private static let version: Value = "metrics.k8s.io/v1beta1"
 
@@ -95,11 +95,11 @@ struct MetricsServer: Sendable {
         let simulation = container.simulation
         let before = scrapes.value
         for node in nodes.list() { await scrape(node) }
-        // An autoscaler reads the figures.
+        // Changed metrics count as a change of the cluster, because an autoscaler may read them.
         if scrapes.value.mapValues(\.figures) != before.mapValues(\.figures) {
             simulation.noteChange()
         }
-        // A window that includes a change has a mixture of the old and the new use.
+        // If the cluster changed between two scrapes, the result mixes old and new usage and may not repeat.
         return before.values.contains { simulation.hasChanged(since: $0.time) }
             ? .undecided : .repeats
     }
@@ -121,7 +121,7 @@ struct MetricsServer: Sendable {
         }
     }
 
-    /// Kubelets count processor time; the use is its growth between two scrapes.
+    /// Kubelets report cumulative CPU time, so the usage is the increase between two scrapes.
     private func read(_ samples: [Sample], after last: Scrape?) -> Scrape {
         let now = container.simulation.now
         var scrape = Scrape(time: now, window: last?.time.duration(to: now))

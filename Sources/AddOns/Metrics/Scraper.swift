@@ -29,12 +29,11 @@ struct Scraper: Sendable {
 }
 
 extension SimulatedInstant {
-    /// Since 1970, as Prometheus counts time.
+    /// Milliseconds since 1970, which is how Prometheus represents time.
     var milliseconds: Int { Int(nanosecondsSinceEpoch / 1_000_000) }
 }
 
 extension Node {
-    /// `ADDRESS:PORT` of its kubelet.
     var kubeletAddress: String {
         let address = value["status"]["addresses"]?.item(where: "type", is: "InternalIP")
         return

@@ -14,7 +14,8 @@ struct Matcher: Sendable {
     }
 }
 
-/// The labels that count: `by` and `on` list them, `without` and `ignoring` list the others.
+/// The labels to group or match by. `by` and `on` list them; `without` and `ignoring` list the
+/// labels to exclude.
 struct Grouping: Sendable {
     var names: [String] = []
     var isExcluding = false

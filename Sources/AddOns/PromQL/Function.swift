@@ -12,7 +12,7 @@ struct Function: Sendable {
     var result = Expression.Kind.vector
     let body: @Sendable (Call) -> QueryResult
 
-    /// Functions of Prometheus that are refused by name.
+    /// Prometheus functions that are not supported. A query that uses one fails with an error that names it.
     static let missing = """
         absent_over_time acos acosh asin asinh atan atanh cos cosh day_of_month day_of_week day_of_year
         days_in_month deg deriv exp histogram_count histogram_fraction histogram_sum holt_winters hour
@@ -59,7 +59,7 @@ struct Function: Sendable {
         }
     }
 
-    /// A function of each sample's value and of a number, which is 1 if it is left out.
+    /// A function of each sample's value and of an optional number, which defaults to 1.
     private static func mapping(
         _ more: [Expression.Kind] = [], _ body: @escaping @Sendable (Double, Double) -> Double
     ) -> Function {

@@ -1,7 +1,8 @@
 package import API
 import Encoding
 
-/// The labels that identify a series; its name is the label `__name__`. An empty value is no label.
+/// The labels that identify a series. The metric name is the label `__name__`. A label with an
+/// empty value counts as absent.
 package struct Labels: Hashable, Comparable, Sendable, CustomStringConvertible {
     /// One label.
     package struct Pair: Hashable, Sendable {
@@ -37,15 +38,15 @@ package struct Labels: Hashable, Comparable, Sendable, CustomStringConvertible {
         return kept
     }
 
-    /// These labels and `others`, which win.
+    /// Merges these labels with `others`, which take precedence.
     package func merging(_ others: [String: String]) -> Labels {
         others.reduce(into: self) { $0[$1.key] = $1.value }
     }
 
-    /// Without the metric's name.
+    /// The labels without the metric's name.
     package var unnamed: Labels { filter { $0 != Self.name } }
 
-    /// As the HTTP API has them.
+    /// The labels in the format of the HTTP API.
     package var json: Value { .object(Object(pairs.map { ($0.key, .string($0.value)) })) }
 
     package var description: String {
@@ -61,7 +62,7 @@ package struct Labels: Hashable, Comparable, Sendable, CustomStringConvertible {
 
 /// The value of one series at one time.
 package struct Sample: Sendable {
-    /// Of the series.
+    /// The labels of the series.
     package var labels: Labels
     /// May be infinite or NaN.
     package var value: Double

@@ -47,8 +47,8 @@ package enum PromText {
         return samples
     }
 
-    /// The sample of the usual line, which has only its value after the last blank. The part before that is
-    /// the same at each scrape, so it is read once.
+    /// A fast path for a line whose only text after the last space is the value. The name and
+    /// labels before it are the same in every scrape, so they are parsed once and cached.
     private static func known(_ line: String) -> Sample? {
         guard line.utf8.count <= rememberedBytes,
             let blank = line.utf8.lastIndex(of: UInt8(ascii: " ")),
@@ -62,7 +62,7 @@ package enum PromText {
     private static let series = Memo<String, Labels?>(capacity: 4096) { text in
         var scanner = Scanner(ArraySlice(text.utf8))
         let labels = scanner.series()
-        // After `#` the last number of the line is no value.
+        // If the line contains `#`, its last number may belong to a comment or an exemplar.
         return scanner.isAtEnd && !text.utf8.contains(UInt8(ascii: "#")) ? labels : nil
     }
 
@@ -79,7 +79,6 @@ package enum PromText {
 }
 
 extension Scanner {
-    /// A metric's name and its labels.
     fileprivate mutating func series() -> Labels? {
         guard let name = name(), let matchers = try? matchers() else { return nil }
         var labels = Labels([Labels.name: name])
@@ -88,7 +87,7 @@ extension Scanner {
     }
 }
 
-/// Why a text cannot be read, or a query not be answered.
+/// An error from parsing a text or evaluating a query.
 package struct QueryError: Error, CustomStringConvertible {
     package let description: String
 

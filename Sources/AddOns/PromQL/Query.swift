@@ -6,13 +6,13 @@ package import API
 package struct Query: Sendable {
     private let expression: Expression
 
-    /// How old the last value of a series may be.
+    /// The maximum age of a series' last value before a query ignores the series.
     package static let lookback = 300_000
 
     /// Parses `text`.
     package init(_ text: String) throws(QueryError) { expression = try QueryParser.parse(text) }
 
-    /// The name of its type if it has no single number for each series, as graphs and rules need.
+    /// The name of the result type if it is a matrix or a string, which graphs and rules cannot use.
     package var unplottableType: String? {
         [.matrix, .string].contains(expression.kind) ? expression.kind.rawValue : nil
     }
@@ -58,7 +58,8 @@ package struct Query: Sendable {
         }
     }
 
-    /// Whether the query reads only series that were constant during `span`, no older points, and not the time.
+    /// Whether the query reads only series that were constant during `span`, and uses neither older
+    /// points nor the current time.
     package func isConstant(in store: SeriesStore, over span: ClosedRange<Int>) -> Bool {
         expression.leaves.allSatisfy { leaf in
             switch leaf {
@@ -116,7 +117,7 @@ package enum QueryResult: Sendable {
     case vector([Sample])
     case matrix([Window])
 
-    /// Of a vector; a scalar is one sample without labels.
+    /// The samples of a vector. A scalar gives one sample without labels.
     package var samples: [Sample] {
         switch self {
         case .vector(let samples): samples

@@ -3,7 +3,7 @@ struct QueryParser {
     private var scanner: Scanner
     private var operands = 0
 
-    /// Operators, from the weakest to the strongest.
+    /// The operators, from the lowest precedence to the highest.
     private static let levels = [
         ["or"], ["and", "unless"], BinaryOperation.comparisons, ["+", "-"], ["*", "/", "%"], ["^"],
     ]
@@ -75,7 +75,7 @@ struct QueryParser {
             return .number(number)
         }
         guard let name = scanner.name() else { return try selector([], at: start) }
-        // An aggregation is a keyword, whose case does not matter. A function's name is not.
+        // Aggregations are case-insensitive keywords, but function names are case-sensitive.
         let keyword = name.lowercased()
         if let aggregation = Aggregation(rawValue: keyword) { return try aggregate(aggregation) }
         if ["quantile", "count_values", "stddev", "stdvar"].contains(keyword) {

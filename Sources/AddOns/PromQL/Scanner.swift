@@ -18,7 +18,7 @@ struct Scanner {
         QueryError("1:\((position ?? self.position) + 1): parse error: \(text)")
     }
 
-    /// An error about the next word; `place` says where it stands.
+    /// An error about the next token. `place` describes the context.
     func unexpected(_ place: String = "") -> QueryError {
         var ahead = self
         let word =
@@ -40,7 +40,7 @@ struct Scanner {
         return String(decoding: word, as: UTF8.self)
     }
 
-    /// Takes a symbol, or a keyword in either case that is not the start of a longer name.
+    /// Consumes a symbol, or a case-insensitive keyword that is not the start of a longer name.
     mutating func take(_ word: String) -> Bool {
         let isNext =
             word.first?.isLetter == true

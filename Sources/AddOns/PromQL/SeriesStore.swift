@@ -1,6 +1,6 @@
 import Encoding
 
-/// Prometheus' database: for each set of labels, values in the order of time.
+/// Prometheus' database: for each set of labels, a list of values in chronological order.
 ///
 /// Unit: all times are milliseconds since 1970.
 package struct SeriesStore: Sendable {
@@ -24,7 +24,7 @@ package struct SeriesStore: Sendable {
     /// The labels of all series, sorted.
     package var allLabels: [Labels] { series.values.flatMap(\.keys).sorted() }
 
-    /// Stores what a target or a rule reports now; its series that are missing become stale.
+    /// Stores the current samples of a target or a rule. Series that it no longer reports become stale.
     package mutating func write(_ samples: [Sample], from source: String, at time: Int) {
         let reported = Set(samples.map(\.labels))
         for labels in current[source, default: []].subtracting(reported) {

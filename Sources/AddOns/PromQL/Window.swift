@@ -7,7 +7,7 @@ package struct Window: Sendable {
 
     var seconds: Double { Double(span.upperBound - span.lowerBound) / 1000 }
 
-    /// Each value with the next one.
+    /// Each pair of consecutive values.
     var steps: [(Double, Double)] { zip(points, points.dropFirst()).map { ($0.value, $1.value) } }
 
     /// The growth per second between the last two points.
@@ -19,8 +19,8 @@ package struct Window: Sendable {
 
     /// The change from the first point to the last, extrapolated to the ends of the span.
     ///
-    /// A counter that falls has restarted at zero. A series that starts or ends far inside the span is
-    /// extended by only half an interval, and a counter never to below zero.
+    /// A counter that falls has restarted at zero. A series that starts or ends far inside the span
+    /// is extended by only half an interval, and a counter is never extrapolated below zero.
     func change(isCounter: Bool) -> Double? {
         guard points.count > 1, let first = points.first, let last = points.last else { return nil }
         let lost = steps.filter { isCounter && $1 < $0 }.reduce(0) { $0 + $1.0 }

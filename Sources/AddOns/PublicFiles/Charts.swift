@@ -1,14 +1,15 @@
 import AddOnSupport
 package import Encoding
 
-/// The charts that are made from `Embedded/chart`: a new one, and those that stand in for Bitnami's.
+/// The charts that are generated from `Embedded/chart`: the `helm create` starter, and substitutes
+/// for Bitnami's charts.
 package enum Charts {
     /// What `helm create NAME` writes.
     package static func starter(_ name: String) -> FileBundle {
         FileBundle(chart(name, image: "nginx", port: 80))
     }
 
-    /// One value below `auth`, under the names that Bitnami's chart and its Secret have for it.
+    /// One value under `auth`, with its names in Bitnami's chart and in the chart's Secret.
     private struct Login {
         let value: String
         let secretKey: String

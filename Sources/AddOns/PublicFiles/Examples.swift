@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// Manifests with the names, labels and ports that well-known tutorials go on to use.
+/// Manifests with the names, labels and ports that well-known tutorials rely on.
 enum Examples {
     /// By `OWNER/NAME` on GitHub.
     static let repositories: [String: FileBundle] = [
@@ -12,8 +12,8 @@ enum Examples {
         "jpetazzo/container.training": bundle(["dockercoins.yaml": coins], in: "k8s"),
     ]
 
-    /// By their paths below `k8s.io/examples`. The files of the tasks and tutorials on kubernetes.io
-    /// are in `Embedded/examples`.
+    /// The manifests by their paths under `k8s.io/examples`. The files of the tasks and tutorials
+    /// on kubernetes.io are in `Embedded/examples`.
     static let website: [String: String] = {
         var files = Dictionary(
             uniqueKeysWithValues: guestbook.map { ("application/guestbook/" + $0, $1) })

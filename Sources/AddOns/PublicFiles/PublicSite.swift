@@ -7,7 +7,7 @@ import Userland
 
 /// Answers requests for manifests, repositories and charts.
 package struct PublicSite: Sendable {
-    /// The hosts that serve nothing else.
+    /// The host names that exist only to serve these files.
     package static let hosts = [
         "raw.githubusercontent.com", "k8s.io", "kubernetes.io", "charts.bitnami.com",
         "kubernetes.github.io", "kubernetes-sigs.github.io", "docs.projectcalico.org",
@@ -15,7 +15,7 @@ package struct PublicSite: Sendable {
         "docker.io", "info.cern.ch",
     ]
 
-    /// Other addresses of add-ons' manifests, as `parts` shortens them, and the add-ons' names.
+    /// Maps alternative manifest URLs, as shortened by `parts`, to the names of add-ons.
     private static let otherAddresses = [
         "raw.githubusercontent.com/flannel-io/flannel/Documentation/kube-flannel.yml": "flannel",
         "raw.githubusercontent.com/coreos/flannel/Documentation/kube-flannel.yml": "flannel",
@@ -33,7 +33,8 @@ package struct PublicSite: Sendable {
 
     private let gaps: GapLog?
 
-    /// A site that also serves the manifests of `addOns`. `gaps` hears where it delivers another version.
+    /// A site that also serves the manifests of `addOns`. `gaps` is notified when the served
+    /// version differs from the requested one.
     package init(_ addOns: [AddOn], gaps: GapLog? = nil) {
         self.addOns = addOns
         self.gaps = gaps
@@ -89,7 +90,8 @@ package struct PublicSite: Sendable {
         return body.map { HTTPResponse(status: 200, body: $0) }
     }
 
-    /// Whether what `answer` has for this address only stands in for a file that would work here, too.
+    /// Whether `answer` returns a substitute for this address, although the real file would also
+    /// work in Kubarium.
     package static func isStandIn(_ path: String, at host: String) -> Bool {
         let repository = path.split(separator: "/").prefix(2).joined(separator: "/")
         return ["k8s.io", "kubernetes.io", "example.com", "info.cern.ch", "charts.bitnami.com"]
@@ -114,7 +116,7 @@ package struct PublicSite: Sendable {
         gaps?.note(.version(address: address, delivered: delivered.joined(separator: ".")))
     }
 
-    /// The parts of a URL without its branch, tag or release, which may be any.
+    /// The components of a URL without its branch, tag or release, so that any version matches.
     private static func parts(_ url: String) -> [String] {
         var parts = url.trimmingPrefix("https://").replacing("/refs/heads/", with: "/").split(
             separator: "/"
@@ -125,7 +127,7 @@ package struct PublicSite: Sendable {
             parts.removeSubrange(4...5)
         }
         if parts.dropFirst().first == "nginxinc" { parts[1] = "nginx" }
-        // The first manifest of ingress-nginx serves each provider that has none of its own.
+        // The first ingress-nginx manifest is the fallback for providers without their own manifest.
         if parts.dropLast(2).last == "provider" { parts.remove(at: parts.count - 2) }
         return parts
     }

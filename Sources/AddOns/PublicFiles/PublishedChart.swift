@@ -8,7 +8,8 @@ import Encoding
 /// Differs: the charts of the simulated Internet are small ones of our own under the real names and version numbers.
 /// A version that the index does not list is served, too. An OCI registry answers like a classic repository.
 package struct PublishedChart: Sendable {
-    /// Marks a chart whose `values.yaml` lists all values that act. It holds the paths of the maps that take any name.
+    /// The annotation of a chart whose `values.yaml` lists all supported values. Its value lists
+    /// the paths of the maps that accept any key.
     package static let annotation = "kubarium.dev/open-values"
 
     private static let all =
@@ -25,7 +26,8 @@ package struct PublishedChart: Sendable {
         }
     }
 
-    /// The index or an archive at `HOST/PATH`; nil if there is none. `gatewayAPI` gives those definitions.
+    /// The index or an archive at `HOST/PATH`; nil if there is none. `gatewayAPI` returns the
+    /// Gateway API's CRDs.
     static func file(at address: String, gatewayAPI: () -> String) -> [UInt8]? {
         let parts = address.parts(between: "/", omittingEmpty: true)
         let place = parts.dropLast().joined(separator: "/")

@@ -95,7 +95,7 @@ struct HostPathDriver: Sendable {
         return [:]
     }
 
-    /// A repeated call changes nothing, as the specification demands.
+    /// A repeated call has no effect, as the CSI specification requires.
     private func create(_ path: String, from source: String?) throws {
         if files.exists(path) { return }
         if let source {

@@ -55,7 +55,7 @@ struct LocalPathProvisioner {
         try await container.client.delete(PersistentVolume.self, name: volume.metadata.name)
     }
 
-    /// A helper pod on the volume's node runs `command` on its directory.
+    /// Runs `command` on the volume's directory, in a helper pod on the volume's node.
     private func help(_ volume: PersistentVolume, _ action: String, _ command: [Value]) async throws
     {
         let client = container.client

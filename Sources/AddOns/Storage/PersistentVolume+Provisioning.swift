@@ -1,14 +1,14 @@
 import API
 import Client
 
-/// What all external provisioners do alike.
+/// The logic that all external provisioners share.
 ///
 /// Upstream: kubernetes-sigs/sig-storage-lib-external-provisioner controller/controller.go.
 extension PersistentVolume {
     static let finalizer = "external-provisioner.volume.kubernetes.io/finalizer"
     private static let provisionedBy = "pv.kubernetes.io/provisioned-by"
 
-    /// The volume for `claim`, still without a source.
+    /// Creates the PersistentVolume for `claim`. The caller adds the volume source.
     init(for claim: PersistentVolumeClaim, _ storage: StorageClass, by provisioner: String) {
         self.init(name: "pvc-" + claim.metadata.uid)
         metadata.annotations = [Self.provisionedBy: provisioner]

@@ -42,7 +42,7 @@ extension Sidecar {
         guard volume.isProvisioned(by: driver), let id = handle(of: volume) else { return }
         let isBeingDeleted = volume.metadata.isBeingDeleted
         guard volume.awaitsDeletion(by: driver) else {
-            // The reclaim policy can change. An object that is being deleted takes no new finalizer.
+            // The reclaim policy can change. A finalizer cannot be added to an object that is being deleted.
             if volume.needsFinalizer, isBeingDeleted { return }
             return try await setFinalizer(volume.needsFinalizer, on: volume)
         }

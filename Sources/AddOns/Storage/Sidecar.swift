@@ -13,7 +13,6 @@ struct Sidecar: Sendable {
     let container: AddOnContainer
     let loops: Operator
     let csi: CSIClient
-    /// The driver's name, as it reports it.
     let driver: String
     private let address: String
 
@@ -45,7 +44,7 @@ struct Sidecar: Sendable {
         try container.process.files.remove("/registration/" + driver)
     }
 
-    /// Carries out VolumeAttachments.
+    /// Attaches and detaches volumes as VolumeAttachments request.
     func runAttacher() async throws {
         let volumes = loops.watch(PersistentVolume.self)
         let finalizer = "external-attacher/" + driver.replacing(".", with: "-")

@@ -17,7 +17,7 @@ struct VolumeSnapshot: APIObject {
     var contentName: String { "snapcontent-" + metadata.uid }
 }
 
-/// The copy itself; it is to a VolumeSnapshot what a volume is to a claim.
+/// The actual snapshot. It relates to a VolumeSnapshot as a PersistentVolume relates to a claim.
 struct VolumeSnapshotContent: APIObject {
     static let resource = GroupVersionResource(
         group: "snapshot.storage.k8s.io", version: "v1", resource: "volumesnapshotcontents")
@@ -27,7 +27,7 @@ struct VolumeSnapshotContent: APIObject {
 
     init(_ value: Value) { self.value = value }
 
-    /// The driver's id, once the copy exists.
+    /// The driver's ID of the snapshot; nil until the snapshot exists.
     var handle: Value? { value["status"]["snapshotHandle"] }
     var isRetained: Bool { value["spec"]["deletionPolicy"] == "Retain" }
 }
@@ -144,7 +144,7 @@ struct SnapshotController: Sendable {
 }
 
 extension Sidecar {
-    /// Has the driver take and delete the snapshots that VolumeSnapshotContents stand for.
+    /// Calls the driver to create and delete the snapshots that VolumeSnapshotContents describe.
     func runSnapshotter() async throws {
         let finalizer = "snapshot.storage.kubernetes.io/volumesnapshotcontent-bound-protection"
         loops.reconcile(loops.watch(VolumeSnapshotContent.self)) { content in

@@ -19,7 +19,7 @@ extension AddOn {
         ], flags: ["address", "controller", "csi-address", "port"],
         manifest: Embedded.csiHostpath)
 
-    /// The CSI driver, and a class for claims that name none.
+    /// The CSI driver, and a default StorageClass.
     package static let defaultStorageClass = AddOn(
         "default-storageclass",
         url:

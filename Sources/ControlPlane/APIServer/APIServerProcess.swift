@@ -16,7 +16,7 @@ package import Simulation
 /// ```
 /// A component in this process calls `handle` exactly as the gateway does for a real socket.
 ///
-/// Read on in this order: `Handlers/ResourceHandler`, `Registry/ResourceStore` and its verbs,
+/// Read next, in this order: `Handlers/ResourceHandler`, `Registry/ResourceStore` and its verbs,
 /// `Watch/CacheFeed` and `Watch/WatchCache`.
 package final class APIServerProcess: APITransport {
     package let name = "kube-apiserver"
@@ -124,8 +124,8 @@ package final class APIServerProcess: APITransport {
 
     // MARK: - Life
 
-    /// Runs until the task is cancelled: fills the caches, makes sure of the cluster's own
-    /// objects, then serves.
+    /// Runs until the task is cancelled: fills the caches, creates any missing built-in objects,
+    /// then serves.
     package func run() async {
         await withTaskGroup(of: Void.self) { group in
             group.addTask { await self.registry.feed.run() }
@@ -154,13 +154,13 @@ package final class APIServerProcess: APITransport {
         while !isReady.value { try await readiness.wait() }
     }
 
-    /// Whether its caches follow etcd. They stop when its member of etcd has no leader.
+    /// Whether the caches are following etcd. They stop when the server's etcd member has no leader.
     package var followsStore: Bool { registry.feed.isRunning }
 
-    /// Makes all watching clients list again. Call it when etcd has been given other data.
+    /// Makes all watching clients list again. Call it when etcd's data has been replaced.
     package func expireWatches() { registry.feed.expireWatches() }
 
-    /// The objects that every cluster has; tried again until the store takes them.
+    /// Creates the objects that every cluster has, and retries until etcd accepts them.
     private func bootstrap() async {
         while !Task.isCancelled {
             do {
@@ -192,7 +192,7 @@ package final class APIServerProcess: APITransport {
         return await handle(request)
     }
 
-    /// Answers one request; every failure is a `Status` in the answer.
+    /// Handles one request. Any failure is returned as a `Status` in the response.
     package func handle(_ request: APIRequest) async -> APIResponse {
         var context = RequestContext(request, simulation)
         guard let work = TypedWork.current, !work.isInServer else {
@@ -310,7 +310,7 @@ package final class APIServerProcess: APITransport {
         // The checks below are for unknown and custom resources.
         if let resource, resource.custom == nil { return try await resources.handle(context) }
         if resource == nil {
-            // A definition that was established just now is on its way to the caches.
+            // A CustomResourceDefinition that was just established may not have reached the caches yet.
             _ = try? await registry.feed.becomesFresh()
         }
         guard registry.hasRouter(for: info.groupVersionResource.groupVersion),

@@ -2,11 +2,11 @@ package import API
 package import PKI
 
 extension APIServerProcess {
-    /// What the server's flags, and the files that they name, decide.
+    /// The settings from the server's flags and from the files that the flags name.
     package struct Configuration: Sendable {
         /// DER of the CAs that client certificates are checked against.
         package var clientAuthorities: [[UInt8]]
-        /// DER of further CAs for clients, which no object of the cluster shows.
+        /// The DER certificates of additional client CAs, which are not published in any cluster object.
         package var hiddenAuthorities: [[UInt8]] = []
         /// Whether other API servers may use the same etcd.
         package var hasPeers = false
@@ -22,7 +22,7 @@ extension APIServerProcess {
         package var nodePorts = 30_000...32_767
         package var advertiseAddress = "192.168.2.204"
         package var port = 6443
-        /// The machine it runs on.
+        /// The name of the machine that the server runs on.
         package var hostname = "server4-master"
         /// What `/version` shows.
         package var version = Schema.kubernetesVersion
@@ -33,13 +33,13 @@ extension APIServerProcess {
         package var acceptsAnonymous = true
         /// DER of the CAs of front proxies, whose user headers are trusted.
         package var frontProxyAuthorities: [[UInt8]] = []
-        /// Order: as they are asked.
+        /// Order: the order in which the authorizers are asked.
         package var authorizationModes: [AuthorizationMode] = [.node, .rbac]
         /// Admission plugins to enable in addition to the default ones, by upstream's names.
         package var enableAdmissionPlugins: [String] = []
         /// Default admission plugins to disable.
         package var disableAdmissionPlugins: [String] = []
-        /// Unit: seconds for which pods stay on such a node, unless they say otherwise.
+        /// How long pods tolerate a not-ready or unreachable node by default. Unit: seconds.
         package var tolerationSeconds = (notReady: 300, unreachable: 300)
         /// The built-in resources that are served.
         package var catalog = ResourceCatalog.shared
@@ -52,7 +52,7 @@ extension APIServerProcess {
         package var encryption = StorageEncryption()
         /// Nil for no audit log.
         package var audit: AuditLog?
-        /// Hears why a client certificate was refused.
+        /// Called with the error when a client certificate is rejected.
         package var onBadCertificate: @Sendable (CertificateVerifier.Failure) async -> Void = { _ in
         }
 

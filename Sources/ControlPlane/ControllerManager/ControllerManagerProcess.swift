@@ -27,7 +27,7 @@ package final class ControllerManagerProcess: Sendable {
     private let queues: ControllerQueues
     private let collector: Confined<GarbageCollector?>
 
-    /// Makes a token of claims, JSON text, with the key for service accounts.
+    /// Signs JSON claims with the service account key, and returns the token.
     package typealias TokenSigner = @Sendable (_ claims: [UInt8]) -> String?
 
     /// `rootAuthority` is the PEM text of the CA that signed the API server's certificate.
@@ -35,9 +35,9 @@ package final class ControllerManagerProcess: Sendable {
     /// `signer` has the key of the CA that certificate requests are signed with; nil for none.
     /// Without `tokenSigner` Secrets get no tokens.
     ///
-    /// `clientFor` gives a controller the client of its own service account in `kube-system`,
-    /// whose name it is called with (`replicaset-controller`, `root-ca-cert-publisher`), as
-    /// `--use-service-account-credentials` does; without it all use `client`.
+    /// `clientFor` takes the name of a service account in `kube-system`, such as
+    /// `replicaset-controller`, and returns a client for it, as with
+    /// `--use-service-account-credentials`. Without it, all controllers use `client`.
     package init(
         client: KubeClient, rootAuthority: String, signer: (any RequestSigner)? = nil,
         tokenSigner: TokenSigner? = nil, options: ControllerOptions = ControllerOptions(),
@@ -201,8 +201,8 @@ package final class ControllerManagerProcess: Sendable {
         ]
     }
 
-    /// Limits the rate of a controller that creates pods. When a node keeps rejecting pods,
-    /// this limit is all that slows down most of these controllers, also upstream.
+    /// Limits the rate of a controller that creates pods. When a node keeps rejecting pods, only
+    /// this limit slows most of these controllers down, as it does upstream.
     ///
     /// Differs: only the controllers that create pods have a client rate limit.
     private func limited(_ start: @escaping Start)
@@ -245,7 +245,8 @@ package final class ControllerManagerProcess: Sendable {
             (.certificateCleaner, "certificate-controller", CertificateCleaner.start),
             (.bootstrapSigner, "bootstrap-signer", BootstrapSigner.start),
             (.tokenCleaner, "token-cleaner", TokenCleaner.start),
-            // Others need tokens to have a client of their own, so this one uses the manager's.
+            // This controller uses the manager's client, because the other controllers' clients
+            // depend on tokens.
             (
                 .serviceAccountToken, "",
                 { [self] informers, _, group in

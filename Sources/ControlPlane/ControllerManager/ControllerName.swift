@@ -32,8 +32,8 @@ package enum ControllerName: String, CaseIterable, Sendable {
 
     /// The controllers that can be actors of a race.
     ///
-    /// The others work on objects that a race does not hold, such as nodes and certificates.
-    /// `ttl-after-finished` is a part of the Job controller here.
+    /// The others work on objects that are outside the scope of a race, such as nodes and
+    /// certificates. `ttl-after-finished` is a part of the Job controller here.
     package static let actors = allCases.filter {
         ![
             .attributesClassProtection, .bootstrapSigner, .certificateApproving,
@@ -86,8 +86,8 @@ package enum ControllerName: String, CaseIterable, Sendable {
     /// Upstream's message for a name that it does not know.
     package struct Unknown: Error, CustomStringConvertible { package let description: String }
 
-    /// The controllers that the items of `--controllers` start, and the items that name one which
-    /// Kubarium lacks. The first item that names a controller decides about it.
+    /// The controllers that `--controllers` enables, and the items that name a controller that
+    /// Kubarium lacks. If several items name the same controller, the first one applies.
     package static func selection(_ items: [String]) throws(Unknown) -> (
         running: Set<ControllerName>, unsimulated: [String]
     ) {

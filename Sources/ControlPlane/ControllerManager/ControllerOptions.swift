@@ -1,17 +1,17 @@
-/// What the flags of kube-controller-manager decide.
+/// The settings from the flags of kube-controller-manager.
 package struct ControllerOptions: Sendable {
     package var controllers = Set(ControllerName.allCases)
-    /// Those that nodes get for their pods.
+    /// The pod CIDRs that are assigned to nodes.
     package var podRanges = Defaults.podRanges
     package var terminatedPodThreshold = Defaults.terminatedPodThreshold
     package var downscaleWindow = Defaults.downscaleWindow
-    /// The limit of each controller that creates pods.
+    /// The request rate limit of each controller that creates pods.
     package var requestsPerSecond = Defaults.requestsPerSecond
     package var requestBurst = Defaults.requestBurst
     package var nodeMonitorPeriod = Defaults.nodeMonitorPeriod
     package var nodeMonitorGracePeriod = Defaults.nodeMonitorGracePeriod
     package var nodeStartupGracePeriod = Defaults.nodeStartupGracePeriod
-    /// The longest life of a certificate that is signed.
+    /// The maximum lifetime of a signed certificate.
     package var certificateLifetime = Defaults.certificateLifetime
 
     /// kubeadm's options.

@@ -2,26 +2,27 @@ import Simulation
 
 /// Times and limits of the controllers.
 enum Defaults {
-    /// Endpoints of one hand-made subset that are shown in a slice. Upstream:
+    /// The maximum number of endpoints mirrored from one subset. Upstream:
     /// `mirroringMaxEndpointsPerSubset`.
     static let mirroredEndpointsMax = 1000
     /// The delay between a namespace's deletion and the deletion of its contents.
     ///
     /// Upstream: kubernetes pkg/controller/namespace namespaceDeletionGracePeriod.
     static let namespaceDeletionGracePeriod = Duration.seconds(5)
-    /// How long finalizers of others are given before a namespace is looked at again.
+    /// How long to wait for other controllers' finalizers before a namespace is checked again.
     static let finalizerWait = Duration.seconds(8)
     /// Upstream: pkg/controller/replicaset BurstReplicas; also of DaemonSets (250).
     static let burstReplicas = 500
     static let daemonBurst = 250
-    /// Between two replacements of a node's failed daemon, doubling. Upstream: failedPodsBackoff.
+    /// The first delay before a node's failed daemon pod is replaced; it doubles with each failure.
+    /// Upstream: failedPodsBackoff.
     static let daemonBackoff = Duration.seconds(1)
     static let daemonBackoffLimit = Duration.minutes(15)
-    /// Pods made at first; each batch that succeeds doubles the next.
+    /// The size of the first batch of pod creations. Each successful batch doubles the size.
     static let slowStartInitialBatch = 1
-    /// How long an evicted pod that is still there counts as gone. Upstream: DeletionTimeout.
+    /// How long an evicted pod that still exists counts as disrupted. Upstream: DeletionTimeout.
     static let disruptionTimeout = Duration.minutes(2)
-    /// How long a created or deleted pod may stay unseen. Upstream: ExpectationsTimeout.
+    /// How long to wait for a creation or deletion to be observed. Upstream: ExpectationsTimeout.
     static let expectationTimeout = Duration.minutes(5)
     /// Upstream: endpointslice controller, `--max-endpoints-per-slice`.
     static let endpointsPerSlice = 100
@@ -33,7 +34,7 @@ enum Defaults {
     static let maxWaitForUnmount = Duration.minutes(6)
     /// How often the controller checks whether such a volume may be detached.
     static let detachRetry = Duration.seconds(5)
-    /// How often a volume that is being wiped is looked at.
+    /// How often a volume that is being wiped is checked.
     static let recyclerPoll = Duration.seconds(2)
     /// A range for the pods of each node. Source: `--cluster-cidr`, `--node-cidr-mask-size`.
     static let podRanges = (0..<256).map { "10.244.\($0).0/24" }
@@ -43,24 +44,24 @@ enum Defaults {
     static let nodeMonitorGracePeriod = Duration.seconds(50)
     /// `--node-startup-grace-period`.
     static let nodeStartupGracePeriod = Duration.seconds(60)
-    /// Between a look at the nodes and the taints that evict pods. Upstream: `NodeEvictionPeriod`.
+    /// The delay between a node check and the `NoExecute` taints. Upstream: `NodeEvictionPeriod`.
     static let nodeEvictionPeriod = Duration.milliseconds(100)
-    /// Between two nodes of a zone whose pods are evicted. Source: `--node-eviction-rate`, 0.1.
+    /// The time between evictions from two nodes of a zone. Source: `--node-eviction-rate`, 0.1.
     static let evictionInterval = Duration.seconds(10)
-    /// The same in a large zone of which most nodes are not ready. Source:
+    /// The eviction interval in a large zone in which most nodes are not ready. Source:
     /// `--secondary-node-eviction-rate`, 0.01.
     static let secondaryEvictionInterval = Duration.seconds(100)
-    /// Unit: nodes; a zone with more is large. Source: `--large-cluster-size-threshold`.
+    /// A zone with more than this is large. Unit: nodes. Source: `--large-cluster-size-threshold`.
     static let largeZoneSize = 50
-    /// The part of a zone's nodes. Source: `--unhealthy-zone-threshold`.
+    /// The fraction of not-ready nodes that makes a zone unhealthy. Source: `--unhealthy-zone-threshold`.
     static let unhealthyZoneThreshold = 0.55
-    /// How often a taint is tried when somebody else writes the node at the same time. Upstream:
+    /// The number of attempts to write a taint when the node update has a conflict. Upstream:
     /// `UpdateTaintBackoff`.
     static let taintAttempts = 5
-    /// The first wait after something went wrong with a Job itself, and the longest.
+    /// The initial and the maximum delay after a failed sync of a Job.
     static let jobRetry = Duration.seconds(1)
     static let jobRetryLimit = Duration.minutes(1)
-    /// The first wait after a Job's pod has failed, and the longest.
+    /// The initial and the maximum back-off after a Job's pod has failed.
     static let jobPodBackoff = Duration.seconds(10)
     static let jobPodBackoffLimit = Duration.minutes(10)
     /// Upstream: pkg/apis/batch/validation maxParallelismForIndexedJob.
@@ -69,28 +70,28 @@ enum Defaults {
     static let podCollectionPeriod = Duration.seconds(20)
     /// Unit: ended pods that are kept. Source: `--terminated-pod-gc-threshold`.
     static let terminatedPodThreshold = 12_500
-    /// How many requests a controller makes a second, and how many at once. Source:
-    /// `--kube-api-qps`, `--kube-api-burst`.
+    /// A controller's limit of requests per second, and its burst size. Source: `--kube-api-qps`,
+    /// `--kube-api-burst`.
     static let requestsPerSecond = 20
     static let requestBurst = 30
-    /// How long a signed certificate is good. Source: `--cluster-signing-duration`.
+    /// How long a signed certificate is valid. Source: `--cluster-signing-duration`.
     static let certificateLifetime = Duration.hours(365 * 24)
-    /// Between two looks for old certificate requests. Upstream: cleaner `pollingInterval`.
+    /// The time between two checks for old certificate requests. Upstream: cleaner `pollingInterval`.
     static let requestCleaningPeriod = Duration.hours(1)
-    /// How long a request stays that is issued, denied or failed. Upstream: `approvedExpiration`,
+    /// How long an issued, denied or failed request is kept. Upstream: `approvedExpiration`,
     /// `deniedExpiration`.
     static let closedRequestLifetime = Duration.hours(1)
     /// How long a request waits for its approval, or its certificate. Upstream: `pendingExpiration`.
     static let openRequestLifetime = Duration.hours(24)
-    /// A little after the minute, so that it is over. Upstream: cronjob nextScheduleDelta.
+    /// A margin that ensures that the scheduled time has passed. Upstream: cronjob nextScheduleDelta.
     static let cronDelay = Duration.milliseconds(100)
     /// Source: `--horizontal-pod-autoscaler-sync-period`.
     static let autoscalerSyncPeriod = Duration.seconds(15)
-    /// The part by which a metric may miss its target. Source: `--horizontal-pod-autoscaler-tolerance`.
+    /// The fraction by which a metric may miss its target. Source: `--horizontal-pod-autoscaler-tolerance`.
     static let autoscalerTolerance = 0.1
     /// How far an autoscaler looks back before it scales down. Source:
     /// `--horizontal-pod-autoscaler-downscale-stabilization`.
     static let downscaleWindow = Duration.seconds(300)
-    /// Between two counts of a quota. Source: `--resource-quota-sync-period`.
+    /// The time between two recounts of a quota. Source: `--resource-quota-sync-period`.
     static let quotaResyncPeriod = Duration.minutes(5)
 }

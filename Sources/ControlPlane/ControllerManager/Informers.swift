@@ -9,16 +9,16 @@ final class Informers: Sendable {
     let namespaces: Informer<Namespace>
     let serviceAccounts: Informer<ServiceAccount>
     let configMaps: Informer<ConfigMap>
-    /// Only those of type `AccountTokens.type`.
+    /// Only the Secrets of type `AccountTokens.type`.
     let tokenSecrets: Informer<Secret>
     let bootstrapSecrets: Informer<Secret>
-    /// The one that `BootstrapSigner` signs.
+    /// The ConfigMap that `BootstrapSigner` signs.
     let clusterInfo: Informer<ConfigMap>
     let pods: Informer<Pod>
     let podsByController: ControllerIndex<Pod>
     let podsByLabel: LabelIndex<Pod>
     let podsByNode: InformerIndex<Pod>
-    /// Live pods are those that have not ended. Up to 12,500 that have ended are kept besides.
+    /// Live pods are those that have not finished. The cache can also hold up to 12,500 finished pods.
     let livePodsByController: ControllerIndex<Pod>
     let livePodsByLabel: LabelIndex<Pod>
     /// By `NAMESPACE/NAME` of each PersistentVolumeClaim that they use.

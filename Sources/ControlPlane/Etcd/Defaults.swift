@@ -30,7 +30,7 @@ package enum Defaults {
     ///
     /// Upstream: etcd server/etcdserver/api/v3rpc/watch.go `GetProgressReportInterval`.
     package static let progressInterval: Duration = .seconds(600)
-    /// How long a token is good for after it was last used.
+    /// How long a token stays valid after it was last used.
     ///
     /// Upstream: etcd server/auth/simple_token.go `simpleTokenTTLDefault`.
     package static let tokenLifetime: Duration = .seconds(300)
@@ -38,7 +38,7 @@ package enum Defaults {
     package static let tokenLetters = 16
     /// Unit: rounds of hashing for a password.
     package static let passwordRounds = 1024
-    /// Unit: keys in one chunk of the index; the square root of a cluster's worth of keys.
+    /// The maximum size of an index chunk: about the square root of a cluster's key count. Unit: keys.
     package static let indexChunkKeys = 256
     /// Unit: bytes of one page of the database file.
     package static let pageBytes: Int64 = 4096
@@ -47,7 +47,7 @@ package enum Defaults {
     package static let groupMembersMax = 7
     /// One tick of a group's Raft clock. Upstream: etcd server/embed/config.go `TickMs`.
     package static let raftTick: Duration = .milliseconds(100)
-    /// The time between two looks for leases that have ended.
+    /// The time between two checks for expired leases.
     ///
     /// Upstream: etcd server/lease/lessor.go `expiredLeaseRetryInterval`.
     static let leaseCheckPeriod: Duration = .milliseconds(500)
@@ -56,11 +56,11 @@ package enum Defaults {
     ///
     /// Upstream: etcd server/etcdserver/api/v3rpc/interceptor.go `maxNoLeaderCnt`.
     package static let watchLeaderlessTicks = 30
-    /// How long a member of a group works on a request: five seconds, and time for two elections.
+    /// A group member's request timeout: five seconds, and time for two elections.
     ///
     /// Upstream: etcd server/config/config.go `ReqTimeout`.
     package static let requestTimeout: Duration = .seconds(7)
-    /// After how long a leader that does not answer is asked for a read's index again.
+    /// The delay before an unanswered read index request is sent to the leader again.
     ///
     /// Upstream: etcd server/etcdserver/v3_server.go `readIndexRetryTime`.
     package static let readIndexRetry: Duration = .milliseconds(500)
@@ -73,9 +73,9 @@ package enum Defaults {
     ///
     /// Upstream: etcd client/v3/options.go, a hundred attempts 25 ms apart.
     package static let clientRetryMax: Duration = .milliseconds(2500)
-    /// What a new cluster calls itself. Upstream: `--initial-cluster-token`.
+    /// The token that identifies a new cluster. Upstream: `--initial-cluster-token`.
     package static let clusterToken = "etcd-cluster"
-    /// Which etcd this one is like; clients print it.
+    /// The etcd version that is simulated. Clients print it.
     package static let version = "3.6.8"
     package static let storageVersion = "3.6.0"
     package static let apiVersion = "3.6"

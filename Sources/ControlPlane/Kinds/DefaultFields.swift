@@ -16,19 +16,19 @@ package struct DefaultFields: Sendable {
         }
     }
 
-    /// Defaults that apply only under a condition, in place of the schema's.
+    /// Uses the given defaults instead of the schema's, for defaults that apply only under a condition.
     init(_ typeName: String, only fields: KeyValuePairs<String, Value>) {
         type = Schema.shared.type(named: typeName)
         self.fields = fields.map { (name: $0.key, value: $0.value) }
     }
 
-    /// Adds those fields that `object` lacks, each at its place.
+    /// Adds the fields that `object` lacks, in schema order.
     package func fill(_ object: inout Object) {
         let missing = fields.filter { object[$0.name] == nil }
         if !missing.isEmpty { insert(missing, into: &object) }
     }
 
-    /// Sets `name` to `value`, at its place if the object did not have it.
+    /// Sets `name` to `value`. A new field is inserted in schema order.
     func set(_ name: String, _ value: Value, in object: inout Object) {
         if object[name] == nil {
             insert([(name: name, value: value)], into: &object)
@@ -82,7 +82,7 @@ extension Object {
 }
 
 extension Value {
-    /// Changes the object that this value is.
+    /// Edits this value if it is an object.
     package mutating func editObject(_ change: (inout Object) -> Void) {
         guard case .object(var object) = self else { return }
         self = .null

@@ -14,23 +14,22 @@ struct KindRules: Strategy {
     var initialStatus: Value?
     var metadataKeptByStatus: [String] = []
     var generationMembers: [String] = []
-    /// The members of the metadata whose change makes a new generation, too.
+    /// The metadata fields whose change also increases the generation.
     var generationMetadata: [String] = []
     var allowsCreateOnUpdate = false
     var allowsUnconditionalUpdate = true
     var orphansByDefault = false
     var nameRule: @Sendable (String) -> [String] = { Names.dns1123Subdomain($0) }
-    /// The last change before validation of a new object.
+    /// Modifies a new object just before it is validated.
     var preparation: Defaults?
-    /// Notes what only the server knows of a change, such as its time; `old` is nil for a new object.
+    /// Sets values that only the server knows, such as the time of a change. `old` is nil for a new object.
     var stamp: Stamp?
     var defaults: Defaults?
     var validation: Validation?
-    /// What is wrong with a new object alone, not with one that is there already.
+    /// Checks that apply only when an object is created.
     var creationValidation: Validation?
-    /// What is wrong with the change alone; `validation` is asked as well.
+    /// Checks that compare an update with the old object. `validation` also runs for updates.
     var updateValidation: UpdateValidation?
-    /// What is wrong with an update of the status.
     var statusValidation: UpdateValidation?
     var warningTexts: (@Sendable (_ new: Value, _ old: Value?) -> [String])?
 
@@ -80,7 +79,7 @@ struct KindRules: Strategy {
 
 /// Helps to validate name prefixes (`generateName`).
 package enum NamePrefix {
-    /// A prefix may end in a dash, since the server appends letters: it is checked as if it had.
+    /// Replaces a trailing dash in a prefix before validation, because the server appends letters to it.
     package static func masked(_ name: String, isPrefix: Bool) -> String {
         isPrefix && name.utf8.count > 1 && name.hasSuffix("-") ? name.dropLast() + "a" : name
     }

@@ -27,7 +27,7 @@ package struct ResourceTraits: Sendable {
             name == "endpointslices.discovery.k8s.io" ? "kubernetes.io/service-name" : nil
     }
 
-    /// Kinds whose last state a delete answers with.
+    /// The kinds for which a delete returns the deleted object.
     ///
     /// Upstream: kubernetes pkg/registry, `ReturnDeletedObject`.
     private static let shown: Set<String> = [
@@ -62,7 +62,8 @@ private enum StoragePrefix {
         GroupResource(group: "events.k8s.io", resource: "events"): "events",
         GroupResource(group: "networking.k8s.io", resource: "ingresses"): "ingress",
     ]
-    /// Groups whose name is part of the key; so it is for every custom resource.
+    /// The groups whose name is omitted from the key. The keys of all other groups, such as those
+    /// of custom resources, include it.
     private static let builtInGroups: Set<String> = [
         "", "apps", "batch", "autoscaling", "policy", "events.k8s.io", "rbac.authorization.k8s.io",
         "networking.k8s.io", "storage.k8s.io", "coordination.k8s.io", "discovery.k8s.io",

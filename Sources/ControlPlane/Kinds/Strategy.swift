@@ -10,32 +10,32 @@ package import Simulation
 /// update   setDefaults, (mutating admission, setDefaults), prepareForUpdate, validateUpdate, warnings
 /// delete   gracePeriodSeconds
 /// ```
-/// Objects come decoded and canonical (fields in the schema's order); a strategy keeps them so.
-/// Every member has a default, so that a kind says only what is special about it.
+/// Objects arrive decoded and canonical (fields in the schema's order), and a strategy must keep them that
+/// way. Every requirement has a default, so a kind implements only what is special about it.
 package protocol Strategy: Sendable {
-    /// Fills in what the client left out. Called for every object that enters, also on update.
+    /// Fills in what the client left out. Called on both create and update.
     func setDefaults(_ object: inout Value)
 
-    /// Clears or sets what a client may not decide. Name, namespace, uid, creationTimestamp and
+    /// Clears or sets the fields that a client may not control. Name, namespace, uid, creationTimestamp and
     /// generation are set already; `status` is dropped already when `hasStatus`.
     func prepareForCreate(_ object: inout Value, _ context: StrategyContext)
 
-    /// Everything that is wrong with a new object beyond its metadata, which is checked already.
+    /// The validation errors of a new object, apart from its metadata, which has already been checked.
     func validate(_ object: Value, _ context: StrategyContext) -> [FieldError]
 
-    /// Keeps what an update may not touch. `status` is the old one already, or, when
-    /// `context.subresource` is `status`, everything but status (and metadata as upstream lets it).
+    /// Restores the fields that an update may not change. `status` has already been restored. For the
+    /// subresource `status`, all other fields have been restored instead, apart from some metadata.
     func prepareForUpdate(_ object: inout Value, old: Value, _ context: StrategyContext)
 
-    /// Everything that is wrong with an update. Metadata is checked already. Look at
-    /// `context.subresource`: it is `status` for an update of the status.
+    /// The validation errors of an update. The metadata has already been checked. For an update of
+    /// the status, `context.subresource` is `status`.
     func validateUpdate(_ object: Value, old: Value, _ context: StrategyContext) -> [FieldError]
 
     /// Texts for `Warning` headers.
     func warnings(for object: Value, old: Value?, _ context: StrategyContext) -> [String]
 
-    /// How metadata.name is checked; the messages of what is wrong with it.
-    /// By default it must be a DNS subdomain.
+    /// Validates `metadata.name` and returns the error messages. By default it must be a DNS
+    /// subdomain.
     func nameProblems(_ name: String, isPrefix: Bool) -> [String]
 
     /// Whether a finalizer needs no domain, as for custom resources.
@@ -50,16 +50,16 @@ package protocol Strategy: Sendable {
     /// Whether `status` is kept apart: dropped on create, untouched by an update of the object.
     var hasStatus: Bool { get }
 
-    /// The members of metadata that an update of the status leaves as they are; most kinds take any.
+    /// The metadata fields that a status update cannot change. For most kinds the list is empty.
     var metadataKeptByStatus: [String] { get }
 
     /// The top-level fields that are never tracked in `managedFields`.
     ///
-    /// Upstream: `GetResetFields`, as far as it says more than `hasStatus`.
+    /// Upstream: `GetResetFields`, apart from what `hasStatus` covers.
     var unmanagedMembers: [String] { get }
 
-    /// The top-level members a change of which raises `metadata.generation`; empty for kinds that
-    /// have no generation (ConfigMap, Service, ...).
+    /// The top-level fields whose change increases `metadata.generation`; empty for kinds that have
+    /// no generation (ConfigMap, Service, ...).
     var generationMembers: [String] { get }
 
     /// Whether an update raises `metadata.generation`: by default if one of `generationMembers`
@@ -72,14 +72,14 @@ package protocol Strategy: Sendable {
     /// Whether something other than `metadata.finalizers` keeps a deleted object.
     func isHeld(_ object: Value) -> Bool
 
-    /// Marks an object that finalizers keep. Returns false to leave that to the general rule.
+    /// Marks an object whose deletion is blocked by finalizers. Return false to use the generic marking.
     func markDeleted(_ object: inout Value, at timestamp: String) -> Bool
 
-    /// Seconds between the request to delete `object` and its end; nil where it ends at once.
-    /// `requested` is `gracePeriodSeconds` of the delete options.
+    /// The grace period for deleting `object`; nil to delete it immediately. `requested` is
+    /// `gracePeriodSeconds` of the delete options.
     func gracePeriodSeconds(for object: Value, requested: Int?) -> Int?
 
-    /// Whether a delete that does not say what becomes of the dependents leaves them alone.
+    /// Whether a delete without a propagation policy orphans the dependents.
     var orphansByDefault: Bool { get }
 
     /// What a field selector may ask for, beyond `metadata.name` and `metadata.namespace`:
@@ -97,9 +97,9 @@ package struct StrategyContext: Sendable {
     package var resource: GroupVersionResource
     /// Empty for the object itself; `status`, `scale`, `binding`, ...
     package var subresource: String
-    /// A new object as the client sent it, before anybody filled it in; nil on update.
+    /// A new object as the client sent it, before defaulting; nil on update.
     package var sent: Value?
-    /// Where to warn of what is wrong, but no reason to refuse; nil if nobody wants to know.
+    /// Collects warnings for the client; nil if they are not needed.
     package var warnings: WarningRecorder?
     /// For names, ports and the like that the server chooses.
     package var random: RandomStream

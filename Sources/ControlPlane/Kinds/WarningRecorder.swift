@@ -11,9 +11,9 @@ package import Simulation
 package final class WarningRecorder: Sendable {
     /// Unit: characters, of all warnings together.
     private static let lengthMax = 4 * 1024
-    /// Unit: characters, of one warning among too many.
+    /// The length to which each warning is cut if the total is too long. Unit: characters.
     private static let shortLengthMax = 256
-    /// More than a response can show. A check that warns of pairs stops here.
+    /// More warnings than a response can show. Checks that warn about pairs stop at this number.
     static let countMax = 1024
 
     private let state: Confined<State>
@@ -25,7 +25,7 @@ package final class WarningRecorder: Sendable {
 
     package init(_ simulation: Simulation) { state = Confined(simulation, State()) }
 
-    /// Each once, in the order in which they were found.
+    /// The warnings without duplicates, in the order in which they were added.
     package var texts: [String] { state.value.texts }
 
     package func add(_ texts: [String]) {

@@ -6,7 +6,7 @@ package enum Defaults {
     package static let electionTicks = 10
     /// Unit: ticks between two heartbeats. Upstream: the same file, 100 ms.
     package static let heartbeatTicks = 1
-    /// Unit: messages with entries on their way to one member.
+    /// The limit on unacknowledged appends to one member. Unit: messages.
     ///
     /// Upstream: etcd server/etcdserver/bootstrap.go `maxInflightMsgs`.
     package static let maxInflightMessages = 512

@@ -1,6 +1,6 @@
 /// A command for the replicated state machine.
 package protocol RaftCommand: Sendable {
-    /// Unit: bytes on the wire, roughly; messages are filled up to a limit by it.
+    /// The approximate size on the wire, used to limit the size of messages. Unit: bytes.
     var byteCount: Int { get }
 }
 

@@ -43,7 +43,7 @@ package struct LogIndex: Hashable, Comparable, Sendable {
     package static func < (left: LogIndex, right: LogIndex) -> Bool {
         left.rawValue < right.rawValue
     }
-    /// How many entries lie between; zero if `left` is not the later one.
+    /// The number of entries between two indexes; zero if `left` is not the later one.
     package static func - (left: LogIndex, right: LogIndex) -> Int {
         left > right ? Int(left.rawValue - right.rawValue) : 0
     }

@@ -14,7 +14,7 @@ package struct Message<Command: RaftCommand>: Sendable {
         /// `isTransfer`: the leader itself asked for this election (dissertation §3.10).
         case requestVote(last: Position, isPreVote: Bool, isTransfer: Bool)
         case voteResponse(isGranted: Bool, isPreVote: Bool)
-        /// AppendEntries (Raft §5.3): what follows `previous`, and how far all is committed.
+        /// AppendEntries (Raft §5.3): the entries after `previous`, and the leader's commit index.
         case append(previous: Position, entries: [Entry<Command>], commitIndex: LogIndex)
         /// The follower's log matches the leader's up to `matched`.
         case appendAccepted(matched: LogIndex)
@@ -27,7 +27,7 @@ package struct Message<Command: RaftCommand>: Sendable {
         /// InstallSnapshot (Raft §7). The driver attaches the state and puts its position in the
         /// metadata.
         case installSnapshot(SnapshotMetadata)
-        /// Begin an election now: you are to take over (dissertation §3.10).
+        /// Tells the receiver to start an election now, to take over leadership (dissertation §3.10).
         case timeoutNow
         /// A follower forwards its clients' requests to the leader.
         case propose([Entry<Command>.Payload])

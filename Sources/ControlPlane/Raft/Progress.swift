@@ -1,4 +1,4 @@
-/// What a leader knows of one member's log, and how it sends to it.
+/// What a leader knows about one member's log, and how it replicates to that member.
 ///
 /// ```
 ///            accepted                       too far behind the log
@@ -8,7 +8,7 @@
 ///  ▼                                       │     │      until it has arrived
 /// replicate: a stream of messages ─────────┘ ◀───┘
 /// ```
-/// Upstream: etcd raft tracker/progress.go, whose three states these are.
+/// Upstream: etcd raft tracker/progress.go, which has the same three states.
 package struct Progress: Sendable {
     /// How the leader replicates to the member.
     package enum State: Hashable, Sendable {
@@ -23,9 +23,9 @@ package struct Progress: Sendable {
     package internal(set) var next: LogIndex
     /// Whether the leader has heard from the member since the last quorum check.
     var isActive: Bool
-    /// Whether the one message of `probe` is on its way.
+    /// Whether the single message of the state `probe` is in flight.
     var isProbeSent = false
-    /// The last entries of the messages on their way, oldest first.
+    /// The last index of each message in flight, oldest first.
     var inflight: [LogIndex] = []
     /// The last round of heartbeats that the member has answered.
     var acknowledgedRound: UInt64 = 0
@@ -67,7 +67,6 @@ package struct Progress: Sendable {
         snapshotAge = 0
     }
 
-    /// Notes a message with entries up to `last`.
     mutating func sent(upTo last: LogIndex, isEmpty: Bool) {
         switch state {
         case .probe: isProbeSent = true
@@ -79,7 +78,7 @@ package struct Progress: Sendable {
         }
     }
 
-    /// Notes that the member has everything up to `index`. Returns whether that is news.
+    /// Records that the member has all entries up to `index`. Returns whether `match` advanced.
     mutating func accepted(_ index: LogIndex) -> Bool {
         let isNews = index > match
         match = max(match, index)
@@ -93,9 +92,9 @@ package struct Progress: Sendable {
         return isNews
     }
 
-    /// Notes that the member lacks the entry at `index`; all after `hint` need not be tried.
+    /// Records that the member lacks the entry at `index`. Indexes after `hint` are skipped.
     ///
-    /// Returns false for an answer to a message that no longer matters.
+    /// Returns false if the rejection is stale.
     mutating func rejected(_ index: LogIndex, hint: LogIndex) -> Bool {
         switch state {
         case .snapshot: return false

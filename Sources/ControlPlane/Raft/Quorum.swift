@@ -17,7 +17,7 @@ package struct Quorum: Hashable, Sendable {
         case won, lost, open
     }
 
-    /// Counts votes; each voter has one, however often it is heard.
+    /// Counts the votes. Each voter counts once, even if its response is duplicated.
     package func verdict(_ votes: [NodeID: Bool]) -> Verdict {
         let granted = voters.count { votes[$0] == true }
         let refused = voters.count { votes[$0] == false }
@@ -27,7 +27,7 @@ package struct Quorum: Hashable, Sendable {
 
     /// The highest number that a majority has reached.
     func reached<Number: Comparable>(_ number: (NodeID) -> Number) -> Number? {
-        // The group of one, which is the usual case of a single member, needs no sorting.
+        // A single voter, which is the usual case, needs no sorting.
         if voters.count == 1 { return number(voters[0]) }
         let numbers = voters.map(number).sorted(by: >)
         return numbers.isEmpty ? nil : numbers[size - 1]

@@ -11,16 +11,16 @@
 /// 2. Applied and commit never go back; nothing up to commit is ever overwritten.
 /// 3. Two logs with the same position are the same up to it (Log Matching, Raft §5.3).
 package struct RaftLog<Command: RaftCommand>: Sendable {
-    /// The last entry that is no longer held.
+    /// The position of the last compacted entry.
     package private(set) var base: Position
     /// In the order of the log, without gaps, from `base.index + 1`.
     package private(set) var entries: [Entry<Command>]
     package private(set) var commitIndex: LogIndex
     package private(set) var appliedIndex: LogIndex
-    /// Up to here the entries are on the disk.
+    /// The index of the last entry that is on disk.
     package private(set) var stableIndex: LogIndex
 
-    /// What a disk held when the member started.
+    /// Restores the log from the contents of the member's disk.
     package init(
         base: Position = Position(), entries: [Entry<Command>] = [], commitIndex: LogIndex = 0,
         appliedIndex: LogIndex = 0
@@ -46,7 +46,7 @@ package struct RaftLog<Command: RaftCommand>: Sendable {
                 payload: .configuration(.addVoter(member.node), member.command))
         }
         var log = RaftLog(entries: entries, commitIndex: LogIndex(0) + entries.count)
-        // Nothing of it is on a disk yet.
+        // None of these entries is on disk yet.
         log.stableIndex = 0
         return log
     }
@@ -68,7 +68,8 @@ package struct RaftLog<Command: RaftCommand>: Sendable {
 
     func contains(_ position: Position) -> Bool { term(at: position.index) == position.term }
 
-    /// The entries from `index` on, at least one if there is one, then as many as fit.
+    /// The entries from `index` onward that fit in `maxBytes`. The first entry is included even if
+    /// it is larger.
     func entries(from index: LogIndex, maxBytes: Int) -> [Entry<Command>] {
         guard index > base.index, index <= lastIndex else { return [] }
         var bytes = 0
@@ -82,7 +83,7 @@ package struct RaftLog<Command: RaftCommand>: Sendable {
         return Array(entries[start..<end])
     }
 
-    /// The entries of `range`, of those that are held.
+    /// The entries after `index` and up to `last` that the log still holds.
     func entries(after index: LogIndex, upTo last: LogIndex) -> [Entry<Command>] {
         let start = max(index, base.index)
         let end = min(last, lastIndex)
@@ -104,7 +105,6 @@ package struct RaftLog<Command: RaftCommand>: Sendable {
 
     // MARK: - Growing
 
-    /// Appends a proposal at the leader.
     mutating func append(_ payload: Entry<Command>.Payload, term: Term) {
         entries.append(Entry(term: term, index: lastIndex.next, payload: payload))
     }
@@ -132,7 +132,7 @@ package struct RaftLog<Command: RaftCommand>: Sendable {
 
     mutating func applied(to index: LogIndex) { appliedIndex = max(appliedIndex, index) }
 
-    /// Notes that the disk has everything up to `position`, if the log still has that.
+    /// Records that all entries up to `position` are on disk, if the log still has that position.
     mutating func stabilize(to position: Position) {
         if contains(position) { stableIndex = max(stableIndex, position.index) }
     }

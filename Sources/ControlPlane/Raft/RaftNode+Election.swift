@@ -75,7 +75,6 @@ extension RaftNode {
         }
     }
 
-    /// Counts a vote, and acts on the outcome.
     mutating func count(_ isGranted: Bool, from voter: NodeID, isPreVote: Bool) {
         guard role == (isPreVote ? .preCandidate : .candidate) else { return }
         if voter != id {

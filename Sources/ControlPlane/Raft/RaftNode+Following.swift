@@ -1,6 +1,5 @@
 /// How a follower handles messages from its leader (Raft §5.3, §7).
 extension RaftNode {
-    /// Takes in what the leader of this term sent.
     mutating func follow(_ message: Message<Command>) {
         guard role != .leader else { return }
         if role == .follower {
@@ -25,7 +24,7 @@ extension RaftNode {
         _ entries: [Entry<Command>], after previous: Position, commitIndex: LogIndex,
         from leader: NodeID
     ) {
-        // An old message: all that is committed here is in the leader's log too.
+        // The message is stale. All entries that are committed here are also in the leader's log.
         guard previous.index >= log.commitIndex else {
             send(.appendAccepted(matched: log.commitIndex), to: leader)
             return
@@ -51,7 +50,7 @@ extension RaftNode {
         let position = metadata.position
         if position.index <= log.commitIndex { return log.commitIndex }
         if log.contains(position) {
-            // All of it is here already, and now known to be committed.
+            // This log already has all entries of the snapshot, and they are now known to be committed.
             log.commit(to: position.index)
             return position.index
         }

@@ -20,18 +20,18 @@ package struct PendingReads: Sendable {
     var round: UInt64 = 0
     /// In the order of their rounds.
     var reads: [Read] = []
-    /// Came before this leader had committed anything in its term.
+    /// The reads that arrived before this leader had committed an entry in its term.
     var early: [(id: ReadID, from: NodeID)] = []
 }
 
-/// The answer to a read: it may be done once everything up to `index` is applied.
+/// The result of a read request: the read may be served once all entries up to `index` are applied.
 package struct ReadState: Hashable, Sendable {
     package var id: ReadID
     package var index: LogIndex
 }
 
 extension RaftNode {
-    /// Asks for the index of a read; it comes with a later `Ready`, or never.
+    /// Requests the index for a read. The result arrives in a later `Ready`, unless it is lost.
     ///
     /// Returns false if there is no leader to ask.
     package mutating func readIndex(_ id: ReadID) -> Bool {
@@ -59,8 +59,8 @@ extension RaftNode {
 
     private mutating func read(_ id: ReadID, from asker: NodeID) {
         guard log.term(at: log.commitIndex) == term else {
-            // Entries of earlier terms may be committed without this leader's knowledge; its own
-            // first entry will tell (dissertation §6.4, step 1).
+            // Entries of earlier terms may be committed without this leader knowing it. It learns
+            // the commit index when its own first entry is committed (dissertation §6.4, step 1).
             leadership.reads.early.append((id, asker))
             return
         }

@@ -6,7 +6,7 @@ package struct Ready<Command: RaftCommand>: Sendable {
     package var snapshot: SnapshotMetadata?
     /// To be written, replacing all entries on disk from the first one's index on.
     package var entries: [Entry<Command>] = []
-    /// To be sent once all of the above is safe.
+    /// To be sent once all of the above is on disk.
     package var messages: [Message<Command>] = []
     /// To be applied to the state machine, in this order.
     package var committed: [Entry<Command>] = []
@@ -14,7 +14,7 @@ package struct Ready<Command: RaftCommand>: Sendable {
     package var reads: [ReadState] = []
     /// Events since the last `Ready`, for logging.
     package var events: [RaftEvent] = []
-    /// Whether the disk has to be flushed; a commit index alone may be lost.
+    /// Whether the disk must be flushed. A change of only the commit index need not be durable.
     package var mustSync = false
 
     package init() {}
@@ -29,7 +29,7 @@ extension RaftNode {
                 || restored != nil || !events.isEmpty)
     }
 
-    /// Hands over what there is to do. Order: `advance(_:)` must follow before the next one.
+    /// Returns the pending work. Order: call `advance(_:)` before calling this again.
     package mutating func takeReady() -> Ready<Command> {
         precondition(!isReadyTaken, "the last Ready has not been advanced")
         isReadyTaken = true
@@ -89,7 +89,7 @@ extension RaftNode {
         if !membership.isVoter(id) { becomeFollower(term: term, leader: nil) }
     }
 
-    /// Forgets the entries up to `index`, which the driver's state holds by now.
+    /// Drops the entries up to `index`, which the driver has already applied.
     ///
     /// Followers that still need them get a snapshot.
     package mutating func compact(to index: LogIndex) { log.compact(to: index) }

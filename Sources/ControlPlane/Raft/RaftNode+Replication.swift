@@ -2,7 +2,7 @@
 extension RaftNode {
     /// The outcome of a proposal. Accepted does not mean committed: the leader may still fail.
     package enum Outcome: Hashable, Sendable {
-        /// In this leader's log, the last of them at this index.
+        /// The proposals were appended to this leader's log. The last one has this index.
         case appended(LogIndex)
         case forwarded(to: NodeID)
         case dropped(Refusal)
@@ -11,13 +11,13 @@ extension RaftNode {
     /// Why a proposal was not taken.
     package enum Refusal: Hashable, Sendable {
         case noLeader
-        /// The leader is handing over.
+        /// A leadership transfer is in progress.
         case transferring
         /// Another membership change is pending, or may be.
         case changePending
     }
 
-    /// Asks for `commands` to be done by every member, in this order.
+    /// Proposes `commands`, which every member will apply in this order once they are committed.
     package mutating func propose(_ commands: [Command]) -> Outcome {
         propose(commands.map { .command($0) })
     }
@@ -92,7 +92,7 @@ extension RaftNode {
             return
         }
         guard let term = log.term(at: progress.next.previous) else {
-            // They may have been compacted away since they were sent.
+            // The entries may have been compacted since they were sent.
             sendSnapshot(to: peer)
             return
         }
@@ -136,7 +136,6 @@ extension RaftNode {
 
     // MARK: - Hearing back
 
-    /// Takes in the answer of a follower.
     mutating func lead(_ message: Message<Command>) {
         let peer = message.from
         guard role == .leader, leadership.progress[peer] != nil else { return }
@@ -168,18 +167,18 @@ extension RaftNode {
         if isNews, advanceCommit() {
             broadcastAppend()
         } else if wasPaused == true {
-            // It may have missed that something was committed.
+            // The follower may not know the latest commit index.
             sendAppend(to: peer, evenIfEmpty: true)
         }
         while sendAppend(to: peer, evenIfEmpty: false) {}
         completeTransfer()
     }
 
-    /// Commits what a majority has. Returns whether that is more than before.
+    /// Commits the entries that a majority has. Returns whether the commit index advanced.
     ///
-    /// Only an entry of the leader's own term is committed by counting; those before it are so
-    /// by the Log Matching Property. An older entry on a majority could still be overwritten by
-    /// a leader that never had it (Raft §5.4.2, figure 8).
+    /// Only an entry of the leader's own term is committed by counting replicas. Earlier entries
+    /// are committed with it, by the Log Matching Property. An older entry on a majority could
+    /// still be overwritten by a leader that never had it (Raft §5.4.2, figure 8).
     mutating func advanceCommit() -> Bool {
         let progress = leadership.progress
         guard let index = membership.quorum.reached({ progress[$0]?.match ?? 0 }),

@@ -11,7 +11,7 @@ package struct Rest: Equatable, Sendable {
 }
 
 extension RaftNode {
-    /// Nil while the member has work to do, or is about to miss its leader or a follower.
+    /// Nil while the member has work to do, or its leader or a follower is about to time out.
     package var rest: Rest? {
         guard let leader, !hasReady, log.appliedIndex == log.lastIndex,
             role == .leader ? hasRestingFollowers : isFollowingAfterNextTick
@@ -19,7 +19,7 @@ extension RaftNode {
         return Rest(term: term, leader: leader, last: log.lastIndex)
     }
 
-    /// Whether the next tick only counts, because the member still trusts its leader afterwards.
+    /// Whether the next tick only advances the timer, because the member still trusts its leader afterwards.
     private var isFollowingAfterNextTick: Bool {
         role == .follower && leader != nil && electionElapsed + 1 < settings.electionTicks
     }
@@ -35,11 +35,12 @@ extension RaftNode {
         }
     }
 
-    /// What `tick()` and the answers to its heartbeats do to a leader at rest: its quorum checks pass.
+    /// Applies the effect of `times` ticks and their heartbeat responses to an idle leader, whose
+    /// quorum checks all pass.
     package mutating func tickAtRest(times: Int) {
         electionElapsed = (electionElapsed + times) % settings.electionTicks
     }
 
-    /// What a heartbeat does to a follower at rest.
+    /// Applies the effect of a heartbeat to an idle follower.
     package mutating func hearLeaderAtRest() { electionElapsed = 0 }
 }

@@ -46,7 +46,7 @@ package struct RaftNode<Command: RaftCommand>: Sendable {
     package internal(set) var role = Role.follower
     /// The leader of the current term, if this member knows it.
     package internal(set) var leader: NodeID?
-    /// The answers to this member's candidacy.
+    /// The responses to this member's vote requests.
     package internal(set) var votes: [NodeID: Bool] = [:]
     /// What only a leader has to know.
     package internal(set) var leadership = Leadership()
@@ -64,9 +64,8 @@ package struct RaftNode<Command: RaftCommand>: Sendable {
     var readStates: [ReadState] = []
     var restored: SnapshotMetadata?
     var events: [RaftEvent] = []
-    /// The hard state that the driver has.
+    /// The last hard state that was passed to the driver.
     var knownHardState: HardState
-    /// Whether a Ready is with the driver.
     var isReadyTaken = false
 
     /// The part that a member plays in its term.
@@ -76,7 +75,7 @@ package struct RaftNode<Command: RaftCommand>: Sendable {
 
     /// The state that only a leader keeps; reset with each term.
     package struct Leadership: Sendable {
-        /// What it knows of each member, itself included.
+        /// The progress of each member, including the leader itself.
         package internal(set) var progress: [NodeID: Progress] = [:]
         /// The target of a leadership transfer in progress.
         package internal(set) var transferee: NodeID?
@@ -85,7 +84,7 @@ package struct RaftNode<Command: RaftCommand>: Sendable {
         var reads = PendingReads()
     }
 
-    /// A member as its disk remembers it; new ones have an empty log or `RaftLog.bootstrap`.
+    /// Restores a member from its disk. A new member has an empty log or `RaftLog.bootstrap`.
     ///
     /// `membership` is the group as of `log.appliedIndex`.
     package init(
@@ -166,8 +165,8 @@ package struct RaftNode<Command: RaftCommand>: Sendable {
     /// Returns false for a message that must not do so.
     private mutating func acceptLaterTerm(_ message: Message<Command>) -> Bool {
         if case .requestVote(_, _, isTransfer: false) = message.body, isLeaderAlive {
-            // A member that was cut off, or removed, cannot unseat a leader that a quorum
-            // hears (Raft §6, dissertation §4.2.3).
+            // A partitioned or removed member must not depose a leader that still has a quorum
+            // (Raft §6, dissertation §4.2.3).
             events.append(.ignoredVoteRequest(from: message.from, message.term))
             return false
         }
@@ -182,9 +181,9 @@ package struct RaftNode<Command: RaftCommand>: Sendable {
     private mutating func answerFromLaterTerm(_ message: Message<Command>) {
         switch message.body {
         case .append, .heartbeat, .installSnapshot:
-            // With pre-vote this member's later term would never spread by itself: it asks for
-            // votes in vain while the others hear their leader. The answer makes that leader
-            // step down, and the next election has this member in it (dissertation §9.6).
+            // With pre-vote, this member's later term would never spread: the others reject its
+            // requests while they hear from their leader. This response makes that leader step
+            // down, so that this member takes part in the next election (dissertation §9.6).
             send(.heartbeatResponse(round: 0), to: message.from)
         case .requestVote(_, isPreVote: true, _):
             send(.voteResponse(isGranted: false, isPreVote: true), to: message.from)
@@ -203,7 +202,7 @@ package struct RaftNode<Command: RaftCommand>: Sendable {
         setLeader(leader)
     }
 
-    /// Starts over in `role`; a new term forgets the vote of the old one.
+    /// Switches to `role` and resets the volatile state. A new term also clears the vote.
     mutating func enter(_ term: Term, _ role: Role) {
         let isNews = term != self.term || role != self.role
         if term != self.term {

@@ -44,7 +44,7 @@ package struct SQLiteConnection {
         return verdict == "ok" ? nil : verdict
     }
 
-    /// The bytes that a file with this database has.
+    /// The database as the bytes of a file.
     package func serialized() throws(SQLiteError) -> [UInt8] {
         var size: Int64 = 0
         guard let start = sqlite3_serialize(handle, "main", &size, 0) else {

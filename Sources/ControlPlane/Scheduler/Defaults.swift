@@ -14,7 +14,7 @@ enum Defaults {
     /// The score weight of an existing pod's required affinity to the incoming pod.
     /// Upstream: InterPodAffinityArgs.
     static let hardPodAffinityWeight = 1
-    /// More of a resource than any node has: 4 PiB, or as many thousandths of a CPU. A pod may ask for
-    /// as much as fits in a number; what it asks beyond this is cut off, so that sums stay exact.
+    /// A cap that exceeds any node's resources: 4 PiB, or as many thousandths of a CPU. Larger
+    /// requests are reduced to it, so that sums cannot overflow.
     static let amountMax = 1 << 52
 }

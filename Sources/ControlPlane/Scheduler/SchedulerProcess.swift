@@ -9,8 +9,8 @@ import Simulation
 ///   informers ──▶ cache (nodes, pods on them)
 ///        └──────▶ queue ──pop──▶ SchedulingCycle.decide ──▶ assume ──▶ bind
 /// ```
-/// One pod at a time: the next is decided when the binding of the last has been written, unless
-/// that one waits for its volumes.
+/// Pods are scheduled one at a time. The next cycle starts when the previous pod's binding is
+/// written, unless that pod must wait for its volumes.
 ///
 /// Differs: the scheduler writes a binding before it starts the next cycle, unless the pod waits
 /// for volumes; upstream always binds concurrently.
@@ -203,7 +203,7 @@ package final class SchedulerProcess: Sendable {
         case .added: state.value.cache.setNode(node)
         case .updated(let old, _):
             state.value.cache.setNode(node)
-            // Only these can make room for a pod that waits.
+            // Only a change of these fields can make a waiting pod schedulable.
             let offersTheSame =
                 old.spec == node.spec
                 && old.metadata.value["labels"] == node.metadata.value["labels"]
@@ -247,8 +247,8 @@ package final class SchedulerProcess: Sendable {
     /// Takes the next pod from the queue; nil if none is due.
     private func nextPod() async throws(CancellationError) -> Pod? {
         try await standby.waitUntilOff()
-        let hasMove = try await RaceActor.current?.awaitTurn { [self] in dueKeys.first } ?? false
-        // An actor tries a pod again when it gets a move, so it does not wait for a back-off.
+        let hasMove = try await RaceActor.current?.awaitMove { [self] in dueKeys.first } ?? false
+        // A race actor retries a pod whenever it gets a move, so it ignores the back-off.
         let now = simulation.now.advanced(by: hasMove ? Defaults.backoffLimit : .zero)
         return state.value.queue.pop(at: now)?.pod
     }
@@ -259,7 +259,8 @@ package final class SchedulerProcess: Sendable {
         if pause > .zero { _ = try await work.wait(for: pause) }
     }
 
-    /// A pod whose volumes wait for its node is bound in `bindings`: that may take long.
+    /// Schedules one pod. If its volumes are not bound yet, binding runs in `bindings`, because it
+    /// can be slow.
     private func schedule(_ pod: Pod, _ bindings: inout DiscardingTaskGroup) async {
         guard let cycle = cycles[pod.spec.schedulerName] else {
             // A pod for another scheduler has replaced the one that was queued.

@@ -48,7 +48,7 @@ final class SchedulingEvents: Sendable {
         case again(Series)
     }
 
-    /// Returns at once; `run` writes.
+    /// Queues an Event and returns immediately. `run` writes it.
     func record(
         _ pod: Pod, _ severity: EventRecorder.Severity = .normal, reason: String, action: String,
         note: String, related: Pod? = nil

@@ -1,7 +1,7 @@
 /// One row of the table: what is measured, and how.
 package struct Benchmark: Sendable {
     package var name: String
-    /// What the project aims at, if anything.
+    /// The target value, or an empty string if there is none.
     package var aim: String
     package var measure: @Sendable () throws -> Measurement
 
@@ -13,7 +13,7 @@ package struct Benchmark: Sendable {
         self.measure = measure
     }
 
-    /// The median of `runs` runs of `body`, each measured whole.
+    /// Measures the median duration of `runs` runs of `body`.
     package init(
         _ name: String, aim: String = "", runs: Int, note: String = "",
         _ body: @escaping @Sendable () throws -> Void

@@ -1,7 +1,7 @@
 /// All rows of `make bench`, in one run.
 package enum BenchmarkSuite {
-    /// The rows that need no labs. The first is measured in a process that has done nothing else,
-    /// so that its memory is a cluster's.
+    /// The benchmarks that need no labs. The first runs in a fresh process, so that the memory it
+    /// reports is that of one cluster.
     package static let benchmarks: [Benchmark] =
         [
             ClusterBenchmarks.start, ClusterBenchmarks.thousandPods, ClusterBenchmarks.history,

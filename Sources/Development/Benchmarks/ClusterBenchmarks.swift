@@ -3,7 +3,7 @@ import Client
 import Cluster
 import Simulation
 
-/// Rows about one cluster, in process.
+/// Benchmarks of one cluster in this process.
 enum ClusterBenchmarks {
     /// From nothing to a prompt with three Ready nodes and kube-system Running.
     static let start = Benchmark("start to prompt", aim: "80 ms") {
@@ -29,7 +29,7 @@ enum ClusterBenchmarks {
             median: time, note: "one run, \(workers) workers, memory \(ProcessMemory.readable)")
     }
 
-    /// Linear growth is a ratio of 8.
+    /// The sizes differ by a factor of 8, so linear growth gives a ratio of 8.
     static let deployment = Benchmark("a Deployment of 1,600 pods with a Service") {
         let (small, large) = try (
             deploy(200, on: boot(nodes: 1 + workers)), deploy(1600, on: boot(nodes: 1 + workers))

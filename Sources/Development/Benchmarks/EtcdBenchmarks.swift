@@ -3,7 +3,7 @@ import EtcdGRPC
 import RealEtcd
 import Simulation
 
-/// Rows about etcd over gRPC: ours, and Debian's on the same machine, by the same client.
+/// Benchmarks of etcd over gRPC. One client measures both our etcd and Debian's, on this machine.
 enum EtcdBenchmarks {
     static let all: [Benchmark] = Server.allCases.flatMap { server in
         [puts(server), range(server), watchers(server)]
@@ -127,7 +127,7 @@ enum EtcdBenchmarks {
         }
     }
 
-    /// From a write until the last of all watchers has been told.
+    /// The time from a write until the last watcher has received its event.
     private static func watchers(_ server: Server) -> Benchmark {
         row("event to \(watchers) watchers", server) { simulation, etcd in
             let watches = try simulation.run {

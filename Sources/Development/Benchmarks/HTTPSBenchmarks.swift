@@ -13,7 +13,7 @@ enum HTTPSBenchmarks {
     private static let maps = "/api/v1/namespaces/default/configmaps"
     private static let pods = "/api/v1/namespaces/default/pods"
 
-    /// One client that asks again as soon as it has its answer.
+    /// One client that sends its next request as soon as it has a response.
     static let get = Benchmark("GET of a pod over HTTPS keep-alive", aim: "1.03 ms (970/s)") {
         try ServedCluster.with { served in
             try oneAfterAnother(served, requests) { _ in .init(path: served.pod) }
@@ -100,7 +100,7 @@ enum HTTPSBenchmarks {
 
     // MARK: - Clients
 
-    /// One client; the median of its waits.
+    /// Measures the median latency of one client.
     private static func oneAfterAnother(
         _ served: ServedCluster, _ count: Int, _ request: (Int) -> KeepAliveClient.Request
     ) throws -> Measurement {
@@ -119,7 +119,8 @@ enum HTTPSBenchmarks {
             note: "p99 \(times[count * 99 / 100].readable), \(rate(count, whole)), one client")
     }
 
-    /// Many clients; the time of all divided by the requests. `request` is told the client and a number.
+    /// Measures the total time per request with many clients. `request` gets the client's and the
+    /// request's number.
     private static func sideBySide(
         _ served: ServedCluster, _ count: Int,
         _ request: @escaping @Sendable (Int, Int) -> KeepAliveClient.Request

@@ -8,13 +8,12 @@ import PKI
 ///
 /// It does as little as a client can, so that what is measured is the server.
 final class KeepAliveClient: Sendable {
-    /// What is asked.
     struct Request: Sendable {
         var method: HTTPMethod = .GET
         var path: String
         var contentType = "application/json"
         var body: String?
-        /// For a watch: the answer counts as whole after this many lines.
+        /// For a watch, the number of lines after which the response counts as complete.
         var lines: Int?
     }
 
@@ -46,19 +45,19 @@ final class KeepAliveClient: Sendable {
         }.connect(host: "127.0.0.1", port: port).wait()
     }
 
-    /// Asks; the future has the bytes of the whole answer's body.
+    /// Sends a request. The future's value is the size of the response's body in bytes.
     ///
-    /// It fails with `UnexpectedAnswer` for any status but 200 and 201, or as the socket does.
+    /// The future fails with `UnexpectedAnswer` for any status but 200 and 201, or with a socket error.
     func send(_ request: Request) -> EventLoopFuture<Int> {
         let answered = channel.eventLoop.makePromise(of: Int.self)
         channel.writeAndFlush(Question(request: request, answered: answered), promise: nil)
         return answered.futureResult
     }
 
-    /// Asks, and waits for the whole answer.
+    /// Sends a request, and waits for the whole response.
     @discardableResult func ask(_ request: Request) throws -> Int { try send(request).wait() }
 
-    /// Asks `count` times, each time as soon as the answer before is there.
+    /// Sends `count` requests, each as soon as the previous response has arrived.
     func send(
         _ count: Int, _ request: @escaping @Sendable (Int) -> Request
     ) -> EventLoopFuture<Void> {

@@ -1,8 +1,8 @@
 import API
 
-/// Rows about the parts that every request goes through: reading, checking, writing one pod.
+/// Benchmarks of the steps that every request goes through: parsing, validating and encoding a pod.
 enum MicroBenchmarks {
-    /// About what a Deployment's pod looks like when it runs.
+    /// A typical running pod of a Deployment.
     private static var podValue: Value {
         let container: Value = [
             "name": "main", "image": "busybox", "command": ["sleep", "999999"],
@@ -77,7 +77,6 @@ enum MicroBenchmarks {
         ]
     }
 
-    /// What each step costs, all on the same pod.
     static let all = [
         row("JSON to a value tree") { pod in
             let text = JSONWriter.compact(pod)
@@ -97,7 +96,7 @@ enum MicroBenchmarks {
     private static let kind = GroupVersionKind(group: "", version: "v1", kind: "Pod")
     private static let repetitions = 200
 
-    /// `prepare` gets the pod, complete with its defaults, and gives what is measured.
+    /// `prepare` gets the pod with its defaults applied, and returns the closure to measure.
     private static func row(
         _ name: String, prepare: @escaping @Sendable (Value) throws -> () throws -> Void
     ) -> Benchmark {

@@ -57,7 +57,7 @@ final class ServedCluster: Sendable {
         return try body(served)
     }
 
-    /// A connection of its own, as the administrator.
+    /// Opens a new connection as the administrator.
     ///
     /// - Throws: What TLS or the socket throws.
     func connect() throws -> KeepAliveClient {

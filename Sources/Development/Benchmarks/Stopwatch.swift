@@ -1,6 +1,6 @@
 import Foundation
 
-/// Measures on the wall clock; here and nowhere else in the project.
+/// Measures durations in real time.
 enum Stopwatch {
     /// How long `body` takes.
     static func time(_ body: () throws -> Void) rethrows -> Duration {
@@ -17,7 +17,7 @@ enum Stopwatch {
         return times.sorted()
     }
 
-    /// The median over `runs` runs of `body`, each measured whole.
+    /// The median duration of `runs` runs of `body`.
     static func median(of runs: Int, _ body: () throws -> Void) rethrows -> Duration {
         var times: [Duration] = []
         for _ in 0..<runs { times.append(try time(body)) }
@@ -28,7 +28,7 @@ enum Stopwatch {
 extension Duration {
     var inSeconds: Double { Double(components.seconds) + Double(components.attoseconds) / 1e18 }
 
-    /// With three digits and a fitting unit.
+    /// The duration with three digits and a suitable unit.
     var readable: String {
         let seconds = inSeconds
         switch seconds {

@@ -3,9 +3,9 @@ import Client
 import Cluster
 import Simulation
 
-/// Something that users do to a cluster, at any size. Its cost should grow no faster than the size.
+/// A typical use of a cluster, with a variable size. Its cost should grow at most linearly.
 ///
-/// `make bench` times each at two sizes, and `GrowthTests` counts the objects that some look at.
+/// `make bench` times each workload at two sizes. `GrowthTests` counts the objects that components examine.
 struct Workload: Sendable {
     /// What `size` counts: `pods under a NetworkPolicy`.
     let name: String
@@ -209,7 +209,7 @@ struct Workload: Sendable {
         return (time, cluster.simulation.examined - before)
     }
 
-    /// Linear growth is a ratio of 8.
+    /// The sizes differ by a factor of 8, so linear growth gives a ratio of 8.
     var benchmark: Benchmark {
         Benchmark("growth: \(size) \(name)", aim: "8 times") {
             let (small, large) = try (cost(size: size / 8).time, cost(size: size).time)

@@ -3,7 +3,7 @@ package import Session
 import Simulation
 import Transcript
 
-/// What a `JumpScript` leaves, without what may differ from the slow way.
+/// The result of a `JumpScript`, without the details that may differ when no pass is skipped.
 package struct JumpOutcome: Codable {
     /// The objects, the alerts, and what programs have printed.
     private let lines: [String]
@@ -17,7 +17,7 @@ package struct JumpOutcome: Codable {
         "for pod in $(kubectl get pods -o name); do kubectl logs --timestamps $pod; done",
         "cat /tmp/jump.log", "kubectl top pods", "curl -sm1 localhost:30090/api/v1/alerts",
     ]
-    /// A line with one of these has a revision, or is logged for a probe.
+    /// Lines with these markers are ignored: they contain a revision, or are logged for a probe.
     private static let ignoredMarkers = [
         "resourceVersion:", "kube-probe/", "Received request from",
     ]
@@ -36,7 +36,7 @@ package struct JumpOutcome: Codable {
         hasSkipped = session.simulation.skippedPasses > skippedBefore
     }
 
-    /// Whether the API server has answered the looks. After some faults it cannot.
+    /// Whether the API server has answered the final queries. After some faults it cannot.
     package var hasObjects: Bool { lines.contains("  kind: Lease") }
 
     /// The first line that differs from `slow`, with the lines before it; nil if there is none.

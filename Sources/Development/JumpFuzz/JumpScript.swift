@@ -1,6 +1,6 @@
 import Simulation
 
-/// The commands that a seed types: a few ingredients with periods from seconds to hours, and a jump.
+/// The commands for one seed: a few workloads with periods from seconds to hours, and a clock jump.
 package struct JumpScript {
     package private(set) var lines: [String] = []
     private var random: SeededGenerator
@@ -23,7 +23,7 @@ package struct JumpScript {
         case autoscaler, burst, alert, lease, etcdLease, nodeFailure, leaderFailure, brokenRules
     }
 
-    /// A period of which each order of magnitude is equally likely. Unit: seconds.
+    /// A random period, with each order of magnitude equally likely. Unit: seconds.
     private mutating func period(from least: Int = 2) -> Int {
         let base = min(least << Int.random(in: 0...10, using: &random), span / 2)
         return base + Int.random(in: 0...base, using: &random)

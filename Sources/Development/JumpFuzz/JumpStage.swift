@@ -7,7 +7,7 @@ package import Session
 import Simulation
 import Tutor
 
-/// The cluster with which the comparisons of a few consecutive seeds begin.
+/// The initial cluster that a few consecutive seeds share.
 package struct JumpStage {
     /// The number of seeds that share a stage, because building one takes longer than a short jump.
     package static let seedsPerStage: UInt64 = 5

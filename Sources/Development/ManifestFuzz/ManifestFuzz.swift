@@ -6,7 +6,7 @@ struct ManifestFuzz {
     enum Step {
         /// Create the object, or send a merge patch to it, or delete it.
         case request(method: String, path: String, body: Value)
-        /// Let the cluster be for a while.
+        /// Let the cluster run without requests for a while.
         case rest(Duration)
 
         var description: String {
@@ -24,10 +24,10 @@ struct ManifestFuzz {
         var resource: String
         var isNamespaced = true
         var make: @Sendable (inout OddValues, _ name: String) -> Value
-        /// Whether what is made is the spec, and not members beside it.
+        /// Whether the generated value is the object's `spec`, and not its top-level fields.
         var hasSpec = true
 
-        /// Where objects of the kind are.
+        /// The API path of the kind's collection.
         var path: String {
             let root = apiVersion == "v1" ? "/api/v1" : "/apis/\(apiVersion)"
             return root + (isNamespaced ? "/namespaces/default/" : "/") + resource
@@ -35,7 +35,7 @@ struct ManifestFuzz {
     }
 
     private var values: OddValues
-    /// Where the objects are that were made, with their kind.
+    /// The paths and kinds of the objects that were created.
     private var made: [(path: String, kind: Int)] = []
 
     init(seed: UInt64) { values = OddValues(seed: seed) }
@@ -99,7 +99,7 @@ struct ManifestFuzz {
             make: { values, _ in ["data": ["key": values.time()]] }, hasSpec: false),
     ]
 
-    /// How often each kind comes: those that make pods most.
+    /// The indices of kinds to draw from. Kinds that create pods are three times as likely.
     private static let choices = Array(0..<8) + Array(0..<8) + Array(0..<8) + Array(8..<kinds.count)
 
     mutating func next() -> Step {
@@ -152,7 +152,7 @@ struct ManifestFuzz {
         guard !made.isEmpty else { return create() }
         let target = values.pick(made)
         let fresh = Self.kinds[target.kind].make(&values, "odd-0")
-        // One member of another such object: the rest stays.
+        // Patch one field with the value from a newly generated object of the same kind.
         let members = fresh.object ?? Object()
         guard !members.isEmpty else { return create() }
         let member = members[values.int(members.count)]

@@ -4,9 +4,9 @@ package import Simulation
 
 /// Runs the steps of one seed against a booted cluster, then checks the cluster's health.
 package struct ManifestRun: Sendable {
-    /// Answers by their status, to show that not everything was refused.
+    /// Response counts by status, to show that not everything was refused.
     package private(set) var answers: [Int: Int] = [:]
-    /// What should not have happened, one sentence each.
+    /// The problems that were found, one sentence each.
     package private(set) var complaints: [String] = []
 
     package typealias Handler = @Sendable (APIRequest) async -> APIResponse

@@ -96,7 +96,7 @@ extension OddValues {
         ]
     }
 
-    /// An Event has no spec: these are its own members.
+    /// An Event has no spec, so these are its top-level fields.
     mutating func event(about name: String) -> Value {
         [
             "involvedObject": ["kind": "Pod", "namespace": "default", "name": .string(name)],
@@ -106,7 +106,7 @@ extension OddValues {
         ]
     }
 
-    /// The same time as fields take it that have no microseconds.
+    /// `time` without microseconds, for fields that do not accept them.
     private func plain(_ time: Value) -> Value {
         let text = time.string ?? ""
         return .string(String(text.prefix(19)) + "Z")

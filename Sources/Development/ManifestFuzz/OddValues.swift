@@ -30,18 +30,18 @@ struct OddValues {
         .int(max(least, pick([0, 1, 2, 5, 30, 600, 86_400, Self.largest])))
     }
 
-    /// A count that most clusters would know what to do with.
+    /// A replica count that is usually small.
     mutating func replicas() -> Value {
         if once(in: 60) { return .int(pick([100, 1000, Self.largest])) }
         return .int(pick([0, 0, 1, 1, 2, 3, 5, 12]))
     }
 
-    /// A limit of history, a threshold, a weight.
+    /// A count such as a history limit, a threshold or a weight.
     mutating func count(from least: Int64 = 0) -> Value {
         .int(max(least, pick([0, 1, 2, 10, Self.largest])))
     }
 
-    /// A number or a share, as `maxSurge` and `minAvailable` take them.
+    /// A number or a percentage, as in `maxSurge` and `minAvailable`.
     mutating func share() -> Value {
         pick([0, 1, 2, .int(Self.largest), "0%", "1%", "50%", "100%"])
     }
@@ -58,7 +58,7 @@ struct OddValues {
 
     mutating func storage() -> Value { pick(["1", "1Mi", "10Gi", "8Ei", "1e19"]) }
 
-    /// RFC 3339 with microseconds, which every field of a time takes.
+    /// A time in RFC 3339 with microseconds, which every time field accepts.
     mutating func time() -> Value {
         pick([
             "0001-01-01T00:00:00.000000Z", "1600-01-01T00:00:05.000000Z",

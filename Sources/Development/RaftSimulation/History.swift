@@ -5,9 +5,9 @@ struct History {
         /// What was written, or read; 0 is the value before all writes.
         var value: Int
         var isWrite: Bool
-        /// Unit: steps of the simulation, of which no two are the same.
+        /// When the operation was called. Unit: simulation steps, each of which has one event.
         var called: Int
-        /// Nil if the client never learned what became of it.
+        /// The step at which the operation returned; nil if the client never got a response.
         var returned: Int?
     }
     private(set) var operations: [Int: Operation] = [:]
@@ -17,13 +17,13 @@ struct History {
             register: register, value: isWrite ? id : 0, isWrite: isWrite, called: step)
     }
 
-    /// The client has its answer; for a read, `value`.
+    /// Records the response to an operation. For a read, `value` is the result.
     mutating func answer(_ id: Int, value: Int?, at step: Int) {
         operations[id]?.returned = step
         if let value { operations[id]?.value = value }
     }
 
-    /// It was refused, and certainly not done.
+    /// Removes an operation that was refused, and so certainly had no effect.
     mutating func refuse(_ id: Int) { operations[id] = nil }
 
     /// The operations on `register` that can be checked, in the order of their calls.

@@ -6,9 +6,8 @@ import Raft
 /// applied. Each check costs only what the step changed.
 struct InvariantChecker<Command: RaftCommand & Equatable> {
     private var leaders: [Term: NodeID] = [:]
-    /// For each entry there ever was: what it says, and the term of the one before it.
+    /// For each entry that was ever written, its content and the term of the previous entry.
     private var written: [Position: Link] = [:]
-    /// What was applied, by index.
     private var applied: [LogIndex: Applied] = [:]
     private(set) var lastApplied: LogIndex = 0
     private(set) var violation: String?
@@ -25,7 +24,7 @@ struct InvariantChecker<Command: RaftCommand & Equatable> {
     private struct Applied {
         var term: Term
         var content: Content
-        /// The state machine's, after this entry.
+        /// The state machine's fingerprint after this entry.
         var fingerprint: UInt64
     }
 
@@ -42,8 +41,7 @@ struct InvariantChecker<Command: RaftCommand & Equatable> {
         leaders[node.term] = node.id
         var index = node.log.firstIndex
         while index <= lastApplied {
-            // Only what was committed in an earlier term: a leader that was replaced without its
-            // knowledge need not have what came later.
+            // Check only entries from earlier terms, because a stale leader need not have later ones.
             if let entry = applied[index], entry.term < node.term,
                 node.log.term(at: index) != entry.term
             {

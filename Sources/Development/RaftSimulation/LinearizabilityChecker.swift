@@ -1,14 +1,14 @@
 /// Checks whether the history of one register is linearizable.
 ///
-/// It is if each operation can be given a moment between its call and its return, such that in this
-/// order every read returns the latest write. At each step the search tries every operation that
-/// may come next, and skips states it has already visited.
+/// A history is linearizable if each operation can be given a moment between its call and its
+/// return, such that in this order every read returns the latest write. At each step the search
+/// tries every operation that may come next, and skips states it has already visited.
 ///
 /// Source: J. Wing and C. Gong, "Testing and Verifying Concurrent Objects"; G. Lowe's memoization.
 struct LinearizabilityChecker {
     private let operations: [History.Operation]
 
-    /// `operations` of one register, in the order of their calls, all with an end.
+    /// `operations` must be for one register, sorted by call, and must all have returned.
     init(_ operations: [History.Operation]) { self.operations = operations }
 
     /// A search state: the operations linearized so far, and the register's value after them.
@@ -43,7 +43,7 @@ struct LinearizabilityChecker {
             candidates.append(offset)
         }
         candidates.removeAll { operations[place.first + $0].called > earliestEnd }
-        // A read that fits now changes nothing for the others: no need to try it later.
+        // A read that matches the current value can be taken at once, since it does not affect the others.
         let fitting = candidates.first { offset in
             let operation = operations[place.first + offset]
             return !operation.isWrite && operation.value == place.value

@@ -46,7 +46,7 @@ extension Swarm {
     mutating func answer(_ operation: Int, value: Int?) {
         guard let client = waiting.first(where: { $0.value == operation })?.key else { return }
         waiting[client] = nil
-        // Its own step, so that no two things happen at once.
+        // Use a separate step, so that no two events are simultaneous.
         step += 1
         history.answer(operation, value: value, at: step)
         answered += 1

@@ -15,8 +15,8 @@ extension Swarm {
 
     /// Crashes a member after it has written entries, but before it has sent them.
     ///
-    /// Returns whether it did. Leaders whose first entry is on their own disk only are how figure 8
-    /// begins.
+    /// Returns whether the member was crashed. Figure 8 starts with a leader whose entry is only on
+    /// its own disk.
     mutating func diesUnheard(_ id: NodeID, with ready: Ready<RegisterCommand>) -> Bool {
         guard !isCalm, plan.sabotage == .oldTermCommit, !ready.entries.isEmpty,
             members[id]?.node?.role == .leader, chance(percent: 50)
@@ -35,7 +35,7 @@ extension Swarm {
             crash(id)
             events.plan(.restart(id), at: now + random(1...20))
         case .oldTermCommit where !ready.committed.isEmpty && members[id]?.node?.role == .leader:
-            // Its own entry is behind the one that it has just committed.
+            // The leader's own entry comes after the one that it has just committed.
             guard chance(percent: 50) else { return }
             crash(id)
             events.plan(.restart(id), at: now + random(2000...4000))

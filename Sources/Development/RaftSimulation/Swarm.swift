@@ -9,9 +9,9 @@ import Simulation
 ///    slow disks, changes of       and started        the histories are linearizable
 ///    the group, transfers
 /// ```
-/// The checkers look at it after every step. `Swarm(seed: 4711).run()` replays a failure exactly.
+/// The checkers run after every step. `Swarm(seed: 4711).run()` replays a failure exactly.
 ///
-/// Source: the manner of FoundationDB's and TigerBeetle's simulators.
+/// Source: the approach of FoundationDB's and TigerBeetle's simulators.
 package struct Swarm {
     enum Event {
         case tick(NodeID)
@@ -19,7 +19,7 @@ package struct Swarm {
         case written(NodeID, life: Int)
         case request(client: Int)
         case giveUp(client: Int, operation: Int)
-        case misfortune
+        case injectFault
         case restart(NodeID)
         case calm
         /// In the calm phase: check whether the members have converged.
@@ -34,7 +34,7 @@ package struct Swarm {
     var members: [NodeID: SwarmMember] = [:]
     var checker = InvariantChecker<RegisterCommand>()
     var history = History()
-    /// What each client waits for.
+    /// The pending operation of each client.
     var waiting: [Int: Int] = [:]
     var operations = 0
     var answered = 0
@@ -86,7 +86,7 @@ package struct Swarm {
         for client in 0..<plan.clients {
             events.plan(.request(client: client), at: random(0...900))
         }
-        events.plan(.misfortune, at: random(500...1500))
+        events.plan(.injectFault, at: random(500...1500))
         events.plan(.calm, at: plan.stormMilliseconds)
     }
 
@@ -105,10 +105,10 @@ package struct Swarm {
             guard waiting[client] == operation else { return }
             waiting[client] = nil
             events.plan(.request(client: client), at: now + random(1...200))
-        case .misfortune:
+        case .injectFault:
             if isCalm { return }
-            misfortune()
-            events.plan(.misfortune, at: now + random(1...plan.faultMilliseconds))
+            injectFault()
+            events.plan(.injectFault, at: now + random(1...plan.faultMilliseconds))
         case .restart(let node): restart(node)
         case .calm: calm()
         case .inspect:
@@ -148,7 +148,7 @@ package struct Swarm {
         if let node = members[id]?.node { checker.look(at: node) }
     }
 
-    /// The disk has what it was given: now the rest of the Ready may be done.
+    /// Completes the disk write, and then processes the rest of the `Ready`.
     private mutating func finishWrite(_ id: NodeID, pumps: Bool = true) {
         guard let ready = members[id]?.ready else { return }
         members[id]?.disk.finish()

@@ -31,7 +31,7 @@ struct SwarmDisk {
 
     private(set) var contents: Contents
     private(set) var pending: Write?
-    /// What is safe on a disk that lies about its flushes: what was there some writes ago.
+    /// The durable contents of a disk that lies about its flushes. They lag a few writes behind.
     private var flushed: Contents
     private var writes = 0
 
@@ -53,7 +53,7 @@ struct SwarmDisk {
         if writes % 10 == 0 { flushed = contents }
     }
 
-    /// The power goes; `records` of the write on its way have made it.
+    /// Simulates a power cut that keeps only the first `records` of the write in progress.
     mutating func cutPower(keeping records: Int) {
         if let write = pending { put(write, records: records) }
         pending = nil
@@ -63,7 +63,7 @@ struct SwarmDisk {
 
     mutating func forgetVote() { contents.hardState.vote = nil }
 
-    /// Replaces the entries up to `image` by it.
+    /// Replaces the entries that `image` covers with the snapshot.
     mutating func compact(to image: Image) {
         contents.image = image
         contents.entries.removeAll { $0.index <= image.metadata.position.index }

@@ -12,9 +12,9 @@ struct SwarmMember {
     var life = 0
     var registers: Registers
     var appliedIndex: LogIndex = 0
-    /// The Ready whose write is on its way to the disk.
+    /// The `Ready` whose disk write is in progress.
     var ready: Ready<RegisterCommand>?
-    /// The states that came with snapshots, until Raft wants them.
+    /// The states from received snapshots, kept until Raft installs them.
     var arrived: [Position: SwarmDisk.Image] = [:]
     /// Writes that wait to be applied here.
     var writers: Set<Int> = []
@@ -33,7 +33,7 @@ struct SwarmMember {
         registers = Registers(count: count)
     }
 
-    /// Starts on what the disk has; `founders` for the first members of a new group.
+    /// Starts the member from its disk. Pass `founders` for the initial members of a new group.
     mutating func start(founders: [NodeID] = [], seed: UInt64, settings: RaftSettings) {
         let found = disk.contents
         registers = found.image.registers
@@ -67,7 +67,7 @@ struct SwarmMember {
             entries: ready.entries)
     }
 
-    /// Puts the state that came with `snapshot` in the place of this member's.
+    /// Replaces this member's state with the state that came with `snapshot`.
     mutating func install(_ snapshot: SnapshotMetadata) {
         guard let image = arrived[snapshot.position] else { return }
         registers = image.registers
@@ -75,7 +75,7 @@ struct SwarmMember {
         arrived = [:]
     }
 
-    /// The state as of now, for a follower that is too far behind, or for the own disk.
+    /// A snapshot of the current state, for a lagging follower or for this member's disk.
     var image: SwarmDisk.Image? {
         guard let node, let term = node.log.term(at: appliedIndex) else { return nil }
         return SwarmDisk.Image(

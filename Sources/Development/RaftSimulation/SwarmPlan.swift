@@ -6,23 +6,23 @@ package struct SwarmPlan: Sendable {
     var founders: Int
     /// The number of members including later joiners, which are numbered after the founders.
     var nodes: Int
-    /// Unit: percent of all messages.
+    /// The share of messages that are dropped or duplicated. Unit: percent.
     var dropPercent: Int
     var duplicatePercent: Int
-    /// Unit: milliseconds from one member to another, and what one in twenty takes.
+    /// The latency between members, and the latency of one message in twenty. Unit: milliseconds.
     var latencyMilliseconds: Int
     var slowMilliseconds: Int
-    /// Unit: milliseconds a write to the disk takes at most.
+    /// The longest time that a disk write takes. Unit: milliseconds.
     var diskMilliseconds: Int
-    /// Unit: milliseconds between two faults at most.
+    /// The longest time between two faults. Unit: milliseconds.
     var faultMilliseconds: Int
-    /// Unit: entries that a member keeps before it takes a snapshot.
+    /// How much log a member keeps before it takes a snapshot. Unit: entries.
     var logEntries: Int
     /// The enabled faults. Each seed enables only some, so that those occur more often.
-    var misfortunes: [Misfortune]
+    var faults: [Fault]
     var clients: Int
     var registers: Int
-    /// Unit: milliseconds with faults, and without faults afterwards.
+    /// The length of the phase with faults, and of the following phase without. Unit: milliseconds.
     package var stormMilliseconds = 8000
     package var calmMilliseconds = 6000
     var settings = RaftSettings()
@@ -40,7 +40,7 @@ package struct SwarmPlan: Sendable {
         diskMilliseconds = [0, 5, 60].randomElement(using: &lot) ?? 0
         faultMilliseconds = [300, 1000, 3000].randomElement(using: &lot) ?? 1000
         logEntries = [5, 50, 10_000].randomElement(using: &lot) ?? 50
-        misfortunes = Misfortune.allCases.filter { _ in Bool.random(using: &lot) }
+        faults = Fault.allCases.filter { _ in Bool.random(using: &lot) }
         clients = Int.random(in: 1...4, using: &lot)
         registers = Int.random(in: 1...4, using: &lot)
         settings.maxInflightMessages = [1, 3, 64].randomElement(using: &lot) ?? 3
@@ -48,7 +48,7 @@ package struct SwarmPlan: Sendable {
         settings.snapshotRetryTicks = 10
         self.sabotage = sabotage
         if sabotage == nil { return }
-        // Enough members to disagree, and often.
+        // Use enough members and clients, so that the bug shows often.
         founders = max(founders, 3)
         nodes = max(nodes, founders)
         clients = 4
@@ -59,8 +59,8 @@ package struct SwarmPlan: Sendable {
             founders = 5
             nodes = 5
             latencyMilliseconds = 80
-            misfortunes = [.leap, .leap, .cutOff]
-        case .lostFlush: misfortunes = [.reboot, .crash, .crashLeader]
+            faults = [.leap, .leap, .cutOff]
+        case .lostFlush: faults = [.reboot, .crash, .crashLeader]
         case .forgottenVote:
             founders = 5
             nodes = 5
@@ -70,7 +70,7 @@ package struct SwarmPlan: Sendable {
             dropPercent = 0
             faultMilliseconds = 1000
             stormMilliseconds = 30_000
-            misfortunes = [.crashLeader, .cutLeaderOff]
+            faults = [.crashLeader, .cutLeaderOff]
         case .oldTermCommit:
             founders = 3
             nodes = 3
@@ -84,15 +84,15 @@ package struct SwarmPlan: Sendable {
             settings.maxMessageBytes = 1
             settings.commitsEarlierTerms = true
             logEntries = 10_000
-            misfortunes = [.leap]
-        case .staleRead: misfortunes = [.cutLeaderOff, .leap, .leap]
+            faults = [.leap]
+        case .staleRead: faults = [.cutLeaderOff, .leap, .leap]
         case nil: break
         }
     }
 }
 
 /// A kind of fault to inject.
-enum Misfortune: CaseIterable {
+enum Fault: CaseIterable {
     case crash, crashLeader, reboot, cutOff, cutLeaderOff, partition, cutOneWay, transfer, leap
     case changeMembership
 }
@@ -110,7 +110,7 @@ package enum Sabotage: String, CaseIterable, Sendable {
     case staleRead
     /// A member that starts again remembers its term, and not whom it voted for.
     case forgottenVote
-    /// A leader takes an entry of an earlier term for committed once a majority has it.
+    /// A leader treats an entry of an earlier term as committed once a majority has it.
     ///
     /// Source: Raft §5.4.2, figure 8.
     case oldTermCommit

@@ -3,7 +3,7 @@ package struct SwarmReport: Sendable {
     package var seed: UInt64
     /// The violated invariant; nil if all held.
     package var violation: String?
-    /// How many things happened.
+    /// The number of simulated events.
     package var steps: Int
     /// How many requests of clients were answered.
     package var operations: Int

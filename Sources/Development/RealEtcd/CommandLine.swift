@@ -5,7 +5,7 @@ package struct CommandLine {
     package var output: String
     package var code: Int32
 
-    /// Runs `words` with `input`; what it prints on both of its outputs comes in one text.
+    /// Runs `words` with `input`. Standard output and standard error are merged.
     package static func run(
         _ words: [String], input: String = "", environment: [String: String] = [:],
         limit: TimeInterval = 10

@@ -36,7 +36,7 @@ package struct EtcdKeys: Sendable {
         try EtcdCredentials(authority: caPath, certificate: clientPath, key: clientKeyPath)
     }
 
-    /// The words of an etcdctl that asks the member on `port`.
+    /// The etcdctl command line for the member on `port`.
     package func etcdctl(_ port: Int) -> [String] {
         [
             "etcdctl", "--endpoints", "https://127.0.0.1:\(port)", "--cacert", caPath, "--cert",

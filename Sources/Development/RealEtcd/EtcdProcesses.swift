@@ -10,12 +10,12 @@ package final class EtcdProcesses {
 
     package let ports: [Int]
     private var members: [Process] = []
-    /// With what each member was started.
+    /// The command line of each member.
     private var commands: [[String]] = []
     private let folder: TemporaryFolder
 
-    /// Starts `count` members and waits until they have a leader; with `keys` they speak mutual
-    /// TLS to their clients, and with `snapshot`, the path of a file, they begin with what is in it.
+    /// Starts `count` members and waits until they have a leader. With `keys`, clients must use
+    /// mutual TLS. With `snapshot`, the members are restored from that file.
     package init(
         members count: Int = 1, keys: EtcdKeys? = nil, snapshot: String? = nil
     ) throws {
@@ -68,10 +68,10 @@ package final class EtcdProcesses {
         members[index].waitUntilExit()
     }
 
-    /// Starts a member again that was ended, on its data and its port.
+    /// Restarts a killed member with its old data and port.
     package func restart(_ index: Int) throws { members[index] = try Self.start(commands[index]) }
 
-    /// Stops a member where it is, as a busy machine or a slow disk does, until `resume`.
+    /// Suspends a member until `resume`, to simulate a busy machine or a slow disk.
     ///
     /// Returns when all its threads have stopped. On a busy machine a thread runs on for a moment after the
     /// signal. If it took a request then, etcd's own limit of seven seconds would end that request.

@@ -5,7 +5,7 @@ import Gateway
 import PKI
 import Simulation
 
-/// An etcd of ours on real ports, one for each member, driven by a thread of its own.
+/// Kubarium's own etcd on real ports, one for each member, driven by a separate thread.
 package final class OwnEtcd {
     package let ports: [Int]
     /// The first member.
@@ -16,7 +16,7 @@ package final class OwnEtcd {
 
     package var port: Int { ports[0] }
 
-    /// One member, or several that elect a leader first; each on a folder of `dataDirectory`.
+    /// Starts `count` members, each in a folder of `dataDirectory`. Several members first elect a leader.
     package init(
         _ keys: EtcdKeys, members count: Int = 1, dataDirectory: String? = nil,
         quotaBytes: Int64 = Etcd.Defaults.quotaBytes
@@ -58,7 +58,7 @@ package final class OwnEtcd {
     private static func group(
         _ simulation: Simulation, _ count: Int, _ dataDirectory: String?, _ quotaBytes: Int64
     ) throws -> [EtcdMember] {
-        let wires = ShortWires(simulation)
+        let wires = InstantPeerTransport(simulation)
         let group = (1...count).map { number in
             EtcdConfiguration(
                 name: "etcd\(number)", peerURL: "http://127.0.0.\(number):2380",
@@ -77,7 +77,7 @@ package final class OwnEtcd {
 }
 
 /// Delivers messages between members in one process without delay.
-private final class ShortWires: PeerTransport {
+private final class InstantPeerTransport: PeerTransport {
     private let simulation: Simulation
     private let members: Confined<[UInt64: EtcdMember]>
 

@@ -17,7 +17,7 @@ package struct RequestFuzz {
         var bytes: [UInt8]
     }
 
-    /// `seed` decides everything that comes.
+    /// `seed` determines all requests.
     package init(seed: UInt64) {
         generator = SeededGenerator(seed: seed)
         var bodies = Samples.bodies.map {
@@ -35,7 +35,7 @@ package struct RequestFuzz {
         self.bodies = bodies
     }
 
-    /// The next request, of somebody with these certificates.
+    /// The next request, from a client with this certificate chain.
     package mutating func next(certificateChain: [[UInt8]] = []) -> APIRequest {
         let peer = APIRequest.Peer(certificateChain: certificateChain)
         if int(3) == 0 { return reading(peer) }

@@ -1,8 +1,8 @@
 import Benchmarks
 import Foundation
 
-/// Rows about commands that replay a learner's work. They read the routes of the labs, so they must
-/// run in the repository's folder.
+/// Benchmarks of commands that replay a learner's work. They read the routes of the labs, so they
+/// must run in the repository's folder.
 extension CommandBenchmarks {
     var judging: [Benchmark] {
         [
@@ -13,7 +13,7 @@ extension CommandBenchmarks {
         ]
     }
 
-    /// Each learner types another first command, so that no answer of one replay serves the next.
+    /// Each learner types a different first command, so that no replay can reuse another's results.
     private func grade(_ count: Int, ofLabs labs: [Int], areProofs: Bool, aim: String = "")
         -> Benchmark
     {
@@ -52,7 +52,7 @@ extension CommandBenchmarks {
         }
     }
 
-    /// An exam ends only once, so the row has one run.
+    /// An exam ends only once, so this benchmark has one run.
     private var examEnd: Benchmark {
         Benchmark("the end of a mock exam") {
             let exam = ["exam", "--mock", "ckad", "--seed", "7"]

@@ -1,6 +1,6 @@
 import Benchmarks
 
-/// Rows about `clock advance`.
+/// Benchmarks of `clock advance`.
 extension CommandBenchmarks {
     var jumps: [Benchmark] {
         func pod(_ rest: String) -> String { "kubectl run p \(rest)\nsleep 5\n" }
@@ -32,7 +32,7 @@ extension CommandBenchmarks {
         ]
     }
 
-    /// What `span` of the cluster's time adds to a session in which `setUp` was typed.
+    /// Measures the extra real time that advancing the clock by `span` takes after `setUp`.
     private func jump(
         _ name: String, _ span: String, in command: [String] = ["prompt"], after setUp: String = ""
     ) -> Benchmark {

@@ -1,9 +1,9 @@
 import Benchmarks
 import Foundation
 
-/// Rows about whole commands. Each runs as a process of its own, because these commands fork.
+/// Benchmarks of whole commands. Each runs as a process of its own, because these commands fork.
 struct CommandBenchmarks {
-    /// A command has exited with another code than 0.
+    /// A command has exited with a non-zero code.
     private struct Failure: Error, CustomStringConvertible {
         let description: String
     }
@@ -43,12 +43,12 @@ struct CommandBenchmarks {
     /// How many orders that puzzle allows.
     private static let orders = 500
 
-    /// How the cost of a session grows with its length.
     private var sessions: [Benchmark] {
         [growth(of: "at the prompt", ["prompt"]), growth(of: "in a lab", ["run", "3"])]
     }
 
-    /// What 1,000 commands add to a start, against 100. The session is saved in a new state folder.
+    /// Compares the time of 1,000 commands with that of 100, excluding start-up. Each session has a
+    /// new state folder.
     private func growth(of place: String, _ command: [String]) -> Benchmark {
         @Sendable func time(commands count: Int) throws -> Duration {
             let lines = (0..<count).map {

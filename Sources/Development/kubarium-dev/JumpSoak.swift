@@ -5,7 +5,8 @@ import Labs
 import Migration
 import Phrases
 
-/// Compares jumps with the slow way. Each stage has a process of its own, and each way of each seed a fork of that.
+/// Compares clock jumps with and without skipping. Each stage runs in its own process, which forks
+/// for each seed and mode.
 struct JumpSoak {
     private struct Tally: Codable {
         var reports: [String] = []
@@ -18,7 +19,7 @@ struct JumpSoak {
         root: FileManager.default.currentDirectoryPath, language: .english, migrator: Migrator())
     private let limits = ForkPool.Limits(seconds: 900)
 
-    /// Returns whether both ways agree for every seed.
+    /// Returns whether both modes give the same result for every seed.
     func run(seeds: Range<UInt64>) -> Bool {
         let size = JumpStage.seedsPerStage
         let groups = Array(

@@ -15,11 +15,11 @@ struct ManifestSoak {
 
     private static let steps = 40
     private static let afterwards = Duration.minutes(3)
-    /// Unit: seconds of the processor for each seed. The heaviest seeds, in which a Job replaces
-    /// failing pods without pause, need half of it on a slow machine.
+    /// The processor time limit for each seed. The heaviest seeds, in which a Job constantly
+    /// replaces failing pods, need half of it on a slow machine. Unit: seconds.
     private static let secondsMax = 300
 
-    /// Returns whether every seed left the cluster well.
+    /// Returns whether every seed left the cluster healthy.
     func run(seeds: UInt64, from first: UInt64) throws -> Bool {
         let cluster = try Cluster(simulation: Simulation(seed: 1))
         try cluster.boot()

@@ -4,9 +4,9 @@ package import Simulation
 /// The result of reconciling one object.
 package enum ReconcileResult: Sendable {
     case done
-    /// Look again after this time, for a deadline that no event announces.
+    /// Reconcile again after this time, for a deadline that causes no event.
     case requeue(after: Duration)
-    /// Look again after the controller's `pollPeriod`. The outcome says whether a steady cluster may skip that.
+    /// Reconcile again after the controller's `pollPeriod`. The outcome says whether a steady cluster may skip that.
     case poll(Routine.Outcome)
 }
 
@@ -47,13 +47,13 @@ package struct Controller: Sendable {
 
     private static let source = "controller.go:1"
 
-    /// The objects that the controller syncs now, or will sync.
+    /// The objects that are being synced or are waiting in the queue.
     package var dueKeys: [History.Subject] { queue.unfinishedNames.map { .init(kind, $0) } }
 
     /// Works until the task is cancelled, except while `standby` is on.
     ///
-    /// With `--v=4` all controllers log their syncs in the same words; upstream's each have
-    /// their own.
+    /// With `--v=4` all controllers log their syncs with the same messages; upstream, each has its
+    /// own.
     package func run(unless standby: Standby? = nil) async {
         let subject: @Sendable (NamespacedName) -> History.Subject = { [kind] in .init(kind, $0) }
         RaceActor.current?.showQueue { [queue] in queue.dueNames.map(subject) }
@@ -64,7 +64,7 @@ package struct Controller: Sendable {
             await Klog.info(4, Self.source, "Started syncing", ["logger": self.name, "key": name])
             let cost = ReconcileCost(simulation)
             await simulation.sync(subject(name), by: self.name, because: queue.cause(of: name)) {
-                // An actor may have taken over while this reconcile waited for `step`.
+                // An actor may have replaced this controller while the reconcile waited for `step`.
                 if standby?.isOn == true { return queue.add(name) }
                 await ReconcileCost.$current.withValue(cost) { await process(name) }
             }
@@ -73,7 +73,7 @@ package struct Controller: Sendable {
         }
     }
 
-    /// Until the queue is told, it merges all new events of `name` into one.
+    /// Marks `name` as done after `pause`. Until then the queue merges its new events into one.
     private func finish(_ name: NamespacedName, after pause: Duration?) {
         guard let pause else { return queue.done(name) }
         simulation.spawn("pause of \(self.name)") {
@@ -104,7 +104,7 @@ package struct Controller: Sendable {
         simulation.history.waits(for: "its timer of \(Int(delay.inSeconds.rounded(.up))) s")
     }
 
-    /// Calls the reconciler, and queues `name` again if it fails or asks for that. Returns nil after a failure.
+    /// Calls the reconciler, and requeues `name` after a failure or on request. Returns nil after a failure.
     private func reconcile(_ name: NamespacedName) async -> ReconcileResult? {
         do throws(Status) {
             let result = try await reconciler.reconcile(name)

@@ -14,7 +14,7 @@ enum Defaults {
     /// once. Upstream: `JitterFactor`.
     static let retryJitter = 1.2
 
-    /// The figures of `ReconcileCost`.
+    /// The parameters of `ReconcileCost`.
     static let freeObjects = 200
     static let timePerObject: Duration = .milliseconds(2)
     static let reconcilePauseMax: Duration = .seconds(30)

@@ -60,8 +60,8 @@ package struct DelegatedAccess: Sendable {
         return words[1]
     }
 
-    /// `attributes` is what the user wants, as a SubjectAccessReview's spec has it:
-    /// `resourceAttributes` or `nonResourceAttributes`.
+    /// Asks the API server whether `user` is authorized. `attributes` holds the
+    /// `resourceAttributes` or `nonResourceAttributes` of a SubjectAccessReview.
     package func isAllowed(_ user: User, _ attributes: Value) async -> Bool {
         var spec = attributes
         spec["user"] = .string(user.name)

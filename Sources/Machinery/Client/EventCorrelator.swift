@@ -30,12 +30,12 @@ struct EventCorrelator {
                 && left.severity == right.severity && left.isCombined == right.isCombined
         }
 
-        /// Leaves out the fields that seldom tell two Events apart.
+        /// Omits the fields that rarely differ between two Events.
         func hash(into hasher: inout Hasher) {
             hasher.combine(object.byteHash ^ (message.isEmpty ? reason : message).byteHash)
         }
     }
-    struct Telling: Sendable {
+    struct Observation: Sendable {
         var key: Key
         var message: String
         /// The number of occurrences, including dropped ones.
@@ -56,7 +56,7 @@ struct EventCorrelator {
     /// Similar Events are combined once they have this many different messages.
     private static let similarMax = 10
     private static let similarFor = Duration.minutes(10)
-    /// So many Events of an object at once, and one more each `refill`.
+    /// The rate limit per object: `burst` Events at once, and then one more per `refill`.
     private static let burst = 25
     private static let refill = Duration.minutes(5)
 
@@ -64,19 +64,19 @@ struct EventCorrelator {
     static let memory = 4096
 
     private var groups = RecentValues<Key, Group>(capacity: memory)
-    private var told = RecentValues<Key, Telling>(capacity: memory)
+    private var observations = RecentValues<Key, Observation>(capacity: memory)
     private var budgets = RecentValues<String, Budget>(capacity: memory)
 
     /// How to record the occurrence `key`; nil if its object is over the rate limit.
-    mutating func observe(_ key: Key, at now: SimulatedInstant) -> Telling? {
+    mutating func observe(_ key: Key, at now: SimulatedInstant) -> Observation? {
         let isCombined = hasManyLike(key, at: now)
         let series = isCombined ? Self.group(of: key, isCombined: true) : key
-        var telling =
-            told[series] ?? Telling(key: series, message: "", count: 0, first: now)
-        telling.count += 1
-        telling.message = (isCombined ? "(combined from similar events): " : "") + key.message
-        told[series] = telling
-        return takeBudget(key.object, at: now) ? telling : nil
+        var observation =
+            observations[series] ?? Observation(key: series, message: "", count: 0, first: now)
+        observation.count += 1
+        observation.message = (isCombined ? "(combined from similar events): " : "") + key.message
+        observations[series] = observation
+        return takeBudget(key.object, at: now) ? observation : nil
     }
 
     private static func group(of key: Key, isCombined: Bool) -> Key {

@@ -6,7 +6,7 @@ extension Event {
     /// The object that an Event is about, as it was then.
     package static func reference<Kind: APIObject>(to object: Kind) -> Value {
         let metadata = object.metadata
-        // In the order of the schema, so that the API server need not rebuild it.
+        // Use the schema's field order, so that the API server need not rebuild the object.
         var reference: Value = ["kind": .string(Kind.kind)]
         if !metadata.namespace.isEmpty { reference["namespace"] = .string(metadata.namespace) }
         reference["name"] = .string(metadata.name)
@@ -18,7 +18,7 @@ extension Event {
         return reference
     }
 
-    /// Events of objects without a namespace stand in `default`.
+    /// The namespace of the Event: the object's, or `default` for a cluster-scoped object.
     package static func namespace(of reference: Value) -> String {
         reference["namespace"].string ?? "default"
     }
@@ -47,7 +47,7 @@ package struct EventNames: Sendable {
 
     func next(for object: String) -> String {
         let now = UInt64(bitPattern: simulation.now.nanosecondsSinceEpoch)
-        // As if each took up to a millisecond; two writers hardly ever find the same name.
+        // Add a random delay of up to 1 ms, so that two writers rarely produce the same name.
         let pause = UInt64(simulation.random("event names").int(in: 1..<1_000_000))
         last.value = max(last.value, now) + pause
         return "\(object).\(String(last.value, radix: 16))"

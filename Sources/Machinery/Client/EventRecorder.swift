@@ -3,7 +3,7 @@ import Simulation
 
 /// Writes Events about objects. A repeat increases the count of the existing Event.
 ///
-/// What becomes of each is decided by `EventCorrelator`.
+/// `EventCorrelator` decides how each occurrence is recorded.
 ///
 /// Upstream: kubernetes client-go/tools/record/event.go.
 package final class EventRecorder: Sendable {
@@ -16,7 +16,7 @@ package final class EventRecorder: Sendable {
     private let names: EventNames
     private let outbox: Mailbox<Pending>
 
-    /// `component` is the source: `kubelet`, `deployment-controller`; `host` the node it runs on.
+    /// `component` is the source, such as `kubelet`, and `host` is the node that it runs on.
     package init(client: KubeClient, component: String, host: String = "") {
         self.client = client
         self.component = component
@@ -33,32 +33,32 @@ package final class EventRecorder: Sendable {
     }
 
     private struct Pending: Sendable {
-        var telling: EventCorrelator.Telling
+        var observation: EventCorrelator.Observation
         var reference: Value
         var timestamp: String
     }
 
     /// Records an Event about `object`. Returns at once; `run` does the writing.
     ///
-    /// `fieldPath` names the part it happened to: `spec.containers{main}`.
+    /// `fieldPath` names the affected part of the object: `spec.containers{main}`.
     package func record<Kind: APIObject>(
         _ object: Kind, _ severity: Severity, reason: String, message: String,
         fieldPath: String = ""
     ) {
         if RaceActor.current?.hasEnded == true { return }
         client.simulation.history.found("\(reason): \(message)")
-        // The correlator counts each Event, also one that is not written.
+        // The correlator counts every Event, even one that is not written.
         client.simulation.noteChange()
         let now = client.simulation.now
         let key = EventCorrelator.Key(
             object: "\(Kind.kind)/\(object.namespacedName)/\(object.metadata.uid)",
             fieldPath: fieldPath, severity: severity, reason: reason, message: message)
-        guard let telling = correlator.value.observe(key, at: now) else { return }
+        guard let observation = correlator.value.observe(key, at: now) else { return }
         var reference = Event.reference(to: object)
         if !fieldPath.isEmpty { reference["fieldPath"] = .string(fieldPath) }
         outbox.send(
             Pending(
-                telling: telling, reference: reference, timestamp: CivilTime(now).rfc3339))
+                observation: observation, reference: reference, timestamp: CivilTime(now).rfc3339))
     }
 
     /// Lets `run` return once everything is written; nothing more can be recorded.
@@ -71,12 +71,13 @@ package final class EventRecorder: Sendable {
 
     /// A failed write is dropped, as upstream drops it: Events are best effort.
     private func write(_ pending: Pending) async {
-        let telling = pending.telling
+        let observation = pending.observation
         let namespace = Event.namespace(of: pending.reference)
-        if let name = written.value[telling.key] {
+        if let name = written.value[observation.key] {
             let patch: Value = [
-                "count": .int(Int64(telling.count)), "lastTimestamp": .string(pending.timestamp),
-                "message": .string(telling.message),
+                "count": .int(Int64(observation.count)),
+                "lastTimestamp": .string(pending.timestamp),
+                "message": .string(observation.message),
             ]
             let patched = try? await client.patch(
                 Event.self, namespace: namespace, name: name, patch)
@@ -84,25 +85,25 @@ package final class EventRecorder: Sendable {
         }
         let event = newEvent(pending)
         if (try? await client.create(event)) != nil {
-            written.value[telling.key] = event.metadata.name
+            written.value[observation.key] = event.metadata.name
         }
     }
 
     private func newEvent(_ pending: Pending) -> Event {
-        let telling = pending.telling
+        let observation = pending.observation
         var event = Event.about(pending.reference, names)
-        event.value["reason"] = .string(telling.key.reason)
-        event.value["message"] = .string(telling.message)
+        event.value["reason"] = .string(observation.key.reason)
+        event.value["message"] = .string(observation.message)
         var source: Value = ["component": .string(component)]
         if !host.isEmpty { source["host"] = .string(host) }
         event.value["source"] = source
-        event.value["firstTimestamp"] = .string(CivilTime(telling.first).rfc3339)
+        event.value["firstTimestamp"] = .string(CivilTime(observation.first).rfc3339)
         event.value["lastTimestamp"] = .string(pending.timestamp)
-        event.value["count"] = .int(Int64(telling.count))
-        event.value["type"] = .string(telling.key.severity.rawValue)
+        event.value["count"] = .int(Int64(observation.count))
+        event.value["type"] = .string(observation.key.severity.rawValue)
         event.value["eventTime"] = .null
         // Upstream leaves these fields empty in combined Events.
-        let isCombined = telling.key.isCombined
+        let isCombined = observation.key.isCombined
         event.value["reportingComponent"] = .string(isCombined ? "" : component)
         event.value["reportingInstance"] = .string(isCombined ? "" : host)
         return event

@@ -2,7 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// The storage of an index: the entries of an `ObjectStore`, grouped by a text.
+/// The storage of an index: the entries of an `ObjectStore`, grouped by a string key.
 ///
 /// It is filled at the first read, so an index that nobody reads costs nothing.
 final class IndexGroups: Sendable {
@@ -30,7 +30,7 @@ final class IndexGroups: Sendable {
 
     let store: ObjectStore
     private let filled: Confined<Table>
-    /// Nil after the first read, which hands it to the store.
+    /// Nil after the first read, which registers this closure with the store.
     private let update: Confined<Update?>
 
     init(_ store: ObjectStore, update: @escaping Update) {

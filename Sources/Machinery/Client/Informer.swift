@@ -15,7 +15,7 @@ package final class Informer<Kind: APIObject>: Sendable {
         case updated(old: Kind, new: Kind)
         case deleted(Kind)
 
-        /// The object as it is now, or was last.
+        /// The object's current state, or its last state if it was deleted.
         package var object: Kind {
             @_specialize(where Kind == Pod) get {
                 switch self {
@@ -53,8 +53,8 @@ package final class Informer<Kind: APIObject>: Sendable {
         synced = WaitQueue(client.simulation)
     }
 
-    /// Adds a handler, called in order with each change from now on, and with all objects that are
-    /// there already. A handler does not wait: it puts a name into a queue.
+    /// Adds a handler, which is called for all existing objects and then for each change, in order.
+    /// A handler must not wait; it usually adds a name to a queue.
     package func onChange(_ handler: @escaping @Sendable (Change) -> Void) {
         state.value.causesWork = true
         observe(handler)
@@ -62,7 +62,7 @@ package final class Informer<Kind: APIObject>: Sendable {
 
     /// Like ``onChange(_:)``, for a handler that only keeps another cache up to date.
     ///
-    /// A race holds no events for such a handler.
+    /// A race does not delay events for such a handler.
     package func observe(_ handler: @escaping @Sendable (Change) -> Void) {
         state.value.handlers.append(handler)
         for object in list() { handler(.added(object)) }
@@ -81,7 +81,7 @@ package final class Informer<Kind: APIObject>: Sendable {
         await reflector.run(hasHandlers: { [self] in state.value.causesWork }) { [self] delta in
             switch delta {
             case .replace(let objects, let version): replace(objects, at: version)
-            // Only an expired watch of a race sends a bookmark here, in place of its new list.
+            // A bookmark arrives only in a race, where it replaces the relist of an expired watch.
             case .event(.bookmark, let object): noteList(at: object.metadata.resourceVersion)
             case .event(.deleted, let object): remove(object)
             case .event(_, let object): put(object)
@@ -135,7 +135,7 @@ package final class Informer<Kind: APIObject>: Sendable {
     private func put(_ object: Kind) {
         let old = store.put(object.value, object.namespacedName).map { Kind($0) }
         guard let old else { return tell(.added(object)) }
-        // A new list can show another object under a known name.
+        // After a relist, a known name may belong to a different object.
         guard old.metadata.uid == object.metadata.uid else {
             tell(.deleted(old))
             return tell(.added(object))

@@ -61,8 +61,8 @@ package enum Klog {
         try? await output.sink.write(text + "\n")
     }
 
-    /// Writes `message` as an error, whatever `--v` is, if the API server does not know the component or denies it a right.
-    /// Any other failure is written only if `--v` is at least 2.
+    /// Logs `message` as an error, at any `--v`, if the API server has denied authentication or
+    /// authorization. Other failures are logged only if `--v` is at least 2.
     package static func failure(
         _ status: Status, _ source: String, _ message: String,
         _ fields: @autoclosure () -> KeyValuePairs<String, any CustomStringConvertible>

@@ -10,7 +10,7 @@ package struct KubeClient: Sendable {
     package let simulation: Simulation
     /// Sent with each request as `User-Agent`; becomes the manager in `managedFields`.
     package let userAgent: String
-    /// Sent with each request besides: a bearer token, impersonation.
+    /// Additional headers for each request, such as a bearer token or impersonation.
     package var headers: HTTPHeaders
     /// Delays requests that come too fast; nil for a client without limits.
     package var limiter: RateLimiter?
@@ -101,12 +101,12 @@ package struct KubeClient: Sendable {
         return stream
     }
 
-    // MARK: - Anything
+    // MARK: - Any request
 
-    /// Sends a request and gives the object that answers it.
+    /// Sends a request and returns the object in the response.
     ///
-    /// - Throws: The server's `Status` if it answered with one, a `.serviceUnavailable` one of our
-    ///   own if it did not answer.
+    /// - Throws: The `Status` that the server returned, or `.serviceUnavailable` if the server did
+    ///   not answer.
     package func value(
         _ method: String, _ path: String, query: [(String, String)] = [], body: Value? = nil,
         contentType: String = MediaType.json
@@ -115,11 +115,11 @@ package struct KubeClient: Sendable {
             of: request(method, path, query: query, body: body, contentType: contentType))
     }
 
-    /// The same for a request that ``request(_:_:query:body:contentType:)`` has made.
+    /// Sends a request that ``request(_:_:query:body:contentType:)`` has made.
     package func value(of request: APIRequest) async throws(Status) -> Value {
         let response = try await send(request)
         guard case .value(let value) = response.body else {
-            // Paths that nobody serves are answered with a line of text.
+            // For an unknown path, the server returns a line of text, not a `Status`.
             if response.status == 404 {
                 throw Status(
                     code: 404, reason: .notFound,
@@ -130,7 +130,7 @@ package struct KubeClient: Sendable {
         return value
     }
 
-    /// A request as this client sends it, for what the methods above do not cover.
+    /// Builds a request with this client's headers, for calls that the methods above do not cover.
     package func request(
         _ method: String, _ path: String, query: [(String, String)] = [], body: Value? = nil,
         contentType: String = MediaType.json
@@ -153,7 +153,7 @@ package struct KubeClient: Sendable {
         return try await actor.send(request, through: transmit)
     }
 
-    /// What a request of a cancelled task throws.
+    /// The error for a request whose task was cancelled.
     static var cancellation: Status {
         Status(code: 499, reason: .timeout, message: "context canceled")
     }

@@ -2,7 +2,7 @@ package import API
 import Encoding
 import Simulation
 
-/// Finds the objects that a selector selects; looks only at those with the rarest of its labels.
+/// Finds the objects that match a selector, scanning only those with its rarest label.
 package struct LabelIndex<Kind: APIObject>: Sendable {
     private let groups: IndexGroups
     private let isIncluded: @Sendable (Kind) -> Bool
@@ -26,7 +26,7 @@ package struct LabelIndex<Kind: APIObject>: Sendable {
         }
     }
 
-    /// In the order of their names. Without `matchLabels` it looks at the whole namespace.
+    /// The matching objects, sorted by name. Without `matchLabels`, scans the whole namespace.
     @_specialize(where Kind == Pod)
     package func selected(by selector: LabelSelector, in namespace: String) -> [Kind] {
         let store = groups.store

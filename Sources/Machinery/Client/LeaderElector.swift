@@ -26,9 +26,9 @@ package final class LeaderElector: Sendable {
         package var namespace = "kube-system"
         /// The source component of the Events.
         package var component: String
-        /// The machine it runs on.
+        /// The machine that the candidate runs on.
         package var host: String
-        /// Whether the Lease is given back at the end, so that nobody has to wait for it.
+        /// Whether the leader releases the Lease on exit, so that others need not wait for it.
         package var releasesLease: Bool
 
         package init(lease: String, component: String, host: String, releasesLease: Bool) {
@@ -69,7 +69,7 @@ package final class LeaderElector: Sendable {
     /// Woken when `deadline` changes, and by `resign`.
     private let changes: WaitQueue
 
-    /// Takes a line of the program's log.
+    /// Writes a line to the program's log.
     package typealias Log = @Sendable (String) async -> Void
 
     package init(
@@ -88,10 +88,10 @@ package final class LeaderElector: Sendable {
 
     package var isLeader: Bool { state.value.lease?.spec.holderIdentity == identity }
 
-    /// Whether it has read the Lease, and is not its holder.
+    /// Whether this candidate has read the Lease, and is not its holder.
     package var isFollower: Bool { state.value.lease != nil && !isLeader }
 
-    /// Ends `run` in good order.
+    /// Ends `run` gracefully.
     package func resign() {
         state.value.isResigning = true
         changes.wakeAll()
@@ -114,7 +114,7 @@ package final class LeaderElector: Sendable {
         }
     }
 
-    /// `work` has come to its end when this returns.
+    /// Runs `work` as the leader. `work` has finished when this method returns.
     private func lead(_ work: @escaping @Sendable () async -> Void) async -> Ending? {
         await withTaskGroup(of: Ending?.self) { group in
             group.addTask { [self] in try? await waitForEnd() }
@@ -142,7 +142,7 @@ package final class LeaderElector: Sendable {
             }
             let pause = simulation.now.duration(to: deadline)
             if pause <= .zero {
-                // An actor without a move is a paused process, which cannot look at its clock.
+                // An actor is like a paused process: it notices the missed deadline only at its next move.
                 _ = try await RaceActor.current?.wait { [state] in
                     state.value.deadline == deadline ? .exit : nil
                 }
@@ -181,7 +181,8 @@ package final class LeaderElector: Sendable {
                 try await attempts.awaitPass()
                 continue
             }
-            // The API server has not answered yet. These pauses decide the first leader, on which stored proofs rely.
+            // The API server has not answered yet. These pauses decide the first leader, so stored
+            // proofs depend on them.
             try await simulation.sleep(
                 for: Defaults.retryPeriod * (1 + random.double(in: 0..<Defaults.retryJitter)))
         }
@@ -262,7 +263,7 @@ package final class LeaderElector: Sendable {
         return true
     }
 
-    /// Whether the holder has been silent for too long.
+    /// Whether the Lease has expired.
     private var isOver: Bool { simulation.now >= expiry }
 
     private var expiry: SimulatedInstant {
@@ -288,7 +289,7 @@ package final class LeaderElector: Sendable {
         state.value.changed = simulation.now
     }
 
-    /// Leaves a Lease that is free at once; a server that does not answer leaves it as it was.
+    /// Releases the Lease at once. If the API server does not answer, the Lease stays unchanged.
     private func release() async {
         await withTaskGroup(of: Void.self) { group in
             group.addTask { [self] in await giveBack() }
@@ -313,7 +314,7 @@ package final class LeaderElector: Sendable {
         _ = try? await client.update(lease)
     }
 
-    // MARK: - What it tells
+    // MARK: - Events and log lines
 
     private var now: String { CivilTime(simulation.now).rfc3339(fractionDigits: 6) }
 
@@ -324,7 +325,7 @@ package final class LeaderElector: Sendable {
         events.record(lease, .normal, reason: "LeaderElection", message: "\(identity) \(what)")
     }
 
-    /// `line` is upstream's, of leaderelection.go.
+    /// `line` is the line number in upstream's leaderelection.go.
     private func note(_ severity: Klog.Severity, _ line: Int, _ text: String) async {
         await log(Klog.line(severity, at: simulation.now, "leaderelection.go:\(line)", text))
     }

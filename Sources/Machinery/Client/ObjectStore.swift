@@ -8,7 +8,7 @@ import Simulation
 ///
 /// Upstream: client-go tools/cache/thread_safe_store.go.
 final class ObjectStore: Sendable {
-    /// Gets an entry with its object before and after a change; nil stands for no object.
+    /// Called with an entry and its object before and after a change; nil means no object.
     typealias Indexer = (CacheEntry, _ old: Value?, _ new: Value?) -> Void
 
     private struct State {
@@ -51,7 +51,7 @@ final class ObjectStore: Sendable {
         return entry
     }
 
-    /// False if there is no object called `name`.
+    /// Removes an object. Returns false if there is no object called `name`.
     func remove(_ name: NamespacedName) -> Bool {
         guard let entry = self[name] else { return false }
         state.value.byName[name.namespace]?[name.name] = nil

@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// The place of one object in an informer. Its indexes share it, so that an update which keeps an
+/// The entry for one object in an informer. Indexes share the entry, so an update that keeps the
 /// object's keys changes no index.
 final class CacheEntry {
     let name: NamespacedName

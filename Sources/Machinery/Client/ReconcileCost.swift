@@ -3,7 +3,7 @@ import Simulation
 /// Counts the objects that one reconcile looks at, so that a large one takes simulated time.
 ///
 /// A real controller needs time for a thousand pods, and its queue merges the events that arrive
-/// meanwhile. Here code takes no time: without a pause, each pod's event would cause a look at all pods.
+/// meanwhile. Here code takes no time: without a pause, each pod's event would cause a scan of all pods.
 ///
 /// Differs: after a reconcile of more than 200 objects, the same object is reconciled again only after 2 ms
 /// for each further one, at most 30 s.
@@ -22,7 +22,7 @@ package final class ReconcileCost: Sendable {
         $current.withValue(nil, operation: body)
     }
 
-    /// Nil for a small reconcile.
+    /// The pause before the same object may be reconciled again; nil for a small reconcile.
     var pause: Duration? {
         let further = objects.value - Defaults.freeObjects
         return further > 0 ? min(Defaults.timePerObject * further, Defaults.reconcilePauseMax) : nil

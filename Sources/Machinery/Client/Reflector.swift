@@ -1,7 +1,7 @@
 package import API
 import Simulation
 
-/// Follows all objects of a kind: lists them, then watches from the list's version on.
+/// Mirrors all objects of a kind: lists them, then watches from the list's resourceVersion.
 ///
 /// ```
 ///   list ──▶ replace(all) ──▶ watch ──▶ event … event ──▶ stream ends ──▶ watch again
@@ -19,12 +19,12 @@ package struct Reflector<Kind: APIObject>: Sendable {
 
     /// An update from the reflector: a full list or one watch event.
     package enum Delta: Sendable {
-        /// All there is, after a list. The version is empty if the kind is not served.
+        /// All objects, after a list. The version is empty if the kind is not served.
         case replace([Kind], resourceVersion: String)
         case event(WatchEvent.Kind, Kind)
     }
 
-    /// Follows until the task is cancelled; failures are retried with back-off.
+    /// Lists and watches until the task is cancelled. Failures are retried with back-off.
     ///
     /// In a race, events wait for the actor's moves while `hasHandlers` returns true.
     package func run(
@@ -58,7 +58,7 @@ package struct Reflector<Kind: APIObject>: Sendable {
                 }
             } catch {
                 if Task.isCancelled { return }
-                // A kind that is not served has no objects; what waits for the first list can start.
+                // An unserved kind counts as an empty list, so that callers do not wait forever.
                 let status = error as? Status
                 if status?.reason == .notFound { apply(.replace([], resourceVersion: "")) }
                 if let status, status.isDenial {
@@ -97,7 +97,7 @@ package struct Reflector<Kind: APIObject>: Sendable {
                 version = event.object["metadata"]["resourceVersion"].string ?? ""
                 if event.type != .bookmark { receive(event) }
             }
-            // The server may end a watch at any time; a short rest keeps a failing one from racing.
+            // The server may end a watch at any time. A short pause prevents a tight retry loop.
             try await client.simulation.sleep(for: .milliseconds(100))
         }
     }

@@ -22,7 +22,7 @@ package struct ResourceMonitor: Sendable {
         return "\(root)/\(resource.version)/\(resource.name)"
     }
 
-    /// Follows until the task is cancelled; a resource that is not served is asked for again.
+    /// Lists and watches until the task is cancelled. Retries if the resource is not served.
     package func run(_ apply: @escaping @Sendable (Change) -> Void) async {
         let deliver: RaceWatch.Delivery = { event in
             if event.type == .bookmark { return }

@@ -27,7 +27,7 @@ package struct SelectorIndex<Kind: APIObject>: Sendable {
         }
     }
 
-    /// The sorted names of those that select the object with this metadata.
+    /// The sorted names of the objects whose selectors match the object with this metadata.
     package func selecting(_ metadata: ObjectMeta) -> [NamespacedName] {
         let table = groups.table
         let namespace = metadata.namespace

@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// The informers of one component. Each one that `make` returns is run and waited for with the rest.
+/// The informers of one component, which are started and synced together.
 ///
 /// ```swift
 /// let informers = SharedInformers(client)
@@ -48,7 +48,7 @@ package struct SharedInformers: Sendable {
     }
 }
 
-/// An informer without its kind.
+/// An informer of any kind.
 private protocol AnyInformer: Sendable {
     var hasSynced: Bool { get }
     func run() async

@@ -1,10 +1,10 @@
 package import API
 
-/// PersistentVolumes by their claim, so that a new claim need not look at those of other claims.
+/// PersistentVolumes indexed by claim, so that matching a claim skips the volumes of other claims.
 package struct VolumeIndex: Sendable {
     private let byClaim: InformerIndex<PersistentVolume>
 
-    /// Follows `volumes`.
+    /// Creates an index of `volumes`.
     package init(_ volumes: Informer<PersistentVolume>) {
         byClaim = InformerIndex(volumes) { $0.claim?.description ?? "" }
     }

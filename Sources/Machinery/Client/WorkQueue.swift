@@ -12,8 +12,8 @@ package final class WorkQueue<Name: Hashable & Sendable>: Sendable {
     private struct State {
         /// A slice, whose first name is removed without moving the others.
         var waiting: ArraySlice<Name> = []
-        /// Everything that is to be processed: waiting now, or again once its worker is done.
-        /// Each has the cause of the first `add`.
+        /// All names that need processing, now or after their worker is done. Each keeps the cause
+        /// of its first `add`.
         var dirty: [Name: Cause?] = [:]
         var processing: [Name: Cause?] = [:]
         var failures: [Name: Int] = [:]
@@ -23,7 +23,7 @@ package final class WorkQueue<Name: Hashable & Sendable>: Sendable {
     /// Counts of adds and retries since the queue was created.
     package struct Totals: Sendable {
         package var adds = 0
-        /// Names that were put off, because they failed or were to be looked at later.
+        /// The number of delayed adds, after a failure or for a later reconcile.
         package var retries = 0
     }
     private let simulation: Simulation
@@ -32,7 +32,7 @@ package final class WorkQueue<Name: Hashable & Sendable>: Sendable {
     private let firstRetry: Duration
     private let retryLimit: Duration
 
-    /// A name that failed is taken up again after `firstRetry`, which doubles up to `retryLimit`.
+    /// A failed name is retried after `firstRetry`. The delay doubles up to `retryLimit`.
     package init(
         _ simulation: Simulation, firstRetry: Duration = .milliseconds(5),
         retryLimit: Duration = .seconds(1000)
@@ -63,7 +63,7 @@ package final class WorkQueue<Name: Hashable & Sendable>: Sendable {
         }
     }
 
-    /// Adds a name that failed, later with each failure.
+    /// Requeues a failed name, with a delay that grows with each failure.
     ///
     /// An actor of a race retries when it gets a move, so it has no back-off.
     package func addRateLimited(_ name: Name) {
@@ -95,7 +95,7 @@ package final class WorkQueue<Name: Hashable & Sendable>: Sendable {
 
     package var totals: Totals { state.value.totals }
 
-    /// Takes the next name; `done` must follow.
+    /// Takes the next name. The caller must call `done` afterwards.
     package func next() async throws(CancellationError) -> Name {
         while state.value.waiting.isEmpty { try await workers.wait() }
         let name = state.value.waiting.removeFirst()
@@ -113,7 +113,7 @@ package final class WorkQueue<Name: Hashable & Sendable>: Sendable {
     ) async throws(CancellationError) -> Name {
         if let actor = RaceActor.current {
             while state.value.waiting.isEmpty { try await workers.wait() }
-            try await actor.awaitTurn { [self] in state.value.waiting.first.flatMap(subject) }
+            try await actor.awaitMove { [self] in state.value.waiting.first.flatMap(subject) }
         }
         let name = try await next()
         try await standby?.waitUntilOff()

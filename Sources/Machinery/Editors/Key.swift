@@ -8,10 +8,10 @@ package enum Key: Hashable, Sendable {
     /// The lines of a text that the terminal has marked as pasted.
     case paste([[Character]])
 
-    /// The key at the start of `bytes`, taken out of them.
+    /// Removes and returns the key at the start of `bytes`.
     ///
-    /// Nil if they are only the beginning of one; `isWhole` says that nothing follows, so that a lone
-    /// escape is the key Esc.
+    /// Returns nil if the key's sequence is incomplete. `isWhole` means that no more bytes follow,
+    /// so that a lone escape byte is the key Esc.
     package static func take(from bytes: inout [UInt8], isWhole: Bool) -> Key? {
         guard let first = bytes.first else { return nil }
         switch first {
@@ -27,7 +27,7 @@ package enum Key: Hashable, Sendable {
             return .backspace
         case 0..<32:
             bytes.removeFirst()
-            // Ctrl-A is 1; those after Ctrl-Z are named by signs.
+            // Ctrl-A to Ctrl-Z are 1 to 26. The other codes are named by symbols, such as Ctrl-].
             return .control(Character(Unicode.Scalar(first + (first < 27 && first > 0 ? 96 : 64))))
         default: return takeCharacter(from: &bytes, isWhole: isWhole)
         }

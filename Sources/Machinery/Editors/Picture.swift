@@ -13,9 +13,9 @@ package struct ScreenSize: Equatable, Sendable {
 
 /// The screen contents that a program wants drawn.
 package struct Picture {
-    /// From the top; each at most as wide as the screen.
+    /// The rows from the top, each at most as wide as the screen.
     package var rows: [String]
-    /// Those shown with dark and light exchanged.
+    /// The rows that are shown in reverse video.
     package var marked: Set<Int>
     package var cursor: (row: Int, column: Int)?
 
@@ -27,7 +27,7 @@ package struct Picture {
 }
 
 extension Character {
-    /// What an editor shows for it in `column`: a tab as blanks, a control character as `^M`.
+    /// How the character is shown at `column`: a tab as spaces, a control character as `^M`.
     package func shown(at column: Int, tabStop: Int = 8) -> String {
         if self == "\t" { return String(repeating: " ", count: tabStop - column % tabStop) }
         guard let code = unicodeScalars.first?.value, columns == 0 || (0x80..<0xa0).contains(code)
@@ -54,7 +54,7 @@ extension String {
     /// How many columns of a screen it takes.
     var width: Int { reduce(0) { $0 + $1.columns } }
 
-    /// Cut to `columns` of a screen, and filled up with blanks if `isFilled`.
+    /// Truncated to `columns` screen columns, and padded with spaces if `isFilled`.
     package func fitted(to columns: Int, isFilled: Bool = false) -> String {
         var text = ""
         var used = 0

@@ -1,4 +1,4 @@
-/// A place in a text: the line from 0, and how many characters stand before it there.
+/// A position in a text: the line and the character offset within it, both from 0.
 package struct Position: Comparable, Sendable {
     package var row: Int
     package var column: Int
@@ -15,13 +15,13 @@ package struct Position: Comparable, Sendable {
 
 /// A text being edited: its lines, the cursor, and the earlier states for undo.
 ///
-/// It always has a line. A file whose lines all end as on Windows keeps that.
+/// The buffer always has at least one line. If all lines of a file end in CR LF, saving keeps that.
 package struct TextBuffer {
     package typealias Line = [Character]
 
     private struct State {
         var lines: [Line]
-        /// The one empty line stands for a file without any.
+        /// Whether the file has no lines. The buffer then holds one empty line.
         var isEmpty: Bool
         var version = 0
         var cursor = Position(0, 0)
@@ -64,7 +64,7 @@ package struct TextBuffer {
     /// Changes with every change of the text.
     var version: Int { state.version }
 
-    /// The text as a file holds it; the last line gets its newline, as manifests want it.
+    /// The text as it is saved. The last line always ends with a newline.
     package var contents: [UInt8] {
         state.isEmpty ? [] : lines.flatMap { String($0).utf8 + (isFromWindows ? [13, 10] : [10]) }
     }
@@ -99,7 +99,7 @@ package struct TextBuffer {
         }
     }
 
-    /// Puts `new`, which has at least one line, in the place of that text; returns where it ends.
+    /// Replaces a range with `new`, which has at least one line. Returns the end of the new text.
     @discardableResult
     package mutating func replace(from start: Position, to end: Position, with new: [Line])
         -> Position
@@ -109,7 +109,7 @@ package struct TextBuffer {
         return last
     }
 
-    /// The whole lines that such a change gives, and where the new text ends.
+    /// The full lines that result from a `replace`, and the end of the new text.
     func splicing(from start: Position, to end: Position, with new: [Line]) -> ([Line], Position) {
         var joined = new
         joined[0] = lines[start.row].prefix(start.column) + joined[0]
@@ -118,7 +118,7 @@ package struct TextBuffer {
         return (joined, last)
     }
 
-    /// Takes a step back, or forward again; false if there is none. The cursor goes to where it began.
+    /// Undoes or redoes one step, and moves the cursor to its start. Returns false if there is no step.
     package mutating func undo(isForward: Bool = false) -> Bool {
         guard let other = isForward ? later.popLast() : earlier.popLast() else { return false }
         state.cursor = other.cursor

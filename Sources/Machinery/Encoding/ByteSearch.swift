@@ -34,7 +34,7 @@ extension String {
 }
 
 extension StringProtocol {
-    /// What stands before and after the first `separator`, which is found by its bytes.
+    /// The parts before and after the first `separator`, which is compared by bytes.
     package func splitOnce(_ separator: String) -> (String, String)? {
         var text = String(self)
         return text.withUTF8 { bytes in

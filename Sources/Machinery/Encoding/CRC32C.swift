@@ -1,4 +1,4 @@
-/// CRC-32 with Castagnoli's polynomial: how etcd compares what its members hold.
+/// CRC-32 with Castagnoli's polynomial, which etcd uses to compare its members' data.
 ///
 /// Source: RFC 3720, appendix B.4 (iSCSI uses the same).
 package struct CRC32C: Sendable {
@@ -15,7 +15,7 @@ package struct CRC32C: Sendable {
         }
     }
 
-    /// The remainder of each byte, bits in reverse.
+    /// The CRC of each byte value, in reflected bit order.
     private static let table: [UInt32] = (0..<256).map { byte -> UInt32 in
         (0..<8).reduce(UInt32(byte)) { remainder, _ in
             remainder & 1 == 1 ? remainder >> 1 ^ 0x82f6_3b78 : remainder >> 1

@@ -1,6 +1,6 @@
 extension Character {
-    /// How many columns of a screen it takes: two for Chinese characters and full-width signs, none
-    /// for what only changes another.
+    /// The width in screen columns: 2 for Chinese and other full-width characters, 0 for combining
+    /// characters.
     package var columns: Int {
         guard let scalar = unicodeScalars.first else { return 0 }
         switch scalar.value {

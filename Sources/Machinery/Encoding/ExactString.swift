@@ -1,4 +1,4 @@
-/// A string as the key of a dictionary that tells strings apart by their bytes, as Go's maps do.
+/// A dictionary key that compares strings by their bytes, as Go's maps do.
 package struct ExactString: Hashable, Sendable {
     private let text: String
 
@@ -10,7 +10,7 @@ package struct ExactString: Hashable, Sendable {
 
     package func hash(into hasher: inout Hasher) {
         text.withBytes { hasher.combine(bytes: UnsafeRawBufferPointer($0)) }
-        // No byte of UTF-8, so that "a", "bc" and "ab", "c" differ.
+        // A separator that never occurs in UTF-8, so that "a", "bc" and "ab", "c" differ.
         hasher.combine(0xFF as UInt8)
     }
 }

@@ -57,7 +57,7 @@ package enum GoText {
         var decoder = UTF8()
         var rest = bytes[...]
         while let first = rest.first {
-            // One scalar at a time; a byte that belongs to none is written as \xNN.
+            // Decode one scalar at a time. An invalid byte is written as \xNN.
             var iterator = rest.makeIterator()
             guard case .scalarValue(let scalar) = decoder.decode(&iterator),
                 rest.starts(with: String(scalar).utf8)
@@ -93,7 +93,7 @@ package enum GoText {
         return "\\" + letter + Hex.text(scalar.value, width: width)
     }
 
-    /// What Go's `unicode.IsPrint` says: of all white space only the plain one.
+    /// Like Go's `unicode.IsPrint`: the only printable white space is the ASCII space.
     package static func isPrintable(_ scalar: Unicode.Scalar) -> Bool {
         switch scalar.properties.generalCategory {
         case .control, .format, .surrogate, .privateUse, .unassigned, .lineSeparator,

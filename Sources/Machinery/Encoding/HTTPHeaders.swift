@@ -33,7 +33,7 @@ package struct HTTPHeaders: Sendable {
         fields.filter { Self.areSame($0.name, name) }.map(\.value)
     }
 
-    /// Names are ASCII (RFC 9110), so their bytes are compared, without making strings.
+    /// Names are ASCII (RFC 9110), so this compares bytes and allocates no strings.
     private static func areSame(_ left: String, _ right: String) -> Bool {
         guard left.utf8.count == right.utf8.count else { return false }
         if left.hasSameBytes(as: right) { return true }

@@ -1,7 +1,7 @@
-/// The shortest way from one list of lines to another, as `diff` finds it.
+/// One step of the shortest edit script between two lists of lines, as `diff` finds it.
 ///
 /// Source: Myers, An O(ND) Difference Algorithm and Its Variations. Texts that differ in more than
-/// `distanceMax` lines count as replaced as a whole, apart from what is equal at both ends.
+/// `distanceMax` lines count as replaced as a whole, except for their common prefix and suffix.
 package enum LineChange: Sendable {
     case same, removed, added
 
@@ -26,7 +26,7 @@ package enum LineChange: Sendable {
     }
 
     private static func search<Line: Equatable>(_ old: [Line], _ new: [Line]) -> [LineChange] {
-        // rows[d][i]: how far into `old` d changes lead, of which i are removals.
+        // rows[d][i]: the furthest position in `old` after d changes, of which i are removals.
         var rows: [[Int]] = []
         func isAddition(_ distance: Int, _ removals: Int) -> Bool {
             removals == 0

@@ -8,7 +8,7 @@
 /// 2. No slot is empty between the one that a name's hash selects and the one that holds the name.
 @usableFromInline
 package struct NameTable<Value> {
-    /// An empty slot has the hash 0. With optional slots, reading a name would copy its value.
+    /// An empty slot has the hash 0. Optional slots would copy the value at each read of a name.
     @usableFromInline struct Slot {
         /// The hash of `name`, which is never 0.
         @usableFromInline var hash = 0
@@ -94,7 +94,7 @@ package struct NameTable<Value> {
         slots[place] = slot
     }
 
-    /// Keeps invariant 2 by inserting the names that follow the emptied slot again.
+    /// Empties a slot, and reinserts the names that follow it to keep invariant 2.
     @inlinable mutating func empty(_ gap: Int) {
         taken -= 1
         slots[gap] = Slot()

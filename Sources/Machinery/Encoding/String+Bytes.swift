@@ -1,9 +1,9 @@
 /// Compares, hashes and builds strings by their bytes. `String` itself would normalize them first,
 /// which is slower and is not what Go and Linux do.
 extension String {
-    /// Unlike `==`, this tells `é` from `e` with a combining accent.
+    /// Unlike `==`, this distinguishes `é` from `e` with a combining accent.
     @inline(__always) @inlinable package func hasSameBytes(as other: String) -> Bool {
-        // A copy of a string is identical to it, and so are nearly all equal strings of a few bytes.
+        // Fast path: copies of a string are identical, and so are nearly all equal short strings.
         _isIdentical(to: other) || utf8.count == other.utf8.count && isEqual(toEquallyLong: other)
     }
 
@@ -11,7 +11,7 @@ extension String {
         withBytes { own in other.withBytes(own.isEqual(to:)) }
     }
 
-    /// As `<` in Go.
+    /// Compares by bytes, like `<` in Go.
     @inlinable package func precedesByBytes(_ other: String) -> Bool {
         withBytes { own in other.withBytes(own.precedes) }
     }
@@ -20,7 +20,7 @@ extension String {
     @inlinable package func position(in range: Range<Int>, of name: (Int) -> String) -> Int? {
         for position in range where name(position)._isIdentical(to: self) { return position }
         return withBytes { own in
-            // The length rules out most names, and is known without a look at their bytes.
+            // Compare the lengths first: that rules out most names without reading their bytes.
             for position in range where name(position).utf8.count == own.count {
                 if name(position).withBytes(own.isEqual(to:)) { return position }
             }
@@ -46,7 +46,7 @@ extension String {
         return (product.high ^ product.low) &+ 1
     }
 
-    /// All `parts` in a row, with one allocation at most; `+` may need one for each part.
+    /// Concatenates `parts` with at most one allocation; `+` may need one for each part.
     package init(joining parts: [String], each prefix: UInt8? = nil) {
         let count = parts.reduce(prefix == nil ? 0 : parts.count) { $0 + $1.utf8.count }
         self.init(unsafeUninitializedCapacity: count) { text in
@@ -73,7 +73,7 @@ extension String {
 }
 
 extension UnsafeBufferPointer<UInt8> {
-    /// Whether it has the bytes of `other`, which is equally long.
+    /// Whether the bytes equal those of `other`, which must have the same length.
     @inline(__always) @inlinable
     func isEqual(to other: Self) -> Bool {
         if baseAddress == other.baseAddress { return true }
@@ -85,7 +85,7 @@ extension UnsafeBufferPointer<UInt8> {
         return true
     }
 
-    /// Whether it comes first in the order of bytes.
+    /// Whether this buffer sorts first in byte order.
     @inline(__always) @inlinable
     func precedes(_ other: Self) -> Bool {
         var start = 0
@@ -98,7 +98,7 @@ extension UnsafeBufferPointer<UInt8> {
         return count < other.count
     }
 
-    /// The eight bytes from `start` on, the first as the lowest, with zeros for those beyond the end.
+    /// The eight bytes at `start` as a little-endian number, padded with zeros beyond the end.
     @inline(__always) @inlinable
     package func word(at start: Int) -> UInt64 {
         guard start < count, let base = UnsafeRawPointer(baseAddress) else { return 0 }
@@ -107,7 +107,7 @@ extension UnsafeBufferPointer<UInt8> {
             let word = base.loadUnaligned(fromByteOffset: offset, as: Word.self)
             return UInt64(truncatingIfNeeded: Word(littleEndian: word))
         }
-        // Near the end, loads overlap so that none reads beyond it.
+        // Near the end, use overlapping loads, so that no load reads out of bounds.
         let left = count &- start
         if left >= 8 { return load(UInt64.self, at: start) }
         if left >= 4 {

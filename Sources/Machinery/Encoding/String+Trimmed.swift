@@ -4,7 +4,7 @@ extension StringProtocol {
 }
 
 extension String {
-    /// Not generic, which makes reading characters several times faster.
+    /// Not generic, because generic code reads characters several times more slowly.
     fileprivate var withoutOuterWhiteSpace: String {
         var body = self[...].drop(while: \.isWhitespace)
         while body.last?.isWhitespace == true { body = body.dropLast() }

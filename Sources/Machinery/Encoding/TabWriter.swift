@@ -1,15 +1,15 @@
 /// Aligns text in columns by its tabs.
 ///
-/// A cell is text ended by a tab; a column is a run of neighbouring lines that all have such a
-/// cell at that place, and is as wide as its widest cell plus `padding`. What follows a line's last
-/// tab belongs to no column.
+/// A cell is text ended by a tab; a column is a run of adjacent lines that all have a cell at that
+/// index, and is as wide as its widest cell plus `padding`. What follows a line's last tab belongs
+/// to no column.
 ///
 /// Upstream: Go text/tabwriter; `remembersWidths` is that of kubectl's own copy, for watches.
 package struct TabWriter {
     private let minimumWidth: Int
     private let padding: Int
     private let remembersWidths: Bool
-    /// Lines with more tabs than this are left as they are from there on; it bounds the recursion.
+    /// The maximum number of columns that are aligned. This bounds the recursion.
     private static let columnLimit = 200
     private var pending = ""
     private var remembered: [Int] = []
@@ -20,11 +20,11 @@ package struct TabWriter {
         self.remembersWidths = remembersWidths
     }
 
-    /// As `kubectl get` prints tables: three spaces between columns, six characters at least.
+    /// The table layout of `kubectl get`: columns are three spaces apart, and at least six wide.
     package static var table: TabWriter {
         TabWriter(minimumWidth: 6, padding: 3, remembersWidths: true)
     }
-    /// As `kubectl describe` prints.
+    /// The layout of `kubectl describe`.
     package static var description: TabWriter { TabWriter(minimumWidth: 0, padding: 2) }
 
     package static func align(_ text: String, _ writer: TabWriter = .description) -> String {

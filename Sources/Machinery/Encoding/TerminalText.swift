@@ -1,7 +1,7 @@
 /// Escapes text from objects so that it is safe to print on a terminal.
 ///
 /// Names of roles, annotations and messages may hold control characters. Printed as they are, these
-/// would recolour the terminal, move its cursor or overwrite what stands there.
+/// would recolour the terminal, move its cursor or overwrite earlier output.
 ///
 /// Upstream: cli-runtime pkg/printers/terminal.go.
 ///
@@ -26,7 +26,7 @@ package enum TerminalText {
         return result
     }
 
-    /// Whether a byte is a control character, or begins one of two bytes (U+0080 to U+009F).
+    /// Whether a byte is a control character, or may begin a two-byte one (U+0080 to U+009F).
     private static func mayBeControl(_ byte: UInt8) -> Bool {
         byte < 0x20 && byte != 0x0A && byte != 0x09 || byte == 0x7F || byte == 0xC2
     }

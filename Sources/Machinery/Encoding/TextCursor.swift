@@ -65,7 +65,7 @@ package struct TextCursor {
     /// Reads blanks and line ends.
     package mutating func skipSpace() { take(while: \.isWhitespace) }
 
-    /// Reads a string up to the same quote as the one that comes next; nil if it does not end.
+    /// Reads the quoted string that starts here; nil if it is not terminated.
     package mutating func quoted(hasEscapes: Bool = true) -> String? {
         var text = ""
         let quote = peek()

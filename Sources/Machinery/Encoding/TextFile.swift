@@ -35,7 +35,7 @@ package enum TextFile {
         bytes.starts(with: [0xFF, 0xFE]) || bytes.starts(with: [0xFE, 0xFF])
     }
 
-    /// The lines of `text` without their line ends; a last line end opens no further line.
+    /// The lines of `text` without their line ends; a final line end does not start another line.
     ///
     /// Lines end with LF or CR LF. CR alone ends a line only in a text that has no LF, as old
     /// spreadsheets write it: elsewhere it belongs to a terminal's output. Do not split with

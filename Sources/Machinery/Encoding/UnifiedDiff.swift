@@ -57,14 +57,14 @@ package struct UnifiedDiff {
 
     // MARK: - Printing
 
-    /// The hunks, each with its head.
+    /// The hunks, each with its `@@` header.
     package var text: String {
         var result = ""
         var next = 0
         while let first = lines[next...].firstIndex(where: { !$0.isSame }) {
             let start = max(next, first - context)
             var last = first
-            // Changes whose surroundings touch are one hunk.
+            // Changes whose context lines touch form one hunk.
             while let other = lines[(last + 1)...].firstIndex(where: { !$0.isSame }),
                 other - last <= 2 * context + 1
             { last = other }

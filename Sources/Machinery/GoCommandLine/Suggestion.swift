@@ -1,6 +1,6 @@
 /// Suggests commands for a mistyped name.
 package enum Suggestion {
-    /// Those within two changes of `word`, or beginning with it; sorted.
+    /// The sorted names that are within two edits of `word`, or that begin with it.
     package static func near(_ word: String, among names: [String]) -> [String] {
         names.filter { distance(word.lowercased(), $0) <= 2 || $0.hasPrefix(word.lowercased()) }
             .sorted()

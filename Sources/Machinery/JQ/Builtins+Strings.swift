@@ -97,7 +97,7 @@ extension Builtins {
             if case .unsupported = error { throw JQStop.refusal(error.text) }
             throw JQError("Regex failure: \(error.text)")
         }
-        // How many characters stand before each byte.
+        // For each byte offset, the number of characters before it.
         let offsets = bytes.reduce(into: [0]) {
             $0.append($0[$0.count - 1] + ($1 & 0xc0 == 0x80 ? 0 : 1))
         }

@@ -12,7 +12,7 @@ import Simulation
 struct Builtins {
     typealias Builtin = @Sendable (_ input: JQValue, _ arguments: [JQValue]) throws -> JQValue
 
-    /// By signature.
+    /// All functions, by signature.
     static let all = Builtins().table
     /// The functions that do not read the values inside their input.
     static let shallow: Set = [
@@ -91,7 +91,7 @@ struct Builtins {
         }
     }
 
-    /// Adds by halves, so that joining many strings or arrays does not copy each of them many times.
+    /// Adds the two halves recursively, so that joining many strings or arrays does not copy each of them many times.
     private static func sum(_ values: ArraySlice<JQValue>) throws -> JQValue {
         guard values.count > 8, !values.contains(where: { $0.number != nil }) else {
             return try values.reduce(.null) { try $0.combined(.add, $1) }

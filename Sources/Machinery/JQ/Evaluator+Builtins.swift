@@ -49,7 +49,7 @@ extension Evaluator {
         }
     }
 
-    /// `recurse` and `until`, on a list and not on the stack: they may go on for many steps.
+    /// `recurse` and `until`. They use a work list, not recursion, as they may take many steps.
     private func descend(_ arguments: [Filter], _ input: Item, _ scope: Scope?, _ emit: Emit) throws
     {
         var pending = [input]

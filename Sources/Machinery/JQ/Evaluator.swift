@@ -1,6 +1,6 @@
 import API
 
-/// A value on its way through a filter. Inside `path(f)` it knows where in the input it lies.
+/// A value that passes through a filter. Inside `path(f)`, it also has its path in the input.
 struct Item {
     var value: JQValue
     var path: [JQValue]?
@@ -47,7 +47,7 @@ final class Evaluator {
     /// Ends a generator early; only the call that made it catches it.
     final class Stop: Error {}
 
-    /// The error of a later filter, on its way through the `try` that `stop` stands for.
+    /// Wraps a downstream filter's error, so that the `try` of `stop` does not catch it.
     private struct Passing: Error {
         let stop: Stop
         let error: JQError
@@ -100,7 +100,7 @@ final class Evaluator {
         }
     }
 
-    /// Apart from `run`, whose frame stays small so.
+    /// Separate from `run`, to keep the stack frame of `run` small.
     private func runCompound(_ filter: Filter, _ input: Item, _ scope: Scope?, _ emit: Emit) throws
     {
         switch filter {
@@ -181,8 +181,8 @@ final class Evaluator {
         return items
     }
 
-    /// Runs `body` for the outputs that come before an error, too. Unlike `run`, it lets a recursive
-    /// `body` begin only when `filter` has left the stack.
+    /// Collects the outputs of `filter`, and then runs `body` for each, even if an error followed.
+    /// Unlike with `run`, a recursive `body` starts only after `filter` has left the stack.
     private func each(
         _ filter: Filter, _ input: Item, _ scope: Scope?, _ body: (JQValue) throws -> Void
     ) throws {
@@ -212,7 +212,7 @@ final class Evaluator {
         return found
     }
 
-    /// Counts a value that the program has made.
+    /// Charges the budget for a value that the program has built.
     func built(_ value: JQValue) throws -> JQValue {
         guard value.size.bytes <= WorkBudget.valueBytes, value.size.depth <= Self.deepestValue
         else {
@@ -226,7 +226,7 @@ final class Evaluator {
         return value
     }
 
-    /// Counts that each piece of `left` is compared with each piece of `right`.
+    /// Charges the budget for comparing each part of `left` with each part of `right`.
     func chargePairs(_ left: JQValue, _ right: JQValue) throws {
         let pieces = [left, right].map {
             $0.text == nil ? $0.size.bytes / 16 : $0.size.bytes / 64 + 1
@@ -279,7 +279,7 @@ final class Evaluator {
         return try built(left.combined(sign, right))
     }
 
-    /// Runs `body` and returns its error. Those of the filters after it pass through.
+    /// Runs `body` and returns its error. Errors of downstream filters are rethrown.
     private func attempt(_ body: Filter, _ input: Item, _ scope: Scope?, _ emit: Emit) throws
         -> JQError?
     {
@@ -334,14 +334,14 @@ final class Evaluator {
         }
     }
 
-    /// The input with what `change` makes of each of `places`; nil removes the place.
+    /// The input with `change` applied at each of `places`. A nil result removes the value.
     func update(
         _ places: Filter, _ input: Item, _ scope: Scope?, _ change: (JQValue) throws -> JQValue?
     ) throws -> Item {
         var removed: [JQValue] = []
         var result = try updated(
             input.value, paths(places, input, scope)[...], depth: 0, &removed, change)
-        // The later places go first, so that the earlier ones keep their positions.
+        // Remove later paths first, so that the earlier paths stay valid.
         var last: JQValue?
         for path in removed.sorted(by: >) where exchange(&last, with: path) != path {
             result = try built(result.setting((path.items ?? [])[...], to: nil))
@@ -349,7 +349,7 @@ final class Evaluator {
         return Item(try built(result), path: dialect == .yq ? input.path : nil)
     }
 
-    /// Changes the places in their order, and copies a list only once for a run of its items.
+    /// Applies the changes in order. Consecutive changes to a list's items copy it only once.
     private func updated(
         _ value: JQValue, _ paths: ArraySlice<[JQValue]>, depth: Int, _ removed: inout [JQValue],
         _ change: (JQValue) throws -> JQValue?
@@ -376,7 +376,7 @@ final class Evaluator {
                     items.map { JQValue($0) } ?? JQValue(members ?? JQValue.Members()))
                 continue
             }
-            // The place is this value, is new, is a slice, or counts from the end.
+            // General case: the path is this value, a new member, a slice or a negative index.
             rest.removeFirst()
             var old = value
             for index in path.indices.dropFirst(depth) {

@@ -15,15 +15,15 @@ indirect enum Filter: Sendable {
     case alternative(Filter, Filter)
     /// `|=`.
     case update(Filter, Filter)
-    /// `=`; with an operator `+=` and its like.
+    /// `=`, or with an operator an assignment such as `+=`.
     case assign(Filter, Operator?, Filter)
     case array(Filter)
     case object([(key: Filter, value: Filter)])
     case choice(Filter, Filter, Filter)
     case attempt(Filter, handler: Filter)
-    /// The first of the patterns with which the body does not fail counts: `?//`.
+    /// `as`, with alternatives (`?//`): the first pattern for which the body does not fail is used.
     case bind(Filter, [Pattern], Filter)
-    /// `reduce`, or with `extract` `foreach`.
+    /// `reduce`, or `foreach` if there is an `extract`.
     case fold(Filter, Pattern, start: Filter, update: Filter, extract: Filter?)
     case label(String, Filter)
     case leave(label: String)
@@ -69,7 +69,7 @@ package struct JQError: Error, CustomStringConvertible {
     package var description: String { value.plain }
 }
 
-/// Ends a run whatever `try` says.
+/// Ends a run, and cannot be caught by `try`.
 package enum JQStop: Error {
     /// `halt` and `halt_error`.
     case halt(status: Int32, message: String)
@@ -81,11 +81,11 @@ package enum JQStop: Error {
     }
 }
 
-/// What a running filter can reach beside its input.
+/// The environment of a running filter, apart from its input.
 package final class JQContext {
-    /// By name, without the `$`.
+    /// The variables by name, without the `$`.
     package var variables: [String: JQValue] = [:]
-    /// What `input` takes.
+    /// The remaining values that `input` reads.
     package var inputs: ArraySlice<JQValue> = []
     package var fileName: String?
     package var lineNumber = 0
@@ -107,7 +107,8 @@ package final class JQContext {
 package struct JQFilter: Sendable {
     package enum Dialect: Sendable {
         case jq
-        /// Names may have dashes, a missing path is no error, `==` knows `*`, and the functions are yq's.
+        /// yq's dialect: names may have dashes, missing paths are allowed, `==` supports `*`, and
+        /// the functions are yq's.
         case yq
     }
 
@@ -129,7 +130,8 @@ package struct JQFilter: Sendable {
         takesInputs = parser.called.contains { $0 == "input/0" || $0 == "inputs/0" }
     }
 
-    /// Hands each output for `input` to `emit`; in yq's dialect with its place in the input, if it has one.
+    /// Calls `emit` with each output for `input`. In yq's dialect it also passes the output's path
+    /// in the input, if any.
     package func run(
         _ input: JQValue, in context: JQContext, emit: (JQValue, _ path: [JQValue]?) throws -> Void
     ) throws {

@@ -4,15 +4,14 @@ import Encoding
 struct FilterParser {
     private var cursor: TextCursor
     private let dialect: JQFilter.Dialect
-    /// The height of the tree above what is being read.
     private var depth = 0
-    /// Those in scope; a label has a `*` in front.
+    /// The variables in scope. A label has the prefix `*`.
     private var variables: [String]
     /// The signatures of the functions that the program calls, and of those that it defines.
     private(set) var called: [String] = []
     private(set) var defined: Set<String> = []
 
-    /// Binary operators with their precedence; of two with the same start the longer comes first.
+    /// Binary operators with their precedence. A longer operator comes before its prefix.
     private static let operators: KeyValuePairs<String, Int> = [
         "//=": 2, "//": 1, "|=": 2, "+=": 2, "-=": 2, "*=": 2, "/=": 2, "%=": 2, "==": 5, "=": 2,
         "or": 3,
@@ -266,7 +265,7 @@ struct FilterParser {
                 arguments = parts
             }
         }
-        // The prelude needs jq's `type`; yq's is its `tag`.
+        // yq's `type` maps to `tag`, because the prelude needs jq's own `type`.
         let signature = "\(dialect == .yq && name == "type" ? "tag" : name)/\(arguments.count)"
         called.append(signature)
         return name.hasPrefix("@") && cursor.sees("\"")
@@ -336,7 +335,7 @@ struct FilterParser {
                 continue
             }
             let raw = cursor.text(from: start)
-            // yq leaves an escape that it does not know as it is: "\d+".
+            // yq keeps an unknown escape unchanged, as in "\d+".
             let text = Filter.literal(
                 .string(
                     try dialect == .yq
@@ -373,7 +372,7 @@ struct FilterParser {
         return cursor.name()
     }
 
-    /// Returns the depth before.
+    /// Enters one more nesting level, and returns the previous depth.
     @discardableResult
     private mutating func deeper() throws -> Int {
         guard depth < 200 else {
@@ -386,7 +385,7 @@ struct FilterParser {
     private var unexpected: any Error {
         var ahead = cursor
         let word = ahead.name()
-        // Such as `style=` or `ireduce`, which follow an expression.
+        // A yq operator after an expression, such as `style=` or `ireduce`.
         if dialect == .yq, !word.isEmpty { return JQStop.unsupported("the operator \(word)") }
         return JQError(
             "syntax error, unexpected \(cursor.isAtEnd ? "end of file" : word.isEmpty ? "'\(cursor.peek())'" : "IDENT") at <top-level>, line \(cursor.line)"

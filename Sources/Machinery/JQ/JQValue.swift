@@ -7,7 +7,7 @@ package enum JQValue: Sendable {
     case array([JQValue], Size)
     case object(Members, Size)
 
-    /// Known without a walk, so that `[., .]` in a loop is stopped before anything prints it.
+    /// A value's size, stored so that `[., .]` in a loop is stopped before anything prints it.
     package struct Size: Sendable {
         var bytes = 16
         var depth = 0
@@ -122,6 +122,6 @@ extension JQValue: Comparable {
 }
 
 extension Double {
-    /// Rounded towards zero, and cut to what positions and counts need; 0 for NaN.
+    /// Rounded towards zero and clamped to a safe range for indices and counts; 0 for NaN.
     var whole: Int { isNaN ? 0 : Int(max(-0x1p62, min(self, 0x1p62))) }
 }

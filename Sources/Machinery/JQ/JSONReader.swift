@@ -7,7 +7,7 @@ package struct JSONReader {
     }
 
     private var open: [Open] = []
-    /// A value that waits for the comma or bracket behind it.
+    /// A value that is waiting for the comma or bracket after it.
     private var pending: JQValue?
     private var token: [UInt8] = []
     private var isInString = false
@@ -50,7 +50,8 @@ package struct JSONReader {
         return done
     }
 
-    /// Takes `bytes` from `index` on, until one completes values. Returns those values, and moves `index` behind that byte.
+    /// Consumes `bytes` from `index` on, until a byte completes values. Returns those values, and
+    /// moves `index` past that byte.
     package mutating func take(_ bytes: [UInt8], from index: inout Int) throws(JQError) -> [JQValue]
     {
         while index < bytes.count {
@@ -189,7 +190,7 @@ package struct JSONReader {
 }
 
 extension JQValue {
-    /// The number that `literal` writes in decimal.
+    /// Parses the decimal number `literal`.
     init?(literal: String) {
         guard
             literal.lowercased() == "nan" || literal.allSatisfy({ "0123456789+-.eE".contains($0) }),

@@ -2,7 +2,7 @@ import Encoding
 
 /// How jq writes JSON.
 package struct JSONStyle: Sendable {
-    /// One level; empty for one line without blanks.
+    /// The indentation of one level; empty for compact output on one line.
     package var indent = ""
     package var sortsKeys = false
     package var isASCII = false
@@ -103,7 +103,7 @@ package struct JSONStyle: Sendable {
                 : pointed(digits) + (first < 0 ? "E" : "E+") + String(first))
     }
 
-    /// The shortest digits that give `number` again.
+    /// The shortest text that parses back to `number`.
     static func text(of number: Double) -> String {
         if number.isNaN { return "null" }
         if number != 0, abs(number) < 1e15, let whole = Int(exactly: number) {

@@ -96,7 +96,7 @@ extension JQValue {
         return JQValue(items)
     }
 
-    /// `other` laid over this value: objects are merged at every depth.
+    /// This value merged recursively with `other`, whose members take precedence.
     func merged(with other: JQValue) -> JQValue {
         guard let members, let others = other.members else { return other }
         return JQValue(

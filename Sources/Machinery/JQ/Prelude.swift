@@ -37,13 +37,13 @@ enum Prelude {
         }
     }
 
-    /// jq has these.
+    /// The jq functions that are not supported.
     private static let missing = """
         tostream fromstream truncate_stream modulemeta get_search_list get_prog_origin get_jq_origin @base32 @base32d
         gamma lgamma lgamma_r significand frexp modf ldexp scalb scalbln drem remainder nextafter nexttoward fma j0 j1 jn y0 y1 yn
         """.split(whereSeparator: \.isWhitespace)
 
-    /// These mean the same in yq.
+    /// The functions that have the same meaning in yq.
     private static let sharedWithYQ = """
         select/1 del/1 map/1 map_values/1 not/0 to_entries/0 from_entries/0 with_entries/1 sort/0 sort_by/1 reverse/0 flatten/0 flatten/1
         contains/1 test/1 capture/1 split/1 join/1 trim/0 any/0 all/0 min/0 max/0 tostring/0 tonumber/0 fromjson/0 error/1 setpath/2 delpaths/1

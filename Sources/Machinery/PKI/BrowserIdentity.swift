@@ -4,7 +4,7 @@ package import Simulation
 import X509
 
 extension Identity {
-    /// A self-signed certificate for a year, for a real network. Its key is random and follows from no seed.
+    /// A self-signed certificate, valid for a year, for a real network. Its key does not derive from the seed.
     package static func forBrowsers(at address: String, now: SimulatedInstant) throws -> Identity {
         let key = P256.Signing.PrivateKey()
         let signer = Certificate.PrivateKey(key)

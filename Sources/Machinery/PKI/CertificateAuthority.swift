@@ -9,7 +9,7 @@ import X509
 package struct Identity: Sendable {
     /// DER, leaf first; the authority's own certificate is not part of it.
     package var chain: [[UInt8]]
-    /// The 32 bytes of the private key, Ed25519's or P-256's.
+    /// The 32 bytes of the Ed25519 or P-256 private key.
     package var privateKey: [UInt8]
     /// The 65 bytes of the public key, uncompressed; nil for Ed25519.
     private let p256PublicKey: [UInt8]?
@@ -32,7 +32,7 @@ package struct Identity: Sendable {
     }
 
     /// The private key as PEM text: PKCS #8 for Ed25519, `EC PRIVATE KEY` for P-256, since some
-    /// clients take every other header for RSA's.
+    /// clients treat any other header as RSA.
     package var privateKeyPEM: String {
         if let p256PublicKey {
             // RFC 5915: version 1, the key, the curve 1.2.840.10045.3.1.7, the public key.
@@ -142,7 +142,7 @@ package final class CertificateAuthority: Sendable {
         privateKeyPEM = Identity(chain: [], privateKey: key).privateKeyPEM
     }
 
-    /// The holder of the key in `keyPEM`, who signs their own `request`. It has no certificate yet.
+    /// A signer for a self-signed `request`, with the key in `keyPEM`. It has no certificate yet.
     package init(selfSigning request: CertificateRequest, keyPEM: String, simulation: Simulation)
         throws
     {
@@ -159,8 +159,8 @@ package final class CertificateAuthority: Sendable {
         privateKeyPEM = keyPEM
     }
 
-    /// When an authority ends: it is renewed for ten years at a time, with the key it has, before its
-    /// leaves would outlive it. So all starts within ten years show one certificate.
+    /// The expiry of an authority. It is extended by ten years, with the same key, when a new leaf
+    /// would outlive it. Until then, every start of the cluster has the same CA certificate.
     static func end(bornAt birth: SimulatedInstant, now: SimulatedInstant) -> SimulatedInstant {
         var end = birth.advanced(by: Defaults.authorityLifetime)
         while end < now.advanced(by: Defaults.leafLifetime) {
@@ -171,7 +171,7 @@ package final class CertificateAuthority: Sendable {
 
     package var certificatePEM: String { PEM.encode(certificate, as: "CERTIFICATE") }
 
-    /// What a certificate is good for.
+    /// What a certificate may be used for.
     package enum Purpose: Sendable { case server, client, serverAndClient }
 
     /// Signs a certificate for a new key. `names` are DNS names, `addresses` dotted quads.
@@ -216,7 +216,7 @@ package final class CertificateAuthority: Sendable {
                         usage.keyCertSign
                             ? BasicConstraints.isCertificateAuthority(maxPathLength: nil)
                             : .notCertificateAuthority)
-                    // Without it Python 3.13 and later refuse the certificate.
+                    // Python 3.13 and later refuse a certificate without this extension.
                     AuthorityKeyIdentifier(
                         keyIdentifier: SubjectKeyIdentifier(hash: privateKey.publicKey)
                             .keyIdentifier)
@@ -255,7 +255,7 @@ package final class CertificateAuthority: Sendable {
         } catch { throw PKIError("cannot sign a certificate: \(error)") }
     }
 
-    /// A positive number of 63 bits that is never 0.
+    /// A random serial number: positive, and at most 63 bits long.
     private func serial() -> [UInt8] {
         var bytes = random.bytes(8)
         bytes[0] = bytes[0] & 0x7f | 0x40

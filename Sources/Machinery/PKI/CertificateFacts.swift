@@ -1,13 +1,13 @@
 import SwiftASN1
 import X509
 
-/// What `openssl` shows of a certificate or a request beyond what TLS needs.
+/// The details of a certificate or a request that `openssl` shows and TLS does not need.
 package struct CertificateFacts: Sendable {
-    /// In the order of the certificate: `CN = alice, O = dev`.
+    /// The subject, in the certificate's order: `CN = alice, O = dev`.
     package let subject: String
     package private(set) var issuer = ""
     package private(set) var serialNumber: [UInt8] = []
-    /// Nil without basic constraints.
+    /// Whether the certificate is a CA; nil if it has no basic constraints.
     package private(set) var isAuthority: Bool?
 
     /// Nil if `der` is not a certificate.

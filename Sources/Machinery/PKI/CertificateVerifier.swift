@@ -7,9 +7,9 @@ import X509
 
 /// Verifies the certificates that the peer of a connection presented.
 ///
-/// It walks from the leaf to one of its roots by issuer name and signature; the cryptography and
-/// the parsing are swift-certificates'. Its reasons are OpenSSL's, because curl prints them.
-/// The library's own `Verifier` does not fit: it is asynchronous, which a TLS handshake here is not,
+/// It walks from the leaf to one of its roots by issuer name and signature; swift-certificates does
+/// the cryptography and the parsing. The error texts are OpenSSL's, because curl prints them. The
+/// library's own `Verifier` does not fit: it is asynchronous, which a TLS handshake here is not,
 /// and it allows for no clock skew.
 package struct CertificateVerifier: Sendable {
     private let roots: [ParsedCertificate]
@@ -52,10 +52,10 @@ package struct CertificateVerifier: Sendable {
             }
         }
 
-        /// As Go's TLS client says it.
+        /// The error message of Go's TLS client.
         package var goText: String { "tls: failed to verify certificate: " + x509Text }
 
-        /// As Go's package `x509` says it.
+        /// The error message of Go's package `x509`.
         package var x509Text: String {
             let reason =
                 switch self {
@@ -78,7 +78,7 @@ package struct CertificateVerifier: Sendable {
         package var organizations: [String]
         package var dnsNames: [String]
         package var addresses: [String]
-        /// Of the certificate's signing authority.
+        /// The common name of the certificate's issuer.
         package var issuerCommonName: String
         package var notBefore: SimulatedInstant
         package var notAfter: SimulatedInstant
@@ -86,7 +86,7 @@ package struct CertificateVerifier: Sendable {
 
     /// Accepts a server's chain for `hostname`, a DNS name or a dotted quad.
     ///
-    /// Returns an instant until which the same question has the same answer.
+    /// Returns an instant until which the result stays valid.
     @discardableResult
     package func verifyServer(
         chain: [[UInt8]], hostname: String, now: SimulatedInstant
@@ -106,7 +106,7 @@ package struct CertificateVerifier: Sendable {
         try verify(chain, now: now, usage: .clientAuth).subject
     }
 
-    /// What a certificate says of itself, unverified; nil if it cannot be parsed.
+    /// The subject of a certificate, unverified; nil if it cannot be parsed.
     package static func subject(ofDER der: [UInt8]) -> Subject? {
         ParsedCertificate.read(der)?.subject
     }
@@ -135,7 +135,7 @@ package struct CertificateVerifier: Sendable {
         from leaf: ParsedCertificate, through intermediates: ArraySlice<ParsedCertificate>,
         at date: Date
     ) throws(Failure) {
-        // A self-signed certificate can be trusted as it is, even if it is no authority.
+        // A self-signed certificate in `roots` is trusted, even if it is not a CA.
         if leaf.isSelfIssued, roots.contains(leaf) { return }
         var current = leaf
         for depth in 0..<Defaults.chainDepthMax {

@@ -15,6 +15,6 @@ package enum Defaults {
     /// How far an issuer's clock may be ahead of the cluster's: a busy cluster lags behind the wall
     /// clock, and clients use new certificates at once.
     static let clockSkew: Duration = .minutes(1)
-    /// Certificates between a leaf and its root, at most.
+    /// The maximum number of certificates between a leaf and its root.
     static let chainDepthMax = 5
 }

@@ -4,7 +4,7 @@ import Crypto
 import X509
 
 extension Identity {
-    /// The identity in the texts of a certificate's file and a key's file.
+    /// Parses an identity from the contents of a certificate file and a key file.
     ///
     /// - Throws: The message of Go's `tls.X509KeyPair`.
     package init(certificatePEM: String, keyPEM: String) throws(PKIError) {
@@ -44,7 +44,7 @@ extension Identity {
 }
 
 extension CertificateAuthority {
-    /// The authority in the texts of `ca.crt` and `ca.key`.
+    /// Parses an authority from the contents of `ca.crt` and `ca.key`.
     package convenience init(certificatePEM: String, keyPEM: String, simulation: Simulation) throws
     {
         let pair = try Identity(certificatePEM: certificatePEM, keyPEM: keyPEM)

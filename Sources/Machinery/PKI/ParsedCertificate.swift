@@ -37,7 +37,7 @@ final class ParsedCertificate: Hashable, Sendable {
         $0.isValid
     }
 
-    /// Nil if `der` is no certificate.
+    /// Nil if `der` is not a certificate.
     static func read(_ der: [UInt8]) -> ParsedCertificate? {
         let encoding = Data(der)
         return der.count <= Defaults.keptCertificateBytes

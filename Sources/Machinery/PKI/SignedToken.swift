@@ -65,7 +65,7 @@ package struct SignedTokenKey: Sendable {
         return unverifiedClaims(of: token)
     }
 
-    /// The claims of `token`, whoever has signed it.
+    /// The claims of `token`, without checking the signature.
     package static func unverifiedClaims(of token: String) -> [UInt8]? {
         let parts = token.split(separator: ".", omittingEmptySubsequences: false)
         return parts.count == 3 ? Base64.decodeURL(parts[1]) : nil
@@ -89,7 +89,7 @@ package struct SignedTokenKey: Sendable {
         PEM.encode(Self.publicKeyHead + publicKey, as: "PUBLIC KEY")
     }
 
-    /// The public keys in PEM text, and that of a private key in it.
+    /// The public keys in PEM text, including the public half of a private key.
     package static func publicKeys(in pem: String) -> [[UInt8]] {
         let keys = PEM.decode(pem, type: "PUBLIC KEY").filter { $0.starts(with: publicKeyHead) }
         return keys.map { Array($0.dropFirst(publicKeyHead.count)) }

@@ -7,20 +7,20 @@ import X509
 /// The certificate authority for real sockets: ECDSA on P-256, which every TLS client supports.
 ///
 /// The cluster's own authority signs with Ed25519, so that a seed gives the same bytes; browsers,
-/// gRPC's C core, .NET and older Java cannot check that. Both vouch for the same key:
+/// gRPC's C core, .NET and older Java cannot check that. Both authorities certify the same key:
 /// ```
 ///   cluster's authority (Ed25519) ──▶ bridge ─┐
 ///                                             ├─ one name, one P-256 key ──▶ server, administrator
 ///   itself ─────────────────────▶ certificate ┘
 /// ```
-/// Most clients trust `certificate`. One that holds the cluster's own `ca.crt` gets there over
-/// `bridge`, which the server sends along; the API server gets there the same way with the
-/// certificate of a client.
+/// Most clients trust `certificate`. A client with the cluster's own `ca.crt` builds a chain
+/// through `bridge`, which the server also sends. The API server verifies client certificates in
+/// the same way.
 ///
 /// The key has the same source as that of the cluster's authority, so a kubeconfig outlives a restart of
 /// a stored cluster. Signatures and serial numbers are random: no lab and nothing in the cluster prints them.
 package final class SocketAuthority: Sendable {
-    /// DER of the certificate that it has signed itself.
+    /// The self-signed certificate, as DER.
     package let certificate: [UInt8]
     /// DER of the same name and key, signed by the cluster's own authority.
     package let bridge: [UInt8]
@@ -30,7 +30,7 @@ package final class SocketAuthority: Sendable {
     private let random: RandomStream
     private static let organization = "Kubarium"
 
-    /// Validity periods that hold by both the cluster's clock and the clients'.
+    /// Validity periods that cover both the cluster's clock and the clients' clocks.
     private struct Validity {
         var authorityStart: Date
         var authorityEnd: Date
@@ -91,7 +91,7 @@ package final class SocketAuthority: Sendable {
 
     package var certificatePEM: String { PEM.encode(certificate, as: "CERTIFICATE") }
 
-    /// Signs a certificate for a new key; a server's chain has the bridge behind it.
+    /// Signs a certificate for a new key. A server's chain also includes `bridge`.
     package func issue(
         commonName: String, organizations: [String] = [], names: [String] = [],
         addresses: [String] = [], for purpose: CertificateAuthority.Purpose
@@ -111,7 +111,7 @@ package final class SocketAuthority: Sendable {
                 signatureAlgorithm: .ecdsaWithSHA256,
                 extensions: try Certificate.Extensions {
                     Critical(BasicConstraints.notCertificateAuthority)
-                    // RFC 8813: a key on a curve encrypts no other key.
+                    // RFC 8813: an elliptic-curve key must not have the usage keyEncipherment.
                     Critical(KeyUsage(digitalSignature: true))
                     try ExtendedKeyUsage(purpose.usages)
                     AuthorityKeyIdentifier(

@@ -4,7 +4,7 @@ import Foundation
 
 /// AES with one key. A message is the nonce followed by the ciphertext.
 package struct SymmetricCipher: Sendable {
-    /// By their names in an EncryptionConfiguration.
+    /// The modes, named as in an EncryptionConfiguration.
     package enum Mode: String, Sendable { case aescbc, aesgcm }
 
     private let mode: Mode

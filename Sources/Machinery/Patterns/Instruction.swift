@@ -8,10 +8,10 @@ enum Instruction: Sendable {
     /// Tries `first`, and `second` if that fails.
     case split(first: Int, second: Int)
     case jump(Int)
-    /// Goes to `again`, unless the turn that began at `slot` has matched nothing.
+    /// Jumps to `again`, unless the iteration that began at `slot` has matched nothing.
     case loop(slot: Int, again: Int)
     case backreference(Int, ignoresCase: Bool)
-    /// The instructions up to the next `accept` of this level are the condition; `next` follows them.
+    /// A lookahead or lookbehind. Its instructions end at the matching `accept`; `next` follows them.
     case look(isBehind: Bool, isNegated: Bool, next: Int)
     case atomic(next: Int)
     case accept

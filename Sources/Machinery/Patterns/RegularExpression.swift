@@ -6,7 +6,7 @@
 package struct RegularExpression: Sendable {
     package enum Syntax: Sendable {
         case basic, extended
-        /// That of PCRE and Oniguruma.
+        /// The syntax of PCRE and Oniguruma.
         case perl
     }
 
@@ -15,10 +15,10 @@ package struct RegularExpression: Sendable {
         case unmatchedBracket, unmatchedParenthesis, unopenedParenthesis, unmatchedBrace,
             badRepetition
         case badBackreference, badRange, badClass, trailingBackslash, tooHard
-        /// The real libraries know this, and this one does not.
+        /// A feature that only the real libraries support.
         case unsupported(String)
 
-        /// As the C library says it.
+        /// The error message of the C library.
         package var text: String {
             switch self {
             case .unmatchedBracket: "Unmatched [, [^, [:, [., or [="
@@ -44,7 +44,7 @@ package struct RegularExpression: Sendable {
         package var isMultiline = false
         /// In Perl's notation: `.` also matches a newline.
         package var dotMatchesNewline = false
-        /// In Perl's notation: blanks and comments mean nothing.
+        /// In Perl's notation: blanks and comments are ignored.
         package var isSpaced = false
 
         package init(ignoresCase: Bool = false) { self.ignoresCase = ignoresCase }
@@ -90,7 +90,7 @@ package struct RegularExpression: Sendable {
         start = RegularExpressionStart(root)
     }
 
-    /// `text` with a backslash before each sign that has a meaning in the extended notation.
+    /// `text` with a backslash before each character that is special in the extended notation.
     package static func escaped(_ text: String) -> String {
         text.unicodeScalars.map {
             ("\\.[]{}()*+?^$|".unicodeScalars.contains($0) ? "\\" : "") + String($0)

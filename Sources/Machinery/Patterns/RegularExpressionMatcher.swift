@@ -1,4 +1,4 @@
-/// Runs a compiled expression at one place of a text after another.
+/// Tries a compiled expression at successive positions of a text.
 struct RegularExpressionMatcher {
     private enum Retry {
         case branch(step: Int, position: Int)
@@ -38,7 +38,7 @@ struct RegularExpressionMatcher {
         return start >= 0 && start <= end ? start..<end : nil
     }
 
-    /// Where the match ends; it must end at `goal` if there is one. `slots` has its groups then.
+    /// Returns the end of the match, which must be `goal` if given. `slots` then has the groups.
     private mutating func run(
         _ first: Int, _ start: Int, goal: Int? = nil, wantsLongest: Bool = false
     ) throws(RegularExpression.Failure) -> Int? {

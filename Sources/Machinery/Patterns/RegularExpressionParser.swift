@@ -51,7 +51,7 @@ struct RegularExpressionParser {
         var nodes: [Node] = []
         while true {
             skipSpace()
-            // Extended expressions take a `)` without its `(` as a character.
+            // In an extended expression, an unmatched `)` is a literal character.
             if rest.isEmpty || sees("|") || sees(")") && (depth > 0 || syntax != .extended) {
                 break
             }
@@ -174,7 +174,7 @@ struct RegularExpressionParser {
         return node(ScalarSet([code...code]))
     }
 
-    /// `\w` and its like, from after the backslash.
+    /// Reads a class such as `\w`, starting after the backslash.
     private mutating func escapedClass() throws(Failure) -> ScalarSet? {
         guard let letter = rest.first, letter.isASCII else { return nil }
         var name =
@@ -233,7 +233,7 @@ struct RegularExpressionParser {
         throw .badRepetition
     }
 
-    /// `{2}`, `{2,}`, `{2,5}`; nil (nothing read) if a brace is only a brace.
+    /// Reads `{2}`, `{2,}` or `{2,5}`. For a literal brace, returns nil and consumes nothing.
     private mutating func bounds() throws(Failure) -> ClosedRange<Int>? {
         let start = rest
         guard take(special("{")) else { return nil }

@@ -1,6 +1,6 @@
 /// The bytes with which a match can begin; lets the matcher skip most positions of a long text.
 struct RegularExpressionStart {
-    /// By ASCII code; nil if a match can be empty, so that it can be anywhere.
+    /// Indexed by ASCII code; nil if a match can be empty, and so can begin anywhere.
     private let bytes: [Bool]?
 
     init(_ node: RegularExpression.Node) {
@@ -17,7 +17,7 @@ struct RegularExpressionStart {
         return bytes?[Int(text[position])] ?? true
     }
 
-    /// Adds the bytes with which `node` can begin; returns whether what follows it counts, too.
+    /// Adds the bytes with which `node` can begin. Returns true if its match can be empty.
     private static func collect(_ node: RegularExpression.Node, into found: inout [Bool]) -> Bool {
         switch node {
         case .set(let set):

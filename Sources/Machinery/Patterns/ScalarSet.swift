@@ -1,11 +1,11 @@
-/// The characters that one place of a pattern accepts.
+/// The characters that one position of a pattern accepts.
 package struct ScalarSet: Sendable {
     private var ranges: [ClosedRange<UInt32>] = []
-    /// Decide beyond ASCII, for classes such as `[:alpha:]`.
+    /// Predicates for non-ASCII characters, for classes such as `[:alpha:]`.
     private var tests: [@Sendable (Unicode.Scalar) -> Bool] = []
     var isNegated = false
     var ignoresCase = false
-    /// The answers for ASCII, after `settled`.
+    /// A bitmap of the ASCII members, which `settled` computes.
     private var low: UInt64 = 0
     private var high: UInt64 = 0
 
@@ -60,7 +60,7 @@ package struct ScalarSet: Sendable {
                     if code < 64 { set.low |= 1 << code } else { set.high |= 1 << (code - 64) }
                 }
             }
-            // The small letters lie 32 bits above the capital ones.
+            // The lowercase letters are 32 bits above the uppercase letters.
             let letters = (set.high | set.high >> 32) & 0x7ff_fffe
             if ignoresCase { set.high |= letters | letters << 32 }
             if isNegated {

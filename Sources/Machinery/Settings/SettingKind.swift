@@ -12,7 +12,7 @@ enum SettingKind: String, Sendable {
     case ip
     /// `30000-32767` or `30000+2767`.
     case ports
-    /// Items between commas; a second flag adds to the first.
+    /// Comma-separated items. A repeated flag appends to the list.
     case list
     /// A list of `KEY=VALUE`; the kubelet's thresholds are `KEY<VALUE`.
     case map
@@ -46,7 +46,7 @@ enum SettingKind: String, Sendable {
         }
     }
 
-    /// The value as a configuration file has it. Order: After `problem(with:)`.
+    /// Converts a flag's text to its form in a configuration file. Order: After `problem(with:)`.
     func value(_ text: String, after earlier: Value?) -> Value {
         let items = text.parts(between: ",", omittingEmpty: true)
         switch self {

@@ -1,6 +1,6 @@
 package import Simulation
 
-/// Notes each setting of one cluster that is accepted but not simulated as a gap, and knows which ones are read.
+/// Records one cluster's accepted but unsimulated settings as gaps, and tracks which settings the programs read.
 package final class SettingNotes: Sendable {
     private struct Note: Hashable {
         /// A program or a kind of object.
@@ -20,7 +20,7 @@ package final class SettingNotes: Sendable {
         gaps = simulation.gaps
     }
 
-    /// Only the first call for a setting counts.
+    /// Announces a setting. Later calls for the same setting are ignored.
     package func announce(_ setting: String, of owner: String) {
         let note = Note(owner: owner, setting: setting)
         guard state.value.announced.insert(note).inserted else { return }

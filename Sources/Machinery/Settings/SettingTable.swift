@@ -63,7 +63,7 @@ package struct Setting: FlagDefinition {
     /// What Kubarium does with a setting.
     package enum Support: Sendable {
         case acts
-        /// It has no effect, and the prompt says so.
+        /// The setting has no effect, and the prompt reports that.
         case accepted
         /// The program does not start, because ignoring the setting would give a wrong result.
         case refused
@@ -75,7 +75,7 @@ package struct Setting: FlagDefinition {
     package let name: String
     let kind: SettingKind
     package let support: Support
-    /// The value that says what Kubarium does anyway.
+    /// The value that describes Kubarium's fixed behavior, and is therefore always accepted.
     package let fixedValue: String?
     /// The field that this flag sets.
     package let field: String?

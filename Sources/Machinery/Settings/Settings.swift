@@ -18,11 +18,11 @@ package struct SettingError: Error {
 
 /// The settings of one start of a program: its command line, and the file that it names.
 ///
-/// Values are asked for by the keys of the program's `SettingTable`; nil means that the default holds.
+/// Look values up by the keys of the program's `SettingTable`. Nil means that the default applies.
 package struct Settings: Sendable {
     package let table: SettingTable
     private let notes: SettingNotes
-    /// By key. A flag that sets a field stands under its own key.
+    /// The values by key. A flag that sets a field is stored under the flag's own key.
     private var values: [String: Value] = [:]
 
     /// Reads the words after the program's name.
@@ -39,7 +39,7 @@ package struct Settings: Sendable {
 
     private mutating func scan(_ words: [String]) throws(SettingError) {
         let prefix = table.dialect == .kubelet ? "failed to parse kubelet flag: " : "Error: "
-        // Kubernetes takes an underscore in a flag's name for a dash.
+        // Kubernetes treats an underscore in a flag's name as a dash.
         let words = words.map { word -> String in
             let name = word.prefix { $0 != "=" }
             guard word.hasPrefix("--") else { return word }
@@ -66,7 +66,7 @@ package struct Settings: Sendable {
                     + "[\(rest.map { GoText.quoted($0) }.joined(separator: " "))]")
     }
 
-    /// One dash is as good as two, and the first word without one ends the flags.
+    /// Parses like Go's `flag`: `-x` equals `--x`, and the first non-flag word ends the flags.
     private mutating func scanStandard(_ words: [String]) throws(SettingError) {
         var rest = words[...]
         while let word = rest.popFirst() {
@@ -99,7 +99,7 @@ package struct Settings: Sendable {
         values[flag.key] = flag.kind.value(text, after: values[flag.key])
     }
 
-    /// The flags that were given although a field has replaced them. Order: as in the table.
+    /// The given flags that have an equivalent configuration field. Order: as in the table.
     package var flagsForFields: [String] {
         table.flags.filter { $0.field != nil && values[$0.key] != nil }.map(\.key)
     }
@@ -130,7 +130,7 @@ package struct Settings: Sendable {
                 SettingError("\(path) cannot be \(JSONWriter.text(value))")
             }
             if let field = table[path], !field.isFlag {
-                // kubeadm writes these for what it leaves to the program.
+                // kubeadm writes these empty values for fields that should keep their defaults.
                 if [.null, "", "0s", [:], []].contains(value) { continue }
                 guard field.kind.fits(value) else { throw wrongType }
                 values[path] = value
@@ -146,7 +146,7 @@ package struct Settings: Sendable {
 
     // MARK: - Announcing
 
-    /// Announces each setting that was given and does not act, and returns their keys.
+    /// Announces each given setting that has no effect, and returns their keys.
     ///
     /// - Throws: For a setting that is refused.
     @discardableResult
@@ -168,7 +168,7 @@ package struct Settings: Sendable {
     /// Whether `key` has a value.
     package func has(_ key: String) -> Bool { value(key) != nil }
 
-    /// Announces that a setting which acts has a value that is not simulated.
+    /// Announces that a supported setting has a value that is not simulated.
     package func announce(_ setting: String) { notes.announce(setting, of: table.program) }
 
     private static func text(of value: Value) -> String {
@@ -191,7 +191,7 @@ package struct Settings: Sendable {
 
     // MARK: - Values
 
-    /// The value of `key`; for a field, that of a flag that sets it comes first.
+    /// The value of `key`. A flag takes precedence over the field that it sets.
     package func value(_ key: String) -> Value? {
         notes.noteRead(key, by: table.program)
         guard !key.hasPrefix("--") else { return values[key] }
@@ -199,7 +199,7 @@ package struct Settings: Sendable {
             ?? values[key]
     }
 
-    /// Nil also for an empty text.
+    /// The value of `key` as text; nil if it is unset or empty.
     package func text(_ key: String) -> String? {
         value(key).string.flatMap { $0.isEmpty ? nil : $0 }
     }

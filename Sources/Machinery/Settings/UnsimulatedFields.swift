@@ -13,11 +13,11 @@ package struct UnsimulatedFields: Sendable {
     private let rules: [Rule]
 
     private struct Rule: Sendable {
-        /// As the prompt names the field.
+        /// The field's name as the prompt shows it.
         let name: String
         let path: [(member: String, isList: Bool)]
         let value: String
-        /// Whether `value` is the only one that is not simulated, or the only one that is.
+        /// True if only `value` is not simulated; false if only `value` is simulated.
         let isOnlyGap: Bool
 
         init(_ text: String) {
@@ -76,7 +76,7 @@ package struct UnsimulatedFields: Sendable {
     /// The fields as the prompt names them.
     package var names: [String] { rules.map(\.name) }
 
-    /// Those of `names` that `object` uses.
+    /// The entries of `names` that `object` uses.
     package func used(by object: Value) -> [String] {
         let spec = object["spec"] ?? [:]
         return rules.filter { $0.applies(to: spec) }.map(\.name)

@@ -1,6 +1,6 @@
 package import API
 
-/// The custom kinds that add-ons and charts define, and on whose objects nothing acts.
+/// The custom kinds that add-ons and charts define, and that no controller implements.
 package enum UnsimulatedKinds {
     /// Whether `kind` is one of them.
     package static func contains(_ kind: GroupVersionKind) -> Bool {

@@ -1,9 +1,9 @@
 import Synchronization
 
-/// Counts the bytes of the host's memory that a simulation holds for one purpose.
+/// Counts the real memory that a simulation uses for one purpose.
 ///
-/// The holder of the bytes keeps a `Share` beside them. Copies of a value share it, so bytes count
-/// once, and until the last copy is gone.
+/// The owner of some bytes stores a `Share` with them. Copies of a value have the same `Share`, so
+/// the bytes are counted once, until the last copy is freed.
 package final class ByteBudget: Sendable {
     /// Some bytes of a budget. They count as long as this object exists.
     package final class Share: Sendable {
@@ -24,6 +24,6 @@ package final class ByteBudget: Sendable {
     /// The sum of all shares. Unit: bytes.
     package var used: Int { count.load(ordering: .relaxed) }
 
-    /// Counts `bytes` more. The caller decides whether there is room for them.
+    /// Adds `bytes` to the budget's use. The caller must check that there is room for them.
     package func share(_ bytes: Int) -> Share { Share(bytes, of: self) }
 }

@@ -6,9 +6,9 @@ package protocol ByteSource: Sendable {
     ///
     /// - Throws: `CancellationError` if the reading task is cancelled.
     func read(upTo limit: Int) async throws(CancellationError) -> [UInt8]?
-    /// Says that nobody will read any more.
+    /// Closes the reading end.
     func closeReading()
-    /// Whether bytes come without end, as from `/dev/zero`, or from `yes` until that is killed.
+    /// Whether the source never ends, like `/dev/zero`, or like `yes` until it is killed.
     var isEndless: Bool { get }
     /// Returns once `isEndless` is false.
     func waitWhileEndless() async throws(CancellationError)
@@ -18,19 +18,19 @@ package protocol ByteSource: Sendable {
 package protocol ByteSink: Sendable {
     /// Writes all of `bytes`, waiting for room.
     ///
-    /// - Throws: `.broken` when nobody reads any more, `.cancelled` if the task is cancelled.
+    /// - Throws: `.broken` if the reading end is closed, `.cancelled` if the task is cancelled.
     func write(_ bytes: [UInt8]) async throws(WriteError)
-    /// Says that nothing will follow.
+    /// Closes the writing end.
     func closeWriting()
     /// Whether what is written has no effect at all: `/dev/null`.
     var discards: Bool { get }
-    /// Counts `writers` that will write without end; a negative number withdraws them.
+    /// Registers `writers` that will write endlessly. A negative number unregisters them.
     func countEndless(writers: Int)
 }
 
 /// Why bytes could not be written.
 package enum WriteError: Error, Sendable {
-    /// Nobody reads any more (EPIPE).
+    /// The reading end is closed (EPIPE).
     case broken
     /// The writing task was cancelled.
     case cancelled
@@ -67,7 +67,7 @@ package final class BytePipe: ByteSource, ByteSink, Sendable {
         var buffer: [UInt8] = []
         var isWriterClosed = false
         var isReaderClosed = false
-        /// Of all that has been written.
+        /// The origin of all bytes written so far.
         var origin = Origin.nothing
         var endlessWriters = 0
     }

@@ -29,7 +29,7 @@ package struct CivilTime: Hashable, Sendable {
         self.secondsFromUTC = secondsFromUTC
     }
 
-    /// How a clock `secondsFromUTC` east of Greenwich shows `instant`.
+    /// The date and time of `instant` in the zone that is `secondsFromUTC` east of UTC.
     package init(_ instant: SimulatedInstant, secondsFromUTC: Int = 0) {
         let fraction = Int(instant.nanosecondsSinceEpoch % 1_000_000_000)
         self.init(
@@ -38,7 +38,7 @@ package struct CivilTime: Hashable, Sendable {
             secondsFromUTC: secondsFromUTC)
     }
 
-    /// The same, of any year: `SimulatedInstant` knows those from 1677 to 2262 only.
+    /// Accepts any year, whereas `SimulatedInstant` covers only 1677 to 2262.
     package init(secondsSinceEpoch seconds: Int64, nanosecond: Int = 0, secondsFromUTC: Int = 0) {
         let local = Int(seconds.addingOrClamped(Int64(secondsFromUTC)))
         var (days, secondOfDay) = local.quotientAndRemainder(dividingBy: 86_400)
@@ -64,8 +64,8 @@ package struct CivilTime: Hashable, Sendable {
         self.secondsFromUTC = secondsFromUTC
     }
 
-    /// The instant at which such a clock shows this time; the nearest there is for a year that
-    /// `SimulatedInstant` does not reach.
+    /// This time as an instant. A year outside the range of `SimulatedInstant` is clamped to that
+    /// range.
     package var instant: SimulatedInstant {
         SimulatedInstant(nanosecondsSinceEpoch: 0)
             .advanced(by: .seconds(secondsSinceEpoch) + .nanoseconds(nanosecond))
@@ -111,7 +111,7 @@ package struct CivilTime: Hashable, Sendable {
     ///
     /// Kubernetes writes `Time` with none, `MicroTime` with six and token times with nine.
     package func rfc3339(fractionDigits: Int) -> String {
-        // Every object and event carries times: bytes are several times faster than interpolation.
+        // Every object and event has times, and writing bytes is much faster than interpolation.
         var text: [UInt8] = []
         text.reserveCapacity(36)
         func append(_ number: Int, _ width: Int) {

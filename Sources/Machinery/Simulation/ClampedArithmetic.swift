@@ -1,7 +1,7 @@
 /// Arithmetic for numbers that come from outside: manifests, flags, files, the wire.
 ///
-/// Swift's `+`, `-` and `*` end the process when a result does not fit, and Go's wrap around. Here
-/// the result is the nearest number that fits, which is what an extreme value means to a reader:
+/// Swift's `+`, `-` and `*` end the process when a result does not fit, and Go's wrap around. These
+/// methods clamp the result to the nearest number that fits:
 /// ```
 ///   Int64.max.addingOrClamped(1)               Int64.max
 ///   (-3).multipliedOrClamped(by: Int.max)      Int.min
@@ -22,7 +22,7 @@ extension FixedWidthInteger {
         return overflow ? ((self < 0) == (other < 0) ? .max : .min) : product
     }
 
-    /// The whole part of `number`, or the nearest there is; 0 for what is not a number.
+    /// The integer part of `number`, clamped to the type's range; 0 for NaN.
     package init(clamping number: Double) {
         if number.isNaN {
             self = 0

@@ -11,12 +11,12 @@
 /// }
 /// ```
 ///
-/// Rules for the caller: use it for what several tasks read and write *between* two awaits, as a
-/// kernel's tables; give state with asynchronous users of its own an `actor`.
+/// Rules for the caller: use it for state that several tasks read and write *between* two awaits,
+/// like a kernel's tables. Use an `actor` for state with asynchronous operations.
 ///
-/// `Simulation.shutDown` gives each box its first value again. That value is older than the box and
-/// cannot refer to it, so no reference cycle is left. The first value therefore lives as long as the
-/// box: assign what is large, or must be released earlier, after the box is made.
+/// `Simulation.shutDown` resets each box to its initial value. That value is older than the box and
+/// cannot refer to it, so no reference cycle is left. The initial value lives as long as the box,
+/// so assign a large or short-lived value after creating the box.
 @usableFromInline
 package final class Confined<Value>: @unchecked Sendable {
     private let executor: SimulationExecutor
@@ -27,7 +27,7 @@ package final class Confined<Value>: @unchecked Sendable {
         self.init(simulation.executor, value)
     }
 
-    /// For the simulation's own parts, made before the simulation is whole.
+    /// For the simulation's own parts, which are created before the simulation is initialized.
     init(_ executor: SimulationExecutor, _ value: Value) {
         self.executor = executor
         storage = value

@@ -10,16 +10,16 @@ package enum Defaults {
     package static let pipeCapacityBytes = 65_536
     /// Unit: events; older ones are dropped from a trace.
     package static let traceCapacityEvents = 10_000
-    /// Unit: jobs; what one instant may hold before its work counts as endless.
+    /// Unit: jobs; an instant with more jobs than this counts as endless work.
     package static let jobsPerInstant = 2_000_000
-    /// How far the clock moves in the middle of endless work, and how many jobs run between.
+    /// During endless work, the size of a clock step, and the number of jobs per step.
     static let endlessStep = Duration.milliseconds(100)
     static let jobsPerStep = 10_000
-    /// Unit: turns at one instant; a controller with fewer is not blamed for endless work.
+    /// Unit: syncs at one instant; a controller with fewer is not blamed for endless work.
     static let suspiciousTurns = 50
-    /// Unit: jobs; for how long wake-ups are counted to find the busiest task.
+    /// Unit: jobs during which wake-ups are counted to find the busiest task.
     static let jobsOfCensus = 1_000
-    /// Unit: names; beyond it endless work goes on unnamed.
+    /// Unit: reports of endless work; further causes are not reported.
     static let culpritsNamed = 100
     /// Unit: jobs; about a tenth of a second of processor time.
     static let jobsPerCheckpoint = 10_000
@@ -28,14 +28,14 @@ package enum Defaults {
     static let shutdownJobsPerTask = 10_000
     /// How often a shutdown waits for an answer of the outside world, 50 ms at most each time.
     static let shutdownWaits = 100
-    /// Unit: boxes; with fewer, the `Inventory` does not look for freed ones.
+    /// Unit: boxes; the `Inventory` removes freed boxes only above this count.
     static let boxesBeforeSweep = 1_024
 
-    /// How long after a person's last input a cluster does not become steady, except in a jump.
+    /// After a user's last input, the cluster cannot become steady for this long, except in a jump.
     static let attentionTime = Duration.minutes(15)
     /// How long the polls of a catch-up wait for its renewals. A request takes a few milliseconds.
     static let catchUpTime = Duration.seconds(1)
-    /// How long before a timer the checks run again. Their requests and messages take far less.
+    /// How long before a timer the suspended checks resume. Their requests take far less time.
     static let checkLead = Duration.milliseconds(250)
     /// Unit: pauses; after so many, the jitter of a `Routine` repeats.
     static let pausesPerCycle = 1_024

@@ -7,10 +7,10 @@ package struct EndlessWork: Sendable, Hashable, CustomStringConvertible {
     package var instant: SimulatedInstant
     /// The controller, or the name of the task.
     package var component: String
-    /// What it works on: `default/web`; empty if it did not say.
+    /// The object that the component works on, such as `default/web`; empty if unknown.
     package var object: String
 
-    /// One line, with the time as a clock `secondsFromUTC` east of Greenwich shows it.
+    /// A one-line report, with the time in the zone that is `secondsFromUTC` east of UTC.
     package func description(secondsFromUTC: Int) -> String {
         let time = CivilTime(instant, secondsFromUTC: secondsFromUTC)
         let clock = [time.hour, time.minute, time.second].map { padded($0, 2) }
@@ -22,7 +22,7 @@ package struct EndlessWork: Sendable, Hashable, CustomStringConvertible {
     package var description: String { description(secondsFromUTC: 0) }
 }
 
-/// Counts the jobs of the current instant and the turns of each component, to detect endless work.
+/// Counts the jobs of the current instant and the syncs of each component, to detect endless work.
 ///
 /// ```
 ///   00.000  2,000,000 jobs, and more are ready     the allowance is used up: find the cause
@@ -30,8 +30,8 @@ package struct EndlessWork: Sendable, Hashable, CustomStringConvertible {
 ///   00.200      7,312 jobs, nothing is ready       over: the next instant is as good as any
 /// ```
 ///
-/// - Invariant: What it decides follows from the jobs alone, not from how often a driver stopped in
-///   between; so a replay takes the same steps.
+/// - Invariant: Decisions depend only on the jobs, not on how often the driver has paused, so a
+///   replay takes the same steps.
 struct InstantWork {
     private struct Turn: Hashable {
         var component: String
@@ -44,7 +44,7 @@ struct InstantWork {
     private(set) var most = 0
     private var isEndless = false
     private var turns: [Turn: Int] = [:]
-    /// Those that were named already; each is named once.
+    /// The causes that have been reported. Each is reported only once.
     private var named: Set<Turn> = []
 
     init(limit: Int) { self.limit = limit }
@@ -65,26 +65,26 @@ struct InstantWork {
         most = max(most, jobs)
     }
 
-    /// `component` looks at `object` once more.
+    /// Counts one more sync of `object` by `component`.
     mutating func addTurn(_ component: String, _ object: String) {
         turns[Turn(component: component, object: object), default: 0] += 1
     }
 
-    /// The clock has moved, or may not move: the next jobs have an allowance of their own.
+    /// Resets the allowance, after the clock has moved or when it is not allowed to move.
     mutating func renew() {
         jobs = 0
         if !turns.isEmpty { turns.removeAll(keepingCapacity: true) }
     }
 
-    /// Everything that was to be done at this instant is done.
+    /// Called when all work of this instant is done.
     mutating func end() {
         renew()
         isEndless = false
     }
 
-    /// Names the component with the most turns, or else the task that woke others most often; nil
+    /// Names the component with the most syncs, or else the task that woke others most often; nil
     /// if it was already reported.
-    mutating func accuse(
+    mutating func findCause(
         at instant: SimulatedInstant, tasks: [String: Int]
     ) -> EndlessWork? {
         isEndless = true

@@ -4,7 +4,7 @@ package enum Cause: Sendable, Hashable {
     case reconcile(Int)
     /// A watch event of `type`, such as `ADDED`, for the write that has this version.
     case event(type: String, resourceVersion: String)
-    /// An informer has listed its objects, at its start or after its watch broke.
+    /// An informer has listed its objects, at its start or after its watch failed.
     case list
 
     /// The cause of what the current task does; nil for timers and for clients on a socket.
@@ -15,9 +15,9 @@ extension History {
     /// Builds lines of text when they are asked for.
     package typealias Lines = @Sendable () -> [String]
 
-    /// What a component has compared in one reconcile, as data of its own.
+    /// What a component has compared in one reconcile, in a type that the component defines.
     package protocol Report: Sendable {
-        /// The same as text; lines that begin with a blank belong to the one above.
+        /// The report as text. An indented line belongs to the line above it.
         func lines() -> [String]
     }
 
@@ -37,7 +37,7 @@ extension History {
     package enum Action: Sendable {
         /// A line was typed at a shell.
         case command(String)
-        /// A client outside has sent requests; the text is its user agent.
+        /// An outside client has sent requests. The text is its user agent.
         case visit(String)
         case write(Write)
         case reconcile(Reconcile)
@@ -106,7 +106,7 @@ extension History {
         package let subject: Subject
         package internal(set) var findings: [String] = []
         package internal(set) var report: (any Report)?
-        /// What must happen before the component can go on; nil if it is done.
+        /// What the component is waiting for; nil if it is done.
         package internal(set) var awaited: String?
     }
 }

@@ -35,7 +35,7 @@ package final class History: Sendable {
     /// The entry `id`; nil if it is no longer kept.
     package subscript(id: Int) -> Entry? { index(of: id).map { state.value.entries[$0] } }
 
-    /// Adds to the current task's reconcile what it compared: `wants 3 pods, has 2`.
+    /// Adds a finding to the current task's reconcile, such as `wants 3 pods, has 2`.
     package func found(_ text: @autoclosure () -> String) {
         amend {
             if $0.findings.count < Defaults.findingsPerReconcile { $0.findings.append(text()) }
@@ -70,7 +70,7 @@ package final class History: Sendable {
         guard case .reconcile(let id)? = Cause.current, let index = index(of: id),
             case .reconcile(var reconcile) = state.value.entries[index].action
         else { return }
-        // Lets go of the entry's lines, so that they are changed in place.
+        // Release the entry's lines, so that they can be changed in place.
         state.value.entries[index].action = .command("")
         change(&reconcile)
         state.value.entries[index].action = .reconcile(reconcile)
@@ -78,8 +78,8 @@ package final class History: Sendable {
 }
 
 extension Simulation {
-    /// Runs `body` as the command `line`, typed on `place`: the cause of all that it, and the tasks
-    /// that it starts, write.
+    /// Runs `body` as the command `line`, typed on `place`. The command is the cause of all writes
+    /// by `body` and its tasks.
     package func command<Result>(
         _ line: String, on place: RunPlace = RunPlace(hostname: ""), at terminal: String = "",
         _ body: () async -> Result
@@ -91,7 +91,7 @@ extension Simulation {
         }
     }
 
-    /// Runs `body` as one reconcile of `subject` by `component`, once `reconciles` admits it.
+    /// Runs `body` as one reconcile of `subject` by `component`, once the gate admits it.
     package func reconcile<Result>(
         _ subject: History.Subject, by component: String, because cause: Cause?,
         _ body: () async -> Result

@@ -2,16 +2,16 @@ import Synchronization
 
 /// A `Confined` box, whatever the type of its value.
 protocol Resettable: AnyObject, Sendable {
-    /// Gives the box its first value again.
+    /// Resets the box to its initial value.
     func reset()
 }
 
-/// The running tasks and the living boxes of one simulation, which `Simulation.shutDown` ends.
+/// The running tasks and live `Confined` boxes of one simulation, for `Simulation.shutDown`.
 ///
 /// It is behind a lock because threads of the outside world start tasks and make boxes, too.
 final class Inventory: Sendable {
     private struct Tasks {
-        /// By the order in which they were started.
+        /// The tasks, keyed by the order in which they were started.
         var running: [Int: any Cancellable] = [:]
         var started = 0
     }
@@ -35,7 +35,7 @@ final class Inventory: Sendable {
 
     var taskCount: Int { tasks.withLock { $0.running.count } }
 
-    /// Starts a task, and lists it until it ends. After `cancelTasks` it starts cancelled.
+    /// Starts a task and tracks it until it ends. After `cancelTasks`, new tasks start cancelled.
     func start<Success: Sendable>(
         _ name: String?, on executor: SimulationExecutor,
         _ operation: @escaping @Sendable () async -> Success
@@ -43,7 +43,7 @@ final class Inventory: Sendable {
         tasks.withLock { start(name, in: &$0, on: executor, operation) }
     }
 
-    /// The same for another thread; false after `cancelTasks`, when nobody may be left to run the task.
+    /// Like `start`, for another thread. Returns false after `cancelTasks`, when the task might never run.
     func admit(on executor: SimulationExecutor, _ operation: @escaping @Sendable () async -> Void)
         -> Bool
     {
@@ -88,7 +88,7 @@ final class Inventory: Sendable {
         }
     }
 
-    /// Gives all boxes their first values.
+    /// Resets all boxes to their initial values.
     func resetBoxes() {
         for entry in boxes.withLock({ exchange(&$0, with: Boxes()) }).all { entry.box?.reset() }
     }

@@ -4,7 +4,7 @@
     import Darwin
 #endif
 
-/// A value behind a lock, for code that goes on in a forked copy of the process (`undo`, grading).
+/// A value behind a lock, for code that runs in a forked copy of the process (`undo`, grading).
 ///
 /// `Mutex` cannot be used there. Each module caches its thread's id at its first use of one, and an
 /// unoptimized build locks with one module's id and unlocks with another's: after a fork they differ,

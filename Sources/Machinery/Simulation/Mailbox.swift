@@ -1,7 +1,7 @@
 /// An unbounded queue from any task of the cluster to one reader.
 ///
-/// Cheaper by far than `AsyncStream` (a woken reader costs a continuation, not 27 µs). Every watch event
-/// passes through one, so its methods are inlined: generic code takes several times as long.
+/// Much cheaper than `AsyncStream` (a woken reader costs a continuation, not 27 µs). Every watch
+/// event passes through one, so its methods are inlined: generic code takes several times as long.
 @usableFromInline
 package final class Mailbox<Element: Sendable>: Sendable {
     /// `items[head...]` have not been read yet.
@@ -21,7 +21,7 @@ package final class Mailbox<Element: Sendable>: Sendable {
         readers.wakeOne()
     }
 
-    /// Says that no element will follow; those already sent can still be read.
+    /// Ends the stream. Elements that were already sent can still be read.
     package func finish() {
         state.value.isFinished = true
         readers.wakeAll()

@@ -1,5 +1,5 @@
-/// Remembers the recent results of a function that depends on nothing but its argument, for all clusters of
-/// the process. Whether a result was remembered can be seen only in the processor time.
+/// Caches the recent results of a pure function, for all clusters of the process. The cache affects
+/// only the processor time, never the behavior.
 package final class Memo<Key: Hashable & Sendable, Value: Sendable>: Sendable {
     private let function: @Sendable (Key) -> Value
     private let results: Locked<RecentValues<Key, Value>>

@@ -1,12 +1,12 @@
 /// Holds reconciles back, so that a learner can release them one at a time (`--pace step`).
 ///
-/// The API server, watches and heartbeats are not held, so `kubectl get` shows each state between.
+/// The API server, watches and heartbeats are not held, so `kubectl get` shows each step.
 package final class ReconcileGate: Sendable {
     private struct State {
         var isClosed = false
         var isLocked = false
         var admitsNext = false
-        /// How many callers keep the gate open although it is closed.
+        /// How many callers are in `whileOpen`, which overrides a closed gate.
         var openers = 0
         var step = Step.none
         /// Held reconciles pass in the order of their tickets.
@@ -56,7 +56,7 @@ package final class ReconcileGate: Sendable {
 
     /// Releases the oldest held reconcile and waits for its end.
     ///
-    /// Returns false if none became due within `limit`; a longer reconcile goes on by itself.
+    /// Returns false if none became due within `limit`; a slower reconcile keeps running.
     package func step(within limit: Duration) async throws(CancellationError) -> Bool {
         change { $0.step = .offered }
         defer { state.value.step = .none }
@@ -64,7 +64,7 @@ package final class ReconcileGate: Sendable {
         return state.value.step != .offered
     }
 
-    /// Waits for admission. True if `step` gave it; `leave` must then follow.
+    /// Waits for admission. Returns true if `step` granted it; the caller must then call `leave`.
     func enter() async -> Bool {
         guard !exchange(&state.value.admitsNext, with: false), isHolding else { return false }
         let ticket = state.value.nextTicket

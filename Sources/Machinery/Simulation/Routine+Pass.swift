@@ -30,7 +30,7 @@ extension Routine {
         package var last: SimulatedInstant
     }
 
-    /// One pass of a routine. The latest pass stands for the skipped passes after it.
+    /// One pass of a routine. The latest pass also represents the skipped passes after it.
     package final class Pass: Sendable {
         @TaskLocal fileprivate static var inherited: Pass?
 
@@ -52,7 +52,8 @@ extension Routine {
             state = Confined(simulation, State())
         }
 
-        /// Records an effect that skipped passes have, too, such as on a counter. The effect must not start or wake a task.
+        /// Registers an effect that skipped passes must also have, such as counting. The effect
+        /// must not start or wake a task.
         package func onSkip(_ effect: @escaping @Sendable (Skipped) -> Void) {
             state.value.effects.append(effect)
         }
@@ -73,10 +74,10 @@ extension Routine {
         fileprivate var isRunning: Bool { state.value.isRunning }
         var repeatsUntil: SimulatedInstant { state.value.repeatsUntil }
         var repeatedWrite: Write? { state.value.repeatedWrite }
-        /// Whether the pass has made a write that it repeats.
+        /// Whether the pass has made a write inside `Routine.repeating`.
         var hasWritten: Bool { state.value.hasWritten }
 
-        /// Returns whether `write` is one that each pass makes, and remembers that there was one.
+        /// Returns whether every pass makes `write`. If so, sets `hasWritten`.
         func recordIfRepeated(_ write: Write) -> Bool {
             guard repeatedWrite == write else { return false }
             state.value.hasWritten = true

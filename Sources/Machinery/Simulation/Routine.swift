@@ -1,14 +1,14 @@
 /// A periodic loop, such as the renewal of a Lease, whose passes the simulation may skip (`Steadiness`).
 ///
-/// A routine is *settled* if its latest pass began after the cluster's latest change, and returned `repeats`.
-/// Only the passes of a settled routine are skipped. The routine then goes on at the same instants as if they had run.
+/// A routine is *settled* if its latest pass began after the cluster's latest change, and returned `repeats`. Only
+/// the passes of a settled routine are skipped. The routine then resumes at the same instants as if they had run.
 ///
 /// A loop that waits with `Simulation.sleep` is never skipped.
 package final class Routine: Sendable {
     /// What a routine does, which decides when its passes may be skipped.
     package enum Kind: Sendable {
-        /// Stores a timestamp or a measurement that others read. It is skipped only in a steady cluster, and goes on
-        /// before the polls do.
+        /// Stores a timestamp or a measurement that others read. It is skipped only in a steady
+        /// cluster, and resumes before the polls do.
         case renewal
         /// May read what renewals store. It is skipped only in a steady cluster.
         case poll
@@ -17,7 +17,7 @@ package final class Routine: Sendable {
         case check
     }
 
-    /// What a pass says about the next one. A write that the pass makes counts as a change, whatever the outcome.
+    /// What a pass predicts about the next pass. A write during the pass counts as a change, whatever the outcome.
     package enum Outcome: Sendable, Equatable {
         /// The pass has failed, or has changed a value in memory that another loop reads.
         case changed
@@ -25,7 +25,7 @@ package final class Routine: Sendable {
         case undecided
         /// Until the cluster changes, each pass will do the same as this one.
         case repeats
-        /// The same, but only for passes before this instant.
+        /// Like `repeats`, but only for passes before this instant.
         case repeatsUntil(SimulatedInstant)
     }
 
@@ -35,7 +35,7 @@ package final class Routine: Sendable {
         var lastPass: Pass?
         /// The instant from which the next pause counts; nil before the first pass.
         var pauseStart: SimulatedInstant?
-        /// Nil until somebody asks for it.
+        /// Computed on first use.
         var nextPass: SimulatedInstant?
         var isCatchingUp = false
     }
@@ -74,9 +74,9 @@ package final class Routine: Sendable {
         while (try? await awaitPass()) != nil { await runPass(body) }
     }
 
-    /// Runs one pass, for loops that `run` does not fit.
+    /// Runs one pass, for loops that cannot use `run`.
     package func runPass(_ body: () async -> Outcome) async {
-        // A scrape reads counters to which skipped checks add.
+        // A metrics scrape reads counters, so first apply the skipped checks to them.
         if kind == .renewal { simulation.countSkippedChecks() }
         let pass = Pass(simulation)
         let outcome = await pass.adopting(body)
@@ -111,7 +111,7 @@ package final class Routine: Sendable {
         try await awaitPass()
     }
 
-    /// Whether a pass at this instant would do what the latest one did.
+    /// Whether a pass at this instant would do the same as the latest pass.
     package var isSettled: Bool { settledUntil > simulation.now }
 
     // MARK: - Skipping

@@ -7,7 +7,7 @@ package struct SeededGenerator: RandomNumberGenerator, Sendable {
 
     package init(seed: UInt64) { state = seed }
 
-    /// A generator of its own for `stream`, so that one user's draws never shift another's.
+    /// A separate generator for `stream`, so that draws from one stream never affect another.
     package init(seed: UInt64, stream: String) {
         var hash: UInt64 = 0xcbf2_9ce4_8422_2325
         for byte in stream.utf8 { hash = (hash ^ UInt64(byte)) &* 0x0000_0100_0000_01b3 }
@@ -40,7 +40,7 @@ package final class RandomStream: Sendable {
     /// The operating system's cryptographically secure random numbers.
     package static let system = RandomStream()
 
-    /// Nil in `system`.
+    /// Nil for the stream `system`, which has no seed.
     private let generators: Generators?
 
     private var generator: Confined<SeededGenerator>? {
@@ -60,7 +60,7 @@ package final class RandomStream: Sendable {
             forChecks: Confined(simulation, SeededGenerator(seed: ~seed &+ 1, stream: name)))
     }
 
-    /// Begins the stream again, as in a simulation with `seed`.
+    /// Restarts the stream as in a simulation with `seed`.
     func restart(seed: UInt64, name: String) {
         generators?.own.value = SeededGenerator(seed: seed, stream: name)
     }
@@ -96,7 +96,7 @@ package final class RandomStream: Sendable {
         return String(decoding: text, as: UTF8.self)
     }
 
-    /// `length` characters for a generated name: no vowels, and no digits read as letters.
+    /// `length` characters for a generated name, without vowels or digits that look like letters.
     ///
     /// Upstream: kubernetes apimachinery/pkg/util/rand `SafeEncodeString`'s alphabet.
     package func nameSuffix(_ length: Int = 5) -> String {

@@ -1,16 +1,16 @@
 /// A point of the cluster's time, counted in nanoseconds since 1970-01-01T00:00:00Z.
 ///
-/// Objects may name any time from the year 0 to 9999. What lies outside of 1677 to 2262 becomes the
-/// nearest instant there is, and a distance beyond 292 years the longest: so does Go's `time.Since`.
-/// No arithmetic on instants and durations traps.
+/// Objects may name any time from the year 0 to 9999. Times are clamped to the years 1677 to 2262,
+/// and durations to 292 years, as in Go's `time.Since`. No arithmetic on instants and durations
+/// traps.
 package struct SimulatedInstant: InstantProtocol, Hashable, Sendable, Codable {
     /// Unit: nanoseconds since the Unix epoch. Good until the year 2262.
     package var nanosecondsSinceEpoch: Int64
 
-    /// Later than everything that can be named.
+    /// The latest representable instant.
     package static let distantFuture = SimulatedInstant(nanosecondsSinceEpoch: .max)
 
-    /// Earlier than everything that can be named.
+    /// The earliest representable instant.
     package static let distantPast = SimulatedInstant(nanosecondsSinceEpoch: .min)
 
     package init(nanosecondsSinceEpoch: Int64) {

@@ -8,7 +8,7 @@
 /// A call takes no simulated time, so no timeout in the cluster can expire during it. Results
 /// differ from run to run: a simulation that calls outside is not reproducible.
 extension Simulation {
-    /// Runs `body` on the world's own threads while the cluster's time stands still.
+    /// Runs `body` on threads outside the simulation, while the cluster's time stands still.
     ///
     /// `body` must end in bounded real time. It is cancelled when the calling task is.
     package func outside<Answer: Sendable>(
@@ -18,7 +18,7 @@ extension Simulation {
         holdTime()
         defer { releaseTime() }
         let task = Task.detached(executorPreference: executor) { [isShutDown] in
-            // Cancelled before its first step, so that a shutdown changes nothing outside.
+            // After a shutdown, cancel the call at once, so that it changes nothing outside.
             if isShutDown { withUnsafeCurrentTask { $0?.cancel() } }
             return await body()
         }
@@ -36,8 +36,8 @@ extension Simulation {
 
     package func releaseTime() { changeHolds(by: -1) }
 
-    /// Says that something may come from outside at any moment, until `removeOutsideSource`: a run with
-    /// nothing left to do then waits for it instead of giving up.
+    /// Declares that outside input may arrive at any moment, until `removeOutsideSource`. A run
+    /// with nothing left to do then waits for input instead of giving up.
     package func addOutsideSource() { changeOutsideSources(by: 1) }
 
     package func removeOutsideSource() { changeOutsideSources(by: -1) }

@@ -3,8 +3,8 @@
 /// ```
 ///   cancel all tasks ──▶ run jobs until none is left ──▶ give each `Confined` its first value
 /// ```
-/// A suspended task holds all that it uses, and components refer to each other. A simulation that
-/// its owner only drops is therefore never freed.
+/// A suspended task holds all that it uses, and components refer to each other. Without
+/// `shutDown`, a simulation is therefore never freed.
 extension Simulation {
     /// Whether `shutDown` has begun. Code that shows or stores something outside must then do nothing.
     package var isShutDown: Bool { executor.inventory.isClosed }

@@ -4,7 +4,7 @@ extension Simulation {
 
     // MARK: - Suspending
 
-    /// Returns true, and keeps `timer` out of the queue, if it belongs to a settled routine that leaves no trace.
+    /// Returns true, and keeps `timer` out of the queue, if it belongs to a settled check that writes nothing.
     func suspendIfSettled(_ timer: Timer) -> Bool {
         guard case .pass(let routine) = timer.purpose, skipsPeriodicWork, routine.leavesNoTrace
         else { return false }
@@ -31,7 +31,7 @@ extension Simulation {
         var lead = Duration.zero
         defer { state.value.steadiness.nextReview = end }
         for (entry, routine) in state.value.timers.passes {
-            // Input may come at any time outside a jump, and would find a gap in the routine's results.
+            // Outside a jump, input may arrive at any time, and would find the routine's results incomplete.
             if routine.retention > .zero, state.value.steadiness.jumps == 0 { return end = now }
             end = min(end, max(entry.instant, routine.settledUntil))
             lead = max(lead, routine.lead)
@@ -42,7 +42,7 @@ extension Simulation {
 
     private func suspendRoutines(until leadStart: SimulatedInstant) {
         for (entry, routine) in state.value.timers.removePasses() {
-            // The first poll must find a renewal that is complete, and a rate needs two measurements.
+            // Renewals resume two periods early: polls need a finished renewal, and a rate needs two samples.
             let headStart = routine.kind == .renewal ? routine.period * 2 : .zero
             let resumeAt = leadStart.advanced(by: .zero - headStart)
             if entry.instant < resumeAt {
@@ -78,7 +78,7 @@ extension Simulation {
                 due.append(suspension)
                 continue
             }
-            // A renewal of the catch-up may make a change, too. The catch-up does not start again then.
+            // A renewal during the catch-up may make a change too. That does not restart the catch-up.
             if state.value.steadiness.caughtUpAt < now {
                 state.value.steadiness.caughtUpAt = caughtUpAt
             }

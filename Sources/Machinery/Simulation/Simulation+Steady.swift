@@ -1,4 +1,4 @@
-/// What tasks and the driver tell the simulation, so that it knows which passes it may skip (`Steadiness`).
+/// Notifications from tasks and the driver, which decide the passes that may be skipped (`Steadiness`).
 extension Simulation {
     /// Suspends the calling task until `end`. Nobody watches the cluster meanwhile, so it may become steady at once.
     ///
@@ -34,7 +34,7 @@ extension Simulation {
 
     /// Records a write of a task as a change, unless the task's pass repeats it (`Routine.repeating`).
     ///
-    /// A write of the driver is no change, because a replay may lack it. The driver calls `noteInput` instead.
+    /// A write by the driver does not count, because a replay may omit it. The driver calls `noteInput` instead.
     package func noteWrite(_ write: Routine.Write) {
         if executor.isDriving, Routine.pass?.recordIfRepeated(write) != true { noteChange() }
     }

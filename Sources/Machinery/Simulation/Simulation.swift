@@ -19,7 +19,7 @@
 /// preempt: a task that never suspends (`while true {}`) blocks the driver forever.
 package final class Simulation: Sendable {
     package let seed: UInt64
-    /// How many earlier simulations ran on the same disks; 0 for a fresh one.
+    /// How many earlier simulations used the same stored cluster; 0 for a new cluster.
     package let life: Int
     /// Whether `secretRandom` draws from the operating system. Such a run cannot be replayed.
     package let hasRealSecrets: Bool
@@ -37,11 +37,11 @@ package final class Simulation: Sendable {
         var timers = TimerQueue()
         var streams: [String: RandomStream] = [:]
         var workTime: Duration = .zero
-        /// Why time stands still: answers of the outside world that are under way.
+        /// The number of unfinished calls to the outside world, during which time stands still.
         var pendingAnswers = 0
-        /// Sources of the outside world from which something may come at any moment.
+        /// The number of outside sources from which input may arrive at any moment.
         var outsideSources = 0
-        /// The clock that this one may not overtake.
+        /// The real clock, which the simulated clock must not overtake.
         var wallClock: (@Sendable () -> SimulatedInstant)?
         var work: InstantWork
         var onEndlessWork: (@Sendable (EndlessWork) -> Void)?
@@ -53,12 +53,12 @@ package final class Simulation: Sendable {
     }
     let state: Confined<State>
 
-    /// A world at `start` in which everything random follows from `seed`.
+    /// Creates a simulation that begins at `start`, and whose random values all derive from `seed`.
     ///
-    /// A `life` of its own for each start of a kept cluster keeps what is random there (uids, names
-    /// of pods) from repeating what an earlier life has drawn.
+    /// Give each start of a stored cluster a new `life`, so that random values such as UIDs and pod
+    /// names do not repeat those of an earlier start.
     ///
-    /// An instant with more than `jobsPerInstant` jobs counts as one that does not end.
+    /// An instant with more than `jobsPerInstant` jobs counts as endless work.
     package init(
         seed: UInt64, start: SimulatedInstant = Defaults.start, life: Int = 0,
         hasRealSecrets: Bool = false, jobsPerInstant: Int = Defaults.jobsPerInstant
@@ -79,9 +79,9 @@ package final class Simulation: Sendable {
     /// The cluster's time.
     package var now: SimulatedInstant { state.value.now }
 
-    // MARK: - For the code inside
+    // MARK: - For tasks of the cluster
 
-    /// Starts a task of the cluster. `name` is the task's own, as debuggers show it.
+    /// Starts a task of the cluster. `name` is the task's name, as debuggers show it.
     ///
     /// This is the only way to start one: a bare `Task {}` would leave the executor.
     @discardableResult
@@ -91,13 +91,13 @@ package final class Simulation: Sendable {
         spawn(name, returning: Void.self, operation)
     }
 
-    /// Like `spawn`, for a task whose value somebody waits for.
+    /// Like `spawn`, for a task that returns a value.
     package func spawn<Success: Sendable>(
         _ name: String, returning: Success.Type,
         _ operation: @escaping @Sendable () async -> Success
     ) -> Task<Success, Never> {
         if case .reconcile? = Cause.current {
-            // A kubelet's sync starts a container, but does not cause what its program does.
+            // A kubelet's sync starts a container, but is not the `Cause` of what its program does.
             return Cause.$current.withValue(nil) { spawn(name, returning: Success.self, operation) }
         }
         return executor.inventory.start(name, on: executor, operation)
@@ -136,7 +136,7 @@ package final class Simulation: Sendable {
         if !fired { throw CancellationError() }
     }
 
-    /// Lets the cluster's time pass for what a command computes, and counts it in `workTime`.
+    /// Sleeps for the time that a command spends computing, and adds it to `workTime`.
     ///
     /// - Throws: `CancellationError` as soon as the task is cancelled.
     package func work(for duration: Duration) async throws(CancellationError) {
@@ -144,9 +144,9 @@ package final class Simulation: Sendable {
         try await sleep(for: duration)
     }
 
-    /// The processor time of all commands that somebody waits for, since the start.
+    /// The processor time of all foreground commands since the start.
     ///
-    /// The driver bounds a command by it where nobody can press Ctrl-C: `sleep` uses none.
+    /// Where no user can press Ctrl-C, the driver limits a command by this time. `sleep` uses none.
     package var workTime: Duration { state.value.workTime }
 
     /// Lets every other ready task run before the calling one goes on.
@@ -161,7 +161,7 @@ package final class Simulation: Sendable {
         return stream
     }
 
-    /// Begins all random streams again, so that the next draws depend only on `seed`.
+    /// Restarts all random streams, so that the next draws depend only on `seed`.
     package func restartRandomStreams(seed: UInt64) {
         for (name, stream) in state.value.streams { stream.restart(seed: seed, name: name) }
     }
@@ -180,14 +180,14 @@ package final class Simulation: Sendable {
         trace.record(TraceEvent(instant: now, source: source, message: message))
     }
 
-    /// Records that `component` is processing `object`, to name both if the work is endless.
+    /// Records that `component` is processing `object`, so that `EndlessWork` can name both.
     package func noteTurn(of component: String, at object: String) {
         state.value.work.addTurn(component, object)
     }
 
-    // MARK: - For whoever drives
+    // MARK: - For the driver
 
-    /// Runs `body` as a task of the cluster, moving time as fast as it goes, until `body` is done.
+    /// Runs `body` as a task of the cluster, advancing time at full speed until it is done.
     ///
     /// The rest of the cluster stands still when this returns and goes on with the next run.
     ///
@@ -200,7 +200,7 @@ package final class Simulation: Sendable {
         try run(limit: limit, unless: { false }, body)
     }
 
-    /// The same, but it cancels `body` and throws `SimulationStalled` as soon as `isGivenUp`.
+    /// This variant cancels `body` and throws `SimulationStalled` as soon as `isGivenUp`.
     ///
     /// `isGivenUp` is asked only at the end of an instant, so a replay can give up at the same point.
     package func run<Success: Sendable>(
@@ -253,10 +253,10 @@ package final class Simulation: Sendable {
     /// Runs everything that is due up to `instant`, or until `isDone`, and returns.
     ///
     /// When `isDone` ends it early, the clock stays where it was at that moment. In the middle of
-    /// endless work it stays at the last step before `instant`. With `admittingOnce`
-    /// what has come from outside is admitted once, at `instant`: a request is not carried out in the
-    /// past, and requests without end cannot keep the cluster's own work from its turn. Such a call
-    /// never waits: while `isTimeHeld` it returns with the clock unmoved.
+    /// endless work it stays at the last step before `instant`. With `admittingOnce`, outside jobs
+    /// are admitted only once, at `instant`. A request then never runs in the past, and a flood of
+    /// requests cannot starve the cluster's own work. Such a call never waits: while `isTimeHeld`
+    /// it returns with the clock unmoved.
     package func advance(
         to instant: SimulatedInstant, admittingOnce: Bool = false, until isDone: () -> Bool
     ) {
@@ -264,7 +264,7 @@ package final class Simulation: Sendable {
             defer { checkpoint() }
             if !admittingOnce { executor.admitArrivals() }
             while true {
-                // An answer for which time stands still comes from outside, too.
+                // While time is held, admit outside jobs: one of them is the awaited answer.
                 runInstant(admitting: !admittingOnce || isTimeHeld, until: isDone)
                 if isDone() { return }
                 if isTimeHeld {
@@ -288,13 +288,13 @@ package final class Simulation: Sendable {
     /// Finishes the current instant.
     package func settle() { advance(to: max(now, state.value.wallClock?() ?? now)) }
 
-    /// Ties the clock to `wallClock` from now on, for programs that talk to a real cluster: `run` and
-    /// `advance` wait for it, and `settle` catches up with it.
+    /// Ties the clock to `wallClock`, for programs that talk to a real cluster. `run` and `advance`
+    /// then wait for the wall clock, and `settle` catches up with it.
     package func follow(_ wallClock: @escaping @Sendable () -> SimulatedInstant) {
         state.value.wallClock = wallClock
     }
 
-    /// Whether the clock may move to `instant`. If not, waits a moment for the wall or for the outside world.
+    /// Whether the clock may move to `instant`. If not, waits briefly for real time to pass or for outside input.
     private func keepsPace(until instant: SimulatedInstant) -> Bool {
         guard let wallClock = state.value.wallClock, case let present = wallClock(),
             present < instant
@@ -308,13 +308,13 @@ package final class Simulation: Sendable {
     /// How many jobs have run since the start. It measures what a replay costs, and is the same on every machine.
     package var jobs: Int { state.value.jobs }
 
-    /// How many objects, watchers and nodes the components have looked at; tests of growth read it.
+    /// How many objects, watchers and nodes the components have examined, for scalability tests.
     package var examined: Int {
         get { state.value.examined }
         set { state.value.examined = newValue }
     }
 
-    /// The instant of the next timer, if there is one; of the next step in endless work.
+    /// The instant of the next timer, if any, or of the next clock step during endless work.
     package var nextTimer: SimulatedInstant? {
         let timer = nextDue
         guard isInEndlessWork else { return timer }
@@ -322,14 +322,14 @@ package final class Simulation: Sendable {
         return min(timer ?? step, step)
     }
 
-    /// When the next timer fires, or a skipped routine goes on.
+    /// When the next timer fires, or a skipped routine resumes.
     private var nextDue: SimulatedInstant? {
         let timer = state.value.timers.first()?.instant
         let resumeAt = state.value.steadiness.resumeAt
         return resumeAt < timer ?? .distantFuture ? max(now, resumeAt) : timer
     }
 
-    /// How many jobs the busiest instant has had so far, to be compared with what one may have.
+    /// The job count of the busiest instant so far, for comparison with `jobsPerInstant`.
     package var jobsOfBusiestInstant: Int { state.value.work.most }
 
     /// Sets the handler for reports of endless work; it runs on the driving thread.
@@ -347,7 +347,7 @@ package final class Simulation: Sendable {
     /// on that thread. While there is no driver, every thread counts.
     package func onForeignWork(_ wake: (@Sendable () -> Void)?) { executor.onForeignJob(wake) }
 
-    /// Starts a task of the cluster from any thread: how the outside world comes in.
+    /// Starts a task of the cluster from any thread. This is how outside input arrives.
     ///
     /// Once `shutDown` has begun it starts none and returns false; the caller must then not wait for the task.
     @discardableResult
@@ -366,7 +366,7 @@ package final class Simulation: Sendable {
             state.value.pendingAnswers >= 0, "time is released more often than it was held")
     }
 
-    /// Runs what is ready now, as far as this instant's allowance goes.
+    /// Runs the ready jobs, up to this instant's allowance.
     private func runInstant(admitting: Bool = true, until isDone: () -> Bool) {
         func run(_ limit: Int) {
             let count = executor.runReadyJobs(limit: limit, admitting: admitting, until: isDone)
@@ -387,7 +387,7 @@ package final class Simulation: Sendable {
             if (nextDue ?? .distantFuture) > now { state.value.work.end() }
         } else if state.value.work.isSuspicious {
             let tasks = executor.endCensus()
-            guard let culprit = state.value.work.accuse(at: now, tasks: tasks) else { return }
+            guard let culprit = state.value.work.findCause(at: now, tasks: tasks) else { return }
             note("simulation", culprit.description)
             state.value.onEndlessWork?(culprit)
         } else if isTimeHeld {

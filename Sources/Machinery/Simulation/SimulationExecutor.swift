@@ -1,28 +1,28 @@
 import Dispatch
 import Synchronization
 
-/// The run queue of one cluster: every task of the cluster is carried out here, one at a time.
+/// The run queue of one cluster. All tasks of the cluster run here, one at a time.
 ///
 /// Jobs run in the order in which they were made ready; task priorities are ignored, because an
 /// order that depends on them would have to be explained to every reader of a trace.
 ///
 /// **Invariants**
-/// 1. At most one thread carries jobs out at any time (`driver`).
+/// 1. At most one thread runs jobs at any time (`driver`).
 /// 2. A job made ready while another runs goes to the end of the queue, never in front.
-/// 3. What comes from outside waits apart until the driver lets it in, so that it can give the
-///    cluster's own work its turn however much is asked from outside.
+/// 3. Jobs from outside wait in a separate queue until the driver admits them, so that outside
+///    requests cannot starve the cluster's own work.
 ///
 /// The queue is behind a lock for one reason only: a thread of the outside world (a socket, a
 /// signal) may add a job. Inside the cluster nobody ever waits for that lock.
 final class SimulationExecutor: TaskExecutor, Sendable {
     private struct State {
         var ready: [UnownedJob] = []
-        /// What other threads than the driving one made ready.
+        /// The jobs that threads other than the driver have added.
         var arrivals: [UnownedJob] = []
         var wake: (@Sendable () -> Void)?
-        /// How often each task made another ready, by name; nil while nobody counts.
+        /// How often each task has woken another, by task name; nil while no census is running.
         var census: [String: Int]?
-        /// The task that drives, if it is one: it is current while no job runs.
+        /// The name of the driver's own task, if any. That task is current between jobs.
         var driverName: String?
         var isStopped = false
     }
@@ -63,7 +63,7 @@ final class SimulationExecutor: TaskExecutor, Sendable {
     /// time has passed.
     func awaitForeignJob(atMost limit: Duration = .seconds(1)) {
         isAwaited.store(true, ordering: .releasing)
-        // A job added before the flag was seen gave no signal; look once more.
+        // A job added before the flag was visible sent no signal, so check again.
         if state.withLock({ $0.ready.isEmpty && $0.arrivals.isEmpty }) {
             _ = arrival.wait(
                 timeout: .now() + .nanoseconds(Int(min(limit, .milliseconds(50)).nanoseconds)))
@@ -71,13 +71,13 @@ final class SimulationExecutor: TaskExecutor, Sendable {
         isAwaited.store(false, ordering: .releasing)
     }
 
-    /// Runs no job from now on.
+    /// Stops the executor: no job runs after this.
     func stop() { state.withLock { $0 = State(isStopped: true) } }
 
     /// Whether the calling thread is the driver.
     var isDriving: Bool { driver.load(ordering: .relaxed) == currentThreadIdentity() }
 
-    /// Whether the calling thread may touch the cluster: it drives, or nobody does.
+    /// Whether the calling thread may access the cluster: it is the driver, or there is no driver.
     var isCurrent: Bool {
         let identity = driver.load(ordering: .relaxed)
         return identity == 0 || identity == currentThreadIdentity()
@@ -93,7 +93,7 @@ final class SimulationExecutor: TaskExecutor, Sendable {
         return try body()
     }
 
-    /// Lets in what came from outside up to now.
+    /// Moves the jobs that have arrived from outside into the run queue.
     func admitArrivals() {
         state.withLock { state in
             state.ready += state.arrivals
@@ -101,7 +101,7 @@ final class SimulationExecutor: TaskExecutor, Sendable {
         }
     }
 
-    /// Whether something is left to be carried out, apart from what came from outside.
+    /// Whether any jobs are ready, not counting outside jobs that have not been admitted.
     var hasReadyJobs: Bool { state.withLock { !$0.ready.isEmpty } }
 
     /// Counts from now on which tasks make others ready.
@@ -114,7 +114,7 @@ final class SimulationExecutor: TaskExecutor, Sendable {
         }
     }
 
-    /// By name of the task; tasks without a name are left out.
+    /// Ends the census, and returns the counts by task name. Unnamed tasks are left out.
     func endCensus() -> [String: Int] {
         state.withLock { state in
             defer { state.census = nil }
@@ -122,10 +122,10 @@ final class SimulationExecutor: TaskExecutor, Sendable {
         }
     }
 
-    /// Carries out all jobs that are ready, and those they make ready, until none is left, `limit`
-    /// is reached or `isDone` says to stop. Returns how many were carried out.
+    /// Runs the ready jobs, and the jobs that they make ready, until none is left, `limit` is
+    /// reached or `isDone` returns true. Returns the number of jobs run.
     ///
-    /// Unless `admitting`, what comes from outside meanwhile has to wait.
+    /// Jobs that arrive from outside meanwhile run only if `admitting`.
     @discardableResult
     func runReadyJobs(
         limit: Int, admitting: Bool = true, until isDone: () -> Bool = { false }

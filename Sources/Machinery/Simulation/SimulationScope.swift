@@ -23,12 +23,12 @@ package final class SimulationScope: Sendable {
 
     func add(_ simulation: Simulation) { simulations.withLock { $0.append(simulation) } }
 
-    /// Lets go of a simulation that its owner has shut down, so that it can be freed.
+    /// Releases a simulation that its owner has shut down, so that it can be freed.
     func remove(_ simulation: Simulation) {
         simulations.withLock { $0.removeAll { $0 === simulation } }
     }
 
-    /// Shuts down the simulations, the newest first. Order: Nobody drives them any more.
+    /// Shuts down the simulations, newest first. Order: after their drivers have stopped.
     package func shutDown() {
         while let simulation = simulations.withLock({ $0.popLast() }) { simulation.shutDown() }
     }

@@ -1,4 +1,4 @@
-/// What the simulation knows in order to skip the passes of a `Routine`.
+/// The state with which the simulation decides to skip the passes of a `Routine`.
 ///
 /// A *change* is an input, a write, the start or end of a process, or a timer that was set at the instant of a change.
 /// Only settled routines are skipped, and each change unsettles them all. The cluster is *steady* while it skips
@@ -30,7 +30,7 @@ struct Steadiness {
     }
 
     var isEnabled = true
-    /// Until then a person may be watching.
+    /// Until this instant, a user may be watching the cluster.
     var attendedUntil = SimulatedInstant.distantFuture
     /// How many tasks wait in `Simulation.jump`.
     var jumps = 0

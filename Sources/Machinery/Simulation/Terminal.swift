@@ -20,7 +20,7 @@ package protocol Terminal: Sendable {
     /// - Throws: `.interrupted` on Ctrl-C while the line is typed, `.cancelled` if the task is.
     func readLine(prompt: String) async throws(TerminalReadError) -> String?
 
-    /// The same for the prompt of a shell that runs in a real container.
+    /// Like `readLine(prompt:)`, for the prompt of a shell that runs in a real container.
     func readLine(atRemotePrompt prompt: String) async throws(TerminalReadError) -> String?
 
     /// Turns the display of typed lines on or off. A program turns it off while it reads a password.
@@ -29,8 +29,8 @@ package protocol Terminal: Sendable {
     /// The stack of Ctrl-C handlers; only the top one is called.
     var interrupts: InterruptStack { get }
 
-    /// Gives Ctrl-Z to `handler` in place of the shell in front, as a client does that makes the terminal raw.
-    /// Returns a closure that ends this.
+    /// Sends Ctrl-Z to `handler` instead of the foreground shell, as happens when a client puts the
+    /// terminal in raw mode. Returns a closure that undoes this.
     func divertSuspension(to handler: @escaping @Sendable () -> Void) -> @Sendable () -> Void
 }
 
@@ -79,7 +79,7 @@ package final class InterruptStack: Sendable {
 
     package init(_ simulation: Simulation) { state = Confined(simulation, State()) }
 
-    /// Puts `handler` in front of all others; give the token back to `remove`.
+    /// Puts `handler` on top of the stack, and returns a token for `remove`.
     package func push(_ handler: @escaping @Sendable () -> Void) -> Int {
         let token = state.value.nextToken
         state.value.nextToken += 1
@@ -98,7 +98,7 @@ package final class InterruptStack: Sendable {
     }
 }
 
-/// A terminal's keyboard as a source of bytes, for a program such as `cat` that knows no prompt.
+/// A terminal's keyboard as a source of bytes, for a program without a prompt, such as `cat`.
 package final class TerminalSource: ByteSource, Sendable {
     package let terminal: any Terminal
     private let pending: Confined<[UInt8]>

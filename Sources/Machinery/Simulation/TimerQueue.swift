@@ -18,7 +18,7 @@ struct TimerQueue {
 
     /// The timers before which a steady cluster has to wake.
     private var ordinary = Heap<Entry>()
-    /// Those of routines and of unrecorded peeks.
+    /// The timers of routines and of unrecorded peeks.
     private var others = Heap<Entry>()
     private var nextSequence: UInt64 = 0
 
@@ -27,7 +27,7 @@ struct TimerQueue {
 
     mutating func firstOrdinary() -> Entry? { Self.first(of: &ordinary) }
 
-    /// The timers of the routines that wait, in no order.
+    /// The timers of the waiting routines, in no particular order.
     var passes: some Sequence<(entry: Entry, routine: Routine)> {
         others.unordered.lazy.compactMap { entry in
             guard case .pass(let routine) = entry.timer.purpose, !entry.timer.isCancelled else {
@@ -37,7 +37,7 @@ struct TimerQueue {
         }
     }
 
-    /// Takes the timers of the routines, in their order.
+    /// Removes and returns the timers of the routines, in firing order.
     mutating func removePasses() -> [(entry: Entry, routine: Routine)] {
         defer { others.removeAll { if case .pass = $0.timer.purpose { true } else { false } } }
         return passes.sorted { $0.entry < $1.entry }
@@ -72,8 +72,8 @@ struct TimerQueue {
 
 /// One sleeping task; ends once, either because its time has come or because it was cancelled.
 ///
-/// Only the driving thread touches it. It does without `Confined`, which would be a second object
-/// for each wait.
+/// Only the driving thread touches it. It does not use `Confined`, which would allocate a second
+/// object for each wait.
 final class Timer: @unchecked Sendable {
     private enum State {
         case idle
@@ -83,7 +83,8 @@ final class Timer: @unchecked Sendable {
 
     /// What the task waits for.
     enum Purpose {
-        /// A task set the timer at the instant of a change. Its firing counts as a change, because the task may change its memory.
+        /// A task set the timer at the instant of a change. Its firing is a change too, because the
+        /// task may update its state.
         case afterChange
         /// Any other wait, such as the latency of a renewal. Its firing is not a change.
         case wait
@@ -96,7 +97,7 @@ final class Timer: @unchecked Sendable {
     let purpose: Purpose
     private let executor: SimulationExecutor
     private var state = State.idle
-    /// Whether a time limit has ended the wait, or would have if the wait had not ended before.
+    /// Whether the wait's time limit has passed, even if the wait had already ended.
     private(set) var hasExpired = false
 
     init(_ executor: SimulationExecutor, _ purpose: Purpose = .wait) {

@@ -6,7 +6,7 @@ package struct TraceEvent: Sendable {
     package var message: String
 }
 
-/// The record of what happened in a cluster, bounded; the oldest events go first.
+/// A bounded log of what happened in a cluster. The oldest events are dropped first.
 package final class Trace: Sendable {
     private let events: Confined<[TraceEvent]>
 
@@ -19,6 +19,6 @@ package final class Trace: Sendable {
         events.value.append(event)
     }
 
-    /// What is still remembered, oldest first.
+    /// The events that are still kept, oldest first.
     package var all: [TraceEvent] { events.value }
 }

@@ -1,6 +1,6 @@
 /// Tasks that wait for something to change, woken in the order in which they came.
 ///
-/// The caller keeps the condition; a woken task looks again:
+/// The caller owns the condition, and checks it again after each wake-up:
 /// ```swift
 /// while buffer.value.isEmpty { try await readers.wait() }
 /// ```
@@ -19,15 +19,15 @@ package final class WaitQueue: Sendable {
     /// - Throws: `CancellationError` as soon as the task is cancelled.
     @usableFromInline package func wait() async throws(CancellationError) {
         if Task.isCancelled { throw await simulation.cancellation() }
-        let turn = Timer(simulation.executor)
-        waiting.value.append(turn)
+        let waiter = Timer(simulation.executor)
+        waiting.value.append(waiter)
         let woken = await withTaskCancellationHandler {
-            await turn.wait()
+            await waiter.wait()
         } onCancel: {
-            turn.end(fired: false)
+            waiter.end(fired: false)
         }
         if !woken {
-            waiting.value.removeAll { $0 === turn }
+            waiting.value.removeAll { $0 === waiter }
             throw CancellationError()
         }
     }
@@ -45,21 +45,21 @@ package final class WaitQueue: Sendable {
     private func wait(limit: @escaping @Sendable () async throws -> Void)
         async throws(CancellationError) -> Bool
     {
-        let turn = Timer(simulation.executor)
-        waiting.value.append(turn)
+        let waiter = Timer(simulation.executor)
+        waiting.value.append(waiter)
         let alarm = simulation.spawn("wait limit") {
             do { try await limit() } catch { return }
-            turn.expire()
+            waiter.expire()
         }
         defer { alarm.cancel() }
         let woken = await withTaskCancellationHandler {
-            await turn.wait()
+            await waiter.wait()
         } onCancel: {
-            turn.end(fired: false)
+            waiter.end(fired: false)
         }
         if woken { return true }
-        waiting.value.removeAll { $0 === turn }
-        if turn.hasExpired { return false }
+        waiting.value.removeAll { $0 === waiter }
+        if waiter.hasExpired { return false }
         throw await simulation.cancellation()
     }
 
@@ -68,17 +68,17 @@ package final class WaitQueue: Sendable {
 
     /// Wakes all waiting tasks.
     package func wakeAll() {
-        // A woken task runs later, so none can join meanwhile; the array keeps its memory.
-        for turn in waiting.value { turn.end(fired: true) }
+        // Woken tasks run later, so none is added during this loop. The array keeps its capacity.
+        for waiter in waiting.value { waiter.end(fired: true) }
         waiting.value.removeAll(keepingCapacity: true)
     }
 
     /// Wakes the task that has waited longest and was not cancelled.
     @usableFromInline package func wakeOne() {
         while !waiting.value.isEmpty {
-            let turn = waiting.value.removeFirst()
-            if turn.isCancelled { continue }
-            turn.end(fired: true)
+            let waiter = waiting.value.removeFirst()
+            if waiter.isCancelled { continue }
+            waiter.end(fired: true)
             return
         }
     }

@@ -1,11 +1,11 @@
 package import API
 import Encoding
 
-/// A value in a template, with the types that Go tells apart.
+/// A value in a template, with the types that Go distinguishes.
 package enum Datum {
     /// No value at all; the result of a pipeline that is nil.
     case none
-    /// A member that is nil or missing. Unlike `none`, its fields are errors.
+    /// A member that is nil or missing. Unlike with `none`, accessing its fields is an error.
     case null
     case bool(Bool)
     case int(Int)
@@ -42,7 +42,7 @@ package enum Datum {
     package var text: String? { if case .string(let text) = self { text } else { nil } }
     package var map: TemplateMap? { if case .map(let map) = self { map } else { nil } }
     var items: [Datum]? { if case .list(let items) = content { items } else { nil } }
-    /// What an object holds, such as the map of `.Files`; else the value itself.
+    /// The map or list inside an object such as `.Files`; otherwise the value itself.
     var content: Datum {
         if case .object(let object) = self, let content = object.content { content } else { self }
     }
@@ -63,7 +63,7 @@ package enum Datum {
 
     var count: Int? { text?.utf8.count ?? items?.count ?? content.map?.members.count }
 
-    /// Go's truth: everything but the zero value of a type.
+    /// Go's truth value: false only for the zero value of a type.
     var isTrue: Bool {
         switch self {
         case .bool(let flag): flag
@@ -96,8 +96,8 @@ package enum Datum {
         }
     }
 
-    /// - Throws: Unless the tree below is small enough to be printed or copied. A map inside itself
-    ///   is not.
+    /// - Throws: If the value is too large to print or copy, for example a map that contains
+    ///   itself.
     func checkSize() throws {
         var pending = [(self, 0)]
         var size = 0
@@ -113,7 +113,7 @@ package enum Datum {
         }
     }
 
-    /// As JSON has it, where a whole float is an integer.
+    /// The value as JSON. A float without a fraction becomes an integer.
     package func value() throws -> Value {
         try checkSize()
         return unchecked
@@ -143,7 +143,7 @@ package enum Datum {
     }
 }
 
-/// A `map[string]any`: all who hold it see its changes.
+/// A `map[string]any`. It is a reference, so all holders see its changes.
 package final class TemplateMap {
     package var members: [String: Datum]
 
@@ -165,7 +165,7 @@ package final class TemplateObject {
     let content: Datum?
     package var json: Value?
     package var fields: [String: Datum] = [:]
-    /// By name, with the number of arguments.
+    /// The methods by name, each with its number of arguments.
     package var methods: [String: (count: Int, body: Method)] = [:]
 
     package init(_ typeName: String, text: String = "", content: Datum? = nil) {

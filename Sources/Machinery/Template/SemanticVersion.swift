@@ -4,12 +4,12 @@ import Encoding
 ///
 /// Source: semver.org 2.0.0; the constraints are those of Masterminds/semver.
 package struct SemanticVersion: Sendable {
-    /// As many as were written: `1.2.x` has two.
+    /// The numbers that the text has: `1.2.x` has two.
     private let numbers: [Int]
     let prerelease: String
     let metadata: String
 
-    /// Nil if `text` is no version. Only a constraint may have `x` or `*` for a number.
+    /// Nil if `text` is not a version. Only a constraint may have `x` or `*` for a number.
     package init?(_ text: String, allowsWildcards: Bool = false) {
         var cursor = TextCursor(String(text.trimmingPrefix("v")))
         let parts = cursor.take { !"-+".contains($0) }.parts(between: ".")
@@ -43,7 +43,7 @@ package struct SemanticVersion: Sendable {
         return isOlder ? -1 : 1
     }
 
-    /// Whether it meets a constraint such as `>=1.19-0`, `^2.1` or `1.x || >= 3, < 4`; nil if that is no constraint.
+    /// Whether the version meets a constraint such as `>=1.19-0`, `^2.1` or `1.x || >= 3, < 4`; nil if that is invalid.
     package func satisfies(_ constraint: String) -> Bool? {
         var verdicts: [Bool] = []
         for alternative in constraint.parts(between: "||") {
@@ -59,7 +59,7 @@ package struct SemanticVersion: Sendable {
                 else { return nil }
                 bounds.append((sign, bound))
             } while !cursor.isAtEnd
-            // A pre-release counts only where the constraint names one.
+            // A pre-release matches only a constraint that itself names a pre-release.
             verdicts.append(
                 (prerelease.isEmpty || bounds.contains { !$0.1.prerelease.isEmpty })
                     && bounds.allSatisfy(holds))

@@ -16,7 +16,7 @@ package struct TemplateFunction: Sendable {
             try expect(values[index].text, "string", index)
         }
 
-        /// An `int`: neither a number of a values file nor the result of `add` is one.
+        /// The argument as a Go `int`. Numbers in a values file and results of `add` are not `int`.
         package func int(_ index: Int) throws -> Int {
             try expect(values[index].typeName == "int" ? values[index].integer : nil, "int", index)
         }
@@ -54,7 +54,7 @@ package struct TemplateFunction: Sendable {
     let counts: ClosedRange<Int>
     let body: @Sendable (Arguments) throws -> Datum
 
-    /// A function of `count` arguments, or of at least so many.
+    /// A function of exactly `count` arguments, or of at least `count` with `orMore`.
     package init(
         _ count: Int, orMore: Bool = false, _ body: @escaping @Sendable (Arguments) throws -> Datum
     ) {
@@ -72,7 +72,7 @@ package struct TemplateFunction: Sendable {
     /// The functions that every Go template has.
     static let standard: [String: Self] = {
         var all: [String: Self] = [:]
-        // `TemplateRun` has stopped at the argument that decides, if there was one.
+        // `TemplateRun` short-circuits, so the last evaluated argument is the result.
         for name in ["and", "or"] { all[name] = Self(1, orMore: true) { $0[$0.values.count - 1] } }
         all["not"] = Self(1) { .bool(!$0[0].isTrue) }
         all["eq"] = Self(2, orMore: true) { call in

@@ -10,10 +10,10 @@ struct TemplateParser {
     private var depth = 0
     /// Where each line begins. Unit: bytes.
     private let lineStarts: [Int]
-    /// Those that are declared here.
+    /// The variables in scope.
     private var variables = [""]
 
-    /// The file's own nodes under its name, and those of each `define` in it.
+    /// Returns the file's own nodes under the file's name, and the nodes of each `define`.
     static func parse(_ text: String, file: String, isFunction: @escaping (String) -> Bool)
         throws(TemplateError) -> [String: [TemplateNode]]
     {
@@ -37,7 +37,7 @@ struct TemplateParser {
         lineStarts = [0] + text.utf8.enumerated().filter { $0.element == 10 }.map { $0.offset + 1 }
     }
 
-    /// Nodes up to the word `end` or `else`, which is returned; its action stays open.
+    /// Parses nodes up to `end` or `else`, and returns that word. Its action is left open.
     private mutating func nodes() throws -> ([TemplateNode], end: String?) {
         var nodes: [TemplateNode] = []
         while true {
@@ -156,7 +156,7 @@ struct TemplateParser {
                 command.operands.append(try operand())
             }
             if command.operands.isEmpty {
-                // Go lets a pipeline end with a bar.
+                // Go allows a trailing `|` in a pipeline.
                 if !result.commands.isEmpty, !cursor.sees("|") { break }
                 throw TemplateError(
                     cursor.isAtEnd ? "unclosed action" : "missing value for command")
@@ -174,7 +174,7 @@ struct TemplateParser {
         return operand
     }
 
-    /// A string of Go; nil if it does not end.
+    /// Reads a Go string literal; nil if it is not terminated.
     private mutating func quoted() throws -> String? {
         var text = ""
         cursor.advance()

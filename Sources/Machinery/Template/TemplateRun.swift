@@ -11,7 +11,7 @@ package final class TemplateRun {
     private var variables: [(name: String, value: Datum)] = []
     private var output = ""
     private var current = ""
-    /// Emptied at the end: `set` can build circles, and chains that are too long to be freed by recursion.
+    /// Emptied at the end, because `set` can build cycles, and chains too long to be freed recursively.
     var changedMaps: [TemplateMap] = []
 
     package init(_ set: TemplateSet) { self.set = set }
@@ -80,7 +80,7 @@ package final class TemplateRun {
         if output.utf8.count > WorkBudget.valueBytes { try budget.charge(bytes: output.utf8.count) }
     }
 
-    /// False if there is nothing to loop over.
+    /// Runs a `range`. Returns false if there is nothing to loop over.
     private func loop(over value: Datum, _ subject: Pipeline, _ body: [TemplateNode]) throws -> Bool
     {
         let members = value.content.map?.sorted
@@ -110,7 +110,7 @@ package final class TemplateRun {
 
     private func placed(_ error: any Error, _ command: Pipeline.Command) -> TemplateError {
         var error = error as? TemplateError ?? TemplateError("\(error)")
-        // A chart's own message names the outermost place, as Helm does.
+        // As in Helm, an error from `required` or `fail` names the outermost place.
         if error.place == nil || error.kind == .demand {
             error.place = command.place
             error.source = "\(GoText.quoted(current)) at <\(command.source)>"
@@ -174,7 +174,7 @@ package final class TemplateRun {
         }
     }
 
-    /// Stops `$x = list $x` in a loop, which could not be freed. Maps are emptied at the end instead.
+    /// Limits nesting such as `$x = list $x` in a loop, which would become too deep to free. Maps are emptied instead.
     private func checkNesting(_ result: Datum) throws {
         if let map = result.map { return changedMaps.append(map) }
         var level = result.items ?? []
@@ -185,7 +185,7 @@ package final class TemplateRun {
         guard level.isEmpty else { throw TemplateError("lists are nested more than 200 deep") }
     }
 
-    /// `arguments` go to the last field, which must be a method then.
+    /// `arguments` are passed to the last field, which must then be a method.
     private func value(of operand: Operand, _ dot: Datum, arguments: [Datum] = []) throws -> Datum {
         var value: Datum =
             switch operand.root {

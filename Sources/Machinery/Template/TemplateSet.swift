@@ -17,7 +17,7 @@ package struct TemplateSet: Sendable {
         self.isStrict = isStrict
     }
 
-    /// Parses `text` as the template `name`, together with those that it defines.
+    /// Parses `text` as the template `name`, together with the templates that it defines.
     package mutating func add(_ text: String, as name: String) throws(TemplateError) {
         let parsed = try TemplateParser.parse(text, file: name) { [functions] in
             functions[$0] != nil

@@ -14,7 +14,7 @@ indirect enum TemplateNode: Sendable {
 /// `$x := a b | c`: each command gets the result of the one before as its last argument.
 struct Pipeline: Sendable {
     var variables: [String] = []
-    /// `:=` rather than `=`.
+    /// Whether the variables are declared with `:=`, not assigned with `=`.
     var isDeclaration = false
     var commands: [Command] = []
 

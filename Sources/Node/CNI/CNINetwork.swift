@@ -19,7 +19,7 @@ package final class CNINetwork: NetworkPlugin {
         var file: (path: String, bytes: [UInt8])?
         var fixed: NetworkList?
         var list: NetworkList?
-        /// By sandbox: the list that set it up also tears it down.
+        /// The network configuration of each sandbox, so that teardown uses the same one as setup.
         var attached: [String: NetworkList] = [:]
     }
 
@@ -27,14 +27,14 @@ package final class CNINetwork: NetworkPlugin {
     private let log: @Sendable (String) -> Void
     private let state: Confined<State>
 
-    /// `log` is told why a configuration cannot be loaded.
+    /// `log` receives the error if a configuration cannot be loaded.
     package init(_ machine: SimulatedMachine, log: @escaping @Sendable (String) -> Void) {
         self.machine = machine
         self.log = log
         state = Confined(machine.simulation, State())
     }
 
-    /// A network of one plugin with this configuration, whatever the host's files say.
+    /// Creates a network that uses only `plugin`, and ignores the host's configuration files.
     package convenience init(_ machine: SimulatedMachine, plugin: Value) {
         self.init(machine) { _ in }
         state.value.fixed = try? NetworkList(path: "", bytes: JSONWriter.compact(plugin))

@@ -24,10 +24,11 @@ struct Invocation: Sendable {
     var networkName: String { configuration["name"].string ?? "" }
     var host: NetworkNamespace { machine.network }
 
-    /// The comment of the iptables rules for this container, and the hash in their chains' names.
+    /// The comment on this container's iptables rules.
     var ruleComment: String {
         "name: \(GoText.quoted(networkName)) id: \(GoText.quoted(containerID))"
     }
+    /// The hash in the names of this container's iptables chains.
     var ruleHash: String { Digest.sha512.hex(Array((networkName + containerID).utf8)) }
 
     /// A value of `CNI_ARGS`, such as `K8S_POD_NAME`.
@@ -62,7 +63,7 @@ struct Invocation: Sendable {
         let errors = CollectingSink(simulation)
         let cause = Cause.current
         let process = machine.processes.start(
-            Caused(plugin.program, by: cause), arguments: plugin.arguments,
+            ProgramWithCause(plugin.program, by: cause), arguments: plugin.arguments,
             environment: environment, workingDirectory: "/",
             streams: .init(
                 input: FixedSource(simulation, JSONWriter.compact(configuration)), output: output,
@@ -78,8 +79,8 @@ struct Invocation: Sendable {
     }
 }
 
-/// A program whose writes belong to the reconcile that waits for it.
-private struct Caused: Program {
+/// Runs a program with the given `Cause`, so that its writes are attributed to the calling reconcile.
+private struct ProgramWithCause: Program {
     let program: any Program
     let cause: Cause?
 

@@ -5,7 +5,7 @@ struct NetworkList: Sendable {
     /// The configuration of each plugin, with the list's `name` and `cniVersion`.
     let plugins: [Value]
 
-    /// A `.conflist` has a list `plugins`; a `.conf` or `.json` is one plugin.
+    /// A `.conflist` file has a list `plugins`. A `.conf` or `.json` file configures a single plugin.
     init(path: String, bytes: [UInt8]) throws(PluginError) {
         let isList = path.hasSuffix(".conflist")
         func failure(_ text: String) -> PluginError {

@@ -6,22 +6,23 @@ enum Defaults {
     static let sandboxStopTime: Duration = .seconds(1)
     /// How long containerd takes to start a created container.
     static let containerStartTime: Duration = .milliseconds(60)
-    /// Unit: microseconds in which a container may use up its CPU limit. Source: the kubelet's
+    /// The period for which a CPU limit is enforced. Unit: microseconds. Source: the kubelet's
     /// default `cpuCFSQuotaPeriod`, 100ms.
     static let quotaPeriod = 100_000
-    /// Unit: microseconds of a CPU in each period. Upstream: `minQuotaPeriod`.
+    /// The smallest CPU quota per period. Unit: microseconds. Upstream: `minQuotaPeriod`.
     static let quotaMin = 1000
     /// How long a registry takes to send its first byte.
     static let registryLatency: Duration = .milliseconds(900)
-    /// Unit: bytes a second from the registry.
+    /// The download speed of an image pull. Unit: bytes per second.
     static let registryBandwidth = 24 << 20
-    /// Unit: bytes; older log entries of a container are dropped beyond it.
+    /// The size at which a container's log starts to drop its oldest entries. Unit: bytes.
     /// Source: kubelet's default `containerLogMaxSize`, 10Mi.
     static let logSizeMaxBytes = 10 << 20
 
     /// The longest termination message. Upstream: `MaxContainerTerminationMessageLength`.
     static let terminationMessageBytes = 4096
-    /// How much of a log stands in for it. Upstream: `MaxContainerTerminationMessageLogLines`.
+    /// How many log lines can replace a missing termination message. Upstream:
+    /// `MaxContainerTerminationMessageLogLines`.
     static let terminationLogLines = 80
     /// Upstream: `MaxContainerTerminationMessageLogLength`.
     static let terminationLogBytes = 2048

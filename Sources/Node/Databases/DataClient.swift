@@ -18,7 +18,7 @@ extension DataClient {
     }
 }
 
-/// Where a server is and who logs in there.
+/// The address of a server, and the credentials for logging in.
 struct DataAddress {
     var host: String
     var port: Int
@@ -30,7 +30,7 @@ struct DataAddress {
         ["user": .string(user), "password": .string(password), "database": .string(database)]
     }
 
-    /// Takes what `SCHEME://USER:PASSWORD@HOST:PORT/DATABASE` has; other text names the database.
+    /// Parses `SCHEME://USER:PASSWORD@HOST:PORT/DATABASE`. Any other text is used as the database name.
     mutating func read(_ url: String) {
         guard
             let parts =
@@ -46,7 +46,8 @@ struct DataAddress {
             database: part("$5") ?? database)
     }
 
-    /// `failure` words the error, given whether the host's name is known.
+    /// Connects to the server. `failure` returns the error text; its argument says whether the host
+    /// name was resolved.
     func connect(_ call: Call, failure: (_ isKnown: Bool) -> String) async throws -> Connection {
         do {
             return try await WebClient(process: call.process).connect(
@@ -58,7 +59,7 @@ struct DataAddress {
 }
 
 extension Connection {
-    /// - Throws: The server's refusal.
+    /// - Throws: The error that the server returned.
     @discardableResult
     func ask(_ request: Value) async throws -> Value {
         guard (try? await send(request)) != nil, let answer = try await receive() else {
@@ -70,7 +71,7 @@ extension Connection {
 }
 
 /// Reads lines as they arrive, so that a client in a pipe keeps its transaction or lock while it waits for more.
-private struct ArrivingLines {
+private struct StreamingLineReader {
     private let source: any ByteSource
     private var unfinishedLine: [UInt8] = []
     /// How much has been read so far. Unit: bytes.
@@ -78,7 +79,8 @@ private struct ArrivingLines {
 
     init(_ source: any ByteSource) { self.source = source }
 
-    /// Waits for at least one whole line; empty at the end of the input. UTF-16 is read up to its end.
+    /// Waits for at least one complete line. Returns no lines at the end of the input. UTF-16 input
+    /// is read completely first.
     mutating func next() async throws -> [Substring] {
         var bytes = exchange(&unfinishedLine, with: [])
         while let more = try await source.read(upTo: DataServer.limit) {
@@ -95,7 +97,8 @@ private struct ArrivingLines {
 }
 
 extension Call {
-    /// Hands `body` each line of `script`, or else of the terminal or standard input, up to `exit`.
+    /// Calls `body` for each line until `exit`. The lines come from `script` or, if `script` is
+    /// nil, from the terminal or standard input.
     ///
     /// At a terminal an error is shown and the next line is read.
     func eachLine(of script: String?, prompt: () -> String, _ body: (String) async throws -> Void)
@@ -103,7 +106,7 @@ extension Call {
     {
         let terminal = script == nil ? process.streams.terminal : nil
         var lines = TextFile.lines(script ?? "")[...]
-        var input = ArrivingLines(process.input)
+        var input = StreamingLineReader(process.input)
         while true {
             try await flush()
             if lines.isEmpty, script == nil, terminal == nil { lines = try await input.next()[...] }

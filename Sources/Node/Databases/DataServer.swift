@@ -5,14 +5,14 @@ import PodNetwork
 import Simulation
 import Userland
 
-/// A refusal of a server, in the words that its client prints.
+/// An error from a database server, with the text that the client prints.
 struct DataError: Error, CustomStringConvertible {
     let description: String
 
     init(_ description: String) { self.description = description }
 }
 
-/// What a server knows about one connection.
+/// The server's state for one client connection.
 protocol DataSession {
     mutating func answer(_ request: Value) throws -> Value
 
@@ -29,14 +29,14 @@ extension DataSession {
 /// Differs: MySQL, PostgreSQL, MongoDB and RabbitMQ speak a protocol of Kubarium's own, so only the
 /// clients inside the cluster can use them. None of them replicates.
 struct DataServer: Sendable {
-    /// The most that a request, an answer or a database may hold. Unit: bytes.
+    /// The maximum size of a request, a response or a database. Unit: bytes.
     static let limit = 8 << 20
 
     let process: Process
     /// The addresses that the server's options tell it to listen on; empty for all.
     var boundNames: [String] = []
 
-    /// Loopback if the options name nothing else, and otherwise every address.
+    /// The address to listen on: loopback if `boundNames` has only loopback names, otherwise all addresses.
     private var address: IPv4Address {
         let isLocal = boundNames.allSatisfy(["localhost", "127.0.0.1", "::1"].contains)
         return isLocal && !boundNames.isEmpty ? .loopback : .any
@@ -108,7 +108,7 @@ struct DataFile: Sendable {
 extension Connection {
     func send(_ value: Value) async throws { try await write(JSONWriter.compact(value) + [10]) }
 
-    /// The next line of JSON; each side sends one and then waits.
+    /// Reads the next line of JSON. Each side sends one line and then waits for the other side.
     func receive() async throws -> Value? {
         var bytes: [UInt8] = []
         while bytes.last != 10, bytes.count < 4 * DataServer.limit, let more = try await read() {
@@ -119,7 +119,7 @@ extension Connection {
 }
 
 extension Process {
-    /// The first of the variables that is set, itself or through `NAME_FILE`.
+    /// The value of the first variable in `names` that is set, directly or as a file in `NAME_FILE`.
     func setting(_ names: String...) -> String? {
         names.compactMap {
             environment[$0]

@@ -2,7 +2,7 @@ package import Machine
 
 /// The programs of this module.
 package enum DatabasePrograms {
-    /// By name.
+    /// Each program with its name.
     package static let all: [(String, any Program)] =
         [
             ("mysqld", SQLServer(dialect: .mySQL)), ("postgres", SQLServer(dialect: .postgres)),

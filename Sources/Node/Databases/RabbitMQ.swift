@@ -25,7 +25,8 @@ struct RabbitMQ: Applet {
         let process: Process
         let isLocal: Bool
 
-        /// The messages of each queue: a text for a persistent one, and otherwise `{"transient": TEXT}`.
+        /// The messages of each queue. A persistent message is stored as a string, and a transient
+        /// message as `{"transient": TEXT}`.
         private var file: DataFile {
             DataFile(process: process, path: "/var/lib/rabbitmq/queues.json")
         }

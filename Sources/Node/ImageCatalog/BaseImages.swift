@@ -13,10 +13,10 @@ package struct BaseImages: Sendable {
     private let alpineFiles: FileSystem
     private let debianFiles: FileSystem
 
-    /// `applets` is what `/bin` has.
+    /// `applets` are the names of the programs to install in `/bin`.
     package init(_ simulation: Simulation, applets: [String]) throws(FileError) {
         self.simulation = simulation
-        // What images trust by default.
+        // The CA certificates that images trust by default.
         let authorities = ((try? PublicAuthority.make())?.certificatePEM ?? "").bytes
         let common = try Self.start(simulation, users: Self.rootOnly)
         for name in applets { try common.addProgram(name, at: "/bin/" + name) }
@@ -56,7 +56,7 @@ package struct BaseImages: Sendable {
 
         """
 
-    /// A tree with the directories and tables that every image has.
+    /// Creates a file system with the directories and configuration files that every image has.
     private static func start(
         _ simulation: Simulation, users: String
     ) throws(FileError) -> FileSystem {
@@ -71,7 +71,7 @@ package struct BaseImages: Sendable {
         try files.setMode("/root", 0o700)
         try files.write("/etc/passwd", users.bytes)
         try files.write("/etc/group", "root:x:0:\n".bytes)
-        // Present in every image so that mounting over them does not copy `/etc`.
+        // These files exist in every image, so that mounting over them does not copy `/etc`.
         for name in ["hosts", "hostname", "resolv.conf"] { try files.write("/etc/" + name, []) }
         return files
     }
@@ -87,7 +87,7 @@ package struct BaseImages: Sendable {
 
     var debian: FileSystem { FileSystem(copying: debianFiles) }
 
-    /// Only its own programs at the root, as distroless and scratch images have them.
+    /// A file system with only `programs`, in its root directory, as in distroless and scratch images.
     package func bare(programs: [String]) throws(FileError) -> FileSystem {
         let files = try Self.start(simulation, users: Self.rootOnly)
         for name in programs { try files.addProgram(name, at: "/" + name) }
@@ -96,7 +96,7 @@ package struct BaseImages: Sendable {
 }
 
 extension FileSystem {
-    /// A file that runs the program `name` of the machine's catalog.
+    /// Creates a file at `path` that runs the built-in program `name`.
     package func addProgram(_ name: String, at path: String) throws(FileError) {
         try write(path, "#!program \(name)\n".bytes, mode: 0o755)
     }

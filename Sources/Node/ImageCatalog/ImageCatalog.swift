@@ -25,7 +25,7 @@ package final class ImageCatalog: ImageSource {
         return texts
     }()
 
-    /// Prefixes of other registries and former names, and what they stand for.
+    /// Name prefixes of mirror registries and renamed repositories, each with its replacement.
     private static let mirrors: [(prefix: Substring, meaning: Substring)] =
         Embedded.mirrors.split(separator: "\n").filter { !$0.hasPrefix("#") }.map { line in
             let words = line.split(separator: " ")
@@ -36,17 +36,17 @@ package final class ImageCatalog: ImageSource {
     private let gaps: GapLog
     private let made: Confined<[ImageReference: Image]>
 
-    /// A catalog that has made no image yet.
+    /// Creates the catalog. Each image is built when it is first requested.
     package init(_ simulation: Simulation, on bases: BaseImages) {
         self.bases = bases
         gaps = simulation.gaps
         made = Confined(simulation, [:])
     }
 
-    /// The rows that are images, sorted.
+    /// The sorted names of the rows that define images. Rows that exist only to be inherited are omitted.
     static var names: [String] { texts.keys.filter { !$0.hasPrefix(".") }.sorted() }
 
-    /// A row with the fields that it inherits.
+    /// Returns the row `name`, including the fields that it inherits.
     static func row(_ name: String) throws -> ImageRow {
         guard let text = texts[name] else { throw FileError.notFound }
         let own = try YAMLParser.parse(String(text))
@@ -65,7 +65,7 @@ package final class ImageCatalog: ImageSource {
         return nil
     }
 
-    /// The repository that has the versioned tags of the row `name`, if its own has only `latest`.
+    /// The repository to which the versioned tags of `name` have moved; nil if they have not moved.
     ///
     /// Differs: `bitnami/kubectl` keeps its versioned tags, because labs use them.
     /// Source: https://github.com/bitnami/containers/issues/83267
@@ -106,7 +106,7 @@ package final class ImageCatalog: ImageSource {
                 && reference.digest == nil && !reference.repository.contains("/bitnamilegacy/")
             if hasMoved { return nil }
             made.value[reference] = try? Self.row(name).image(reference, on: bases)
-            // Only the real registry knows which digests exist, and real manifests pin them.
+            // Accept a digest that cannot be checked, because real manifests pin images by digest.
             if reference.digest != nil, made.value[reference] != nil {
                 gaps.note(
                     .setting(
@@ -117,9 +117,9 @@ package final class ImageCatalog: ImageSource {
         return made.value[reference]
     }
 
-    /// Whether `digest` is well-formed and repeats no run of 12 digits.
+    /// Whether `digest` is well-formed and contains no sequence of 12 digits twice.
     ///
-    /// Made-up digests such as `000...` and `deadbeefdeadbeef...` repeat one.
+    /// Made-up digests such as `000...` and `deadbeefdeadbeef...` contain such a repetition.
     private static func couldBeHash(_ digest: String) -> Bool {
         let digits = Array(digest.dropFirst("sha256:".count))
         guard digest.hasPrefix("sha256:"), digits.count == 64, digits.allSatisfy(\.isHexDigit)
@@ -128,7 +128,7 @@ package final class ImageCatalog: ImageSource {
         return Set(runs).count == runs.count
     }
 
-    /// The image, pulled by its tag, whose digest agrees with `digest` in more than half of the places.
+    /// An image that was pulled by tag and whose digest matches more than half of the digits of `digest`.
     ///
     /// Unrelated hashes share about one digit in 16, so such a digest is an exact or a mistyped copy.
     private func taggedImage(resembling digest: String) -> Image? {

@@ -5,7 +5,7 @@ import Machine
 import PKI
 import Userland
 
-/// What one repository's image is. Lists of words are written as one string.
+/// The definition of one repository's image. A list of words is written as one string.
 ///
 /// | field | meaning |
 /// | --- | --- |
@@ -52,7 +52,7 @@ struct ImageRow {
         let isUnpublished = words("never").contains {
             (try? LinearPattern($0))?.matches(reference.tag) == true
         }
-        // With a digest the tag is only a comment.
+        // If the name has a digest, the tag is ignored.
         guard
             let version = (isUnpublished ? nil : tags.version(of: reference.tag))
                 ?? reference.digest.flatMap({ _ in tags.version(of: "") })
@@ -74,7 +74,7 @@ struct ImageRow {
             config: row.config, files: files)
     }
 
-    /// The fields, with those of each entry of `when` that applies to `tag`.
+    /// The row's fields, merged with the fields of each `when` entry that applies to `tag`.
     func fields(for tag: String) -> Value {
         (fields["when"].object?.map { ($0, $1) } ?? []).filter { key, _ in
             key.hasPrefix("~")

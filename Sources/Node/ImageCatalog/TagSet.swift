@@ -13,7 +13,7 @@ struct TagSet {
         "alpine", "stretch", "buster", "bullseye", "bookworm", "trixie", "bionic", "focal", "jammy",
         "noble",
     ]
-    /// The other variants that no number may follow.
+    /// The other variants that cannot have a version number after their name.
     private static let unnumbered: Set = [
         "slim", "perl", "otel", "management", "glibc", "musl", "uclibc", "minimal", "cli", "fpm",
         "apache", "headless", "chiseled",
@@ -55,7 +55,8 @@ struct TagSet {
             && number.allSatisfy { $0.isNumber || $0 == "." }
     }
 
-    /// `name` with the highest numbers of `pattern` after it; nil unless it is a start of the pattern.
+    /// Completes the partial version `name` with the highest numbers that `pattern` allows. Returns
+    /// nil if `name` does not match the beginning of `pattern`.
     private static func complete(_ name: String, by pattern: String) -> String? {
         let given = name.isEmpty ? [] : name.split(separator: ".", omittingEmptySubsequences: false)
         let wanted = pattern.split(separator: ".")
@@ -67,7 +68,7 @@ struct TagSet {
             .joined(separator: ".")
     }
 
-    /// `v[1-3]` is v1, v2 and v3.
+    /// Expands a range: `v[1-3]` gives v1, v2 and v3.
     private static func choices(_ part: Substring) -> [String] {
         let start = part.prefix { $0 != "[" }
         let ends = part.dropFirst(start.count).split { !$0.isNumber }.compactMap { Int($0) }

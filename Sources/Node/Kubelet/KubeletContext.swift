@@ -5,7 +5,7 @@ import Encoding
 import PodNetwork
 import Simulation
 
-/// What the parts of one kubelet share.
+/// The state and the services that the components of one kubelet share.
 final class KubeletContext: Sendable {
     let configuration: KubeletConfiguration
     let client: KubeClient
@@ -13,7 +13,7 @@ final class KubeletContext: Sendable {
     let recorder: EventRecorder
     let informers: SharedInformers
     let serviceEnvironment: ServiceEnvironment
-    /// Of the node itself.
+    /// Watches only the kubelet's own node.
     private let nodes: Informer<Node>
     let statuses: StatusManager
     let tokens: TokenManager
@@ -23,7 +23,7 @@ final class KubeletContext: Sendable {
     let remoteVolumes: RemoteVolumes
     private let allocatable: [String: Quantity]
     let started: SimulatedInstant
-    /// When the eviction manager last found too little of each resource.
+    /// When the eviction manager last detected a shortage of each resource.
     let lastShortages: Confined<[EvictionThreshold.Resource: SimulatedInstant]>
 
     var simulation: Simulation { client.simulation }
@@ -65,14 +65,12 @@ final class KubeletContext: Sendable {
         }
     }
 
-    /// Logs why a sync of `pod` failed.
     func logFailure(of pod: Pod, _ text: String) {
         log.error(
             "pod_workers.go:1324", "Error syncing pod, skipping",
             ["err": text, "pod": pod.namespacedName])
     }
 
-    /// What the runtime has of a pod.
     func state(of pod: Pod) -> PodRuntimeState {
         let uid = pod.metadata.uid
         return PodRuntimeState(
@@ -85,7 +83,6 @@ final class KubeletContext: Sendable {
             allocatable: allocatable)
     }
 
-    /// Records an event about one container of a pod.
     func record(
         _ pod: Pod, _ container: Container, _ severity: EventRecorder.Severity, _ reason: String,
         _ message: String
@@ -113,7 +110,7 @@ final class FailureTable: Sendable {
     }
 }
 
-/// A pod as texts name it: `name_namespace(uid)`.
+/// Formats a pod for messages: `name_namespace(uid)`.
 ///
 /// Upstream: kubernetes pkg/kubelet/util/format/pod.go Pod.
 func formatted(_ pod: Pod) -> String {

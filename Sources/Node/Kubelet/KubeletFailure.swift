@@ -1,4 +1,4 @@
-/// Why the kubelet could not do a part of its work: a reason for the status, a text for the event.
+/// An error of the kubelet, with a reason for the pod's status and a message for the event.
 struct KubeletFailure: Error, Hashable, Sendable {
     /// `CreateContainerConfigError`, `ErrImagePull`, `CrashLoopBackOff`, ...
     var reason: String
@@ -8,7 +8,7 @@ struct KubeletFailure: Error, Hashable, Sendable {
         KubeletFailure(reason: "CreateContainerConfigError", message: message)
     }
 
-    /// An object that a container needs is not there: `configmap "x" not found`.
+    /// The error for a missing object that a container needs: `configmap "x" not found`.
     static func missing(_ kind: String, _ name: String) -> KubeletFailure {
         config("\(kind) \"\(name)\" not found")
     }

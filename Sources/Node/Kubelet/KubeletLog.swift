@@ -2,7 +2,7 @@ import Client
 package import Machine
 import Simulation
 
-/// The kubelet's log, which `journalctl -u kubelet` shows. Lines can be written between two awaits.
+/// The kubelet's log, which `journalctl -u kubelet` shows. Writing a line never suspends the caller.
 ///
 /// Differs: the kubelet logs its start, static pods, failed syncs and evictions, and with `--v=2` its
 /// sync loop; upstream logs much more.
@@ -10,7 +10,6 @@ package struct KubeletLog: Sendable {
     /// The named values of a structured line.
     package typealias Fields = KeyValuePairs<String, any CustomStringConvertible>
 
-    /// The value of `--v`.
     var verbosity = 0
     private var target: (process: Process, lines: Mailbox<String>)?
 
@@ -28,7 +27,6 @@ package struct KubeletLog: Sendable {
         return code
     }
 
-    /// A log that discards its lines.
     static let discarding = KubeletLog()
 
     /// Logs `message` if `--v` is at least `level`. `source` is upstream's file and line.

@@ -27,9 +27,9 @@ package final class KubeletProcess: Sendable {
     private let syncer: PodSyncer
     private let staticPods: StaticPods
     private let informer: Informer<Pod>
-    /// When each pod was first seen, as its annotation shows it.
+    /// When the kubelet first saw each pod, formatted for the annotation `config.seen`.
     private let firstSeen: Confined<[String: String]>
-    /// Told when a mirror pod has been deleted.
+    /// Receives a message when a mirror pod is deleted.
     private let lostMirrors: Mailbox<Void>
 
     /// `client` carries the identity `system:node:<name>`.
@@ -57,10 +57,10 @@ package final class KubeletProcess: Sendable {
     package func run() async {
         let workers = workers
         let reporter = NodeReporter(context)
-        context.probes.onChange { workers.hearProbe(uid: $0) }
+        context.probes.onChange { workers.probeResultChanged(uid: $0) }
         context.allocations.onRoom { workers.wake(uid: $0) }
         context.allocations.onPreemption { [recorder = context.recorder] pod in
-            let verdict = PodVerdict.preempted
+            let verdict = PodFailure.preempted
             recorder.record(pod, .warning, reason: verdict.reason, message: verdict.message)
             workers[pod.metadata.uid]?.evict(verdict)
         }
@@ -115,7 +115,7 @@ package final class KubeletProcess: Sendable {
             ], level: 2)
     }
 
-    /// Pods wait for the services, since their containers' environments name them.
+    /// Watches pods after the other informers have synced, because a container's environment lists Services.
     private func followPods() async {
         guard (try? await context.informers.waitUntilSynced()) != nil else { return }
         await informer.run()
@@ -160,10 +160,10 @@ package final class KubeletProcess: Sendable {
         return text
     }
 
-    /// The host's local time with nine digits of a second, as Go's RFC3339Nano.
+    /// The host's local time with nanoseconds, in Go's format RFC3339Nano.
     ///
-    /// A real clock is never at a whole microsecond; the random rest also keeps Go from cutting
-    /// zeros off the end.
+    /// Random nanoseconds are added so that the time looks real. The last digit is never zero,
+    /// because Go would omit trailing zeros.
     private func timestamp() -> String {
         let rest = context.simulation.random(name).int(in: 0..<999_999) / 10 * 10 + 7
         let instant = context.simulation.now.advanced(by: .nanoseconds(rest))
@@ -174,7 +174,7 @@ package final class KubeletProcess: Sendable {
     // MARK: - Static pods
 
     private func followManifests() async {
-        // A changed manifest is a new pod of the same name; it waits until the old one is gone.
+        // A changed manifest defines a new pod with the same name, which waits until the old pod is gone.
         var waiting: [Pod] = []
         let sources = StaticPodSources(context)
         let configuration = context.configuration
@@ -201,11 +201,11 @@ package final class KubeletProcess: Sendable {
                 workers.update(pod)
             }
             if informer.hasSynced { await reconcileMirrors() }
-            // Short until the API server is there, so that mirrors appear soon after it.
-            let isCalm =
+            // Retry every second until the API server is reachable, so that mirror pods appear promptly.
+            let isSettled =
                 (informer.hasSynced || context.configuration.isStandalone) && waiting.isEmpty
-            routine.period = isCalm ? period : .seconds(1)
-            return isCalm ? .repeats : .undecided
+            routine.period = isSettled ? period : .seconds(1)
+            return isSettled ? .repeats : .undecided
         }
     }
 
@@ -221,10 +221,10 @@ package final class KubeletProcess: Sendable {
         await staticPods.reconcileMirrors(informer, node: context.node)
     }
 
-    /// A mirror has come, changed or gone: the static pod's status is written to it.
+    /// Handles a change of a mirror pod, which is the object that receives a static pod's status.
     private func handleMirror(_ change: Informer<Pod>.Change) {
         let mirror = change.object
-        // The static pod may have another manifest, or none, while its containers still end.
+        // The manifest may have been changed or removed while the pod's containers are still stopping.
         guard let uid = mirror.metadata.annotation(StaticPods.mirrorAnnotation) else { return }
         if case .deleted = change {
             lostMirrors.send(())
@@ -255,7 +255,7 @@ package final class KubeletProcess: Sendable {
         }
     }
 
-    /// Removes sandboxes of pods that nobody knows any more, as after a crash of the kubelet.
+    /// Removes the sandboxes of pods that have no worker, for example after a crash of the kubelet.
     private func relist() async {
         await Routine(context.simulation, every: Defaults.relistPeriod).run {
             guard context.runtime.isServing else {
@@ -266,7 +266,7 @@ package final class KubeletProcess: Sendable {
             }
             for sandbox in context.runtime.podSandboxes(ofPod: nil)
             where workers[sandbox.config.uid] == nil {
-                // Without the API server, only an older version of a static pod is known to be left over.
+                // Until the pod informer has synced, remove a sandbox only if a newer pod has the same name.
                 let successor = workers.pod(
                     namespace: sandbox.config.namespace, name: sandbox.config.name)
                 guard informer.hasSynced || successor != nil else { continue }

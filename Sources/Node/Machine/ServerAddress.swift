@@ -22,7 +22,7 @@ package struct ServerAddress: Equatable {
 }
 
 extension ServerAddress {
-    /// Where that is: the host is a number, or a name in `/etc/hosts`. Nil if it is neither.
+    /// Resolves the host, which must be an IP address or a name in `/etc/hosts`; otherwise nil.
     package func endpoint(in files: FileSystem) -> PodNetwork.Endpoint? {
         if let number = IPv4Address(host) { return PodNetwork.Endpoint(number, port) }
         let hosts = (try? files.read("/etc/hosts")).map { String(decoding: $0, as: UTF8.self) }

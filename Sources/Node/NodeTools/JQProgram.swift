@@ -5,7 +5,7 @@ import Machine
 import Simulation
 import Userland
 
-/// `jq`: filters JSON, each value as soon as it has come.
+/// `jq`: filters JSON. Each input value is processed as soon as it arrives.
 struct JQProgram: Applet {
     static let usage =
         "[-acejnrRsSC] [--tab] [--arg NAME TEXT] [--argjson NAME JSON] [-f FILE | FILTER] [FILE]..."
@@ -14,7 +14,7 @@ struct JQProgram: Applet {
         M,monochrome-output C,color-output f,from-file V,version tab indent= unbuffered args jsonargs
         """
 
-    /// By the source and the names of its variables. A hunt runs one filter thousands of times.
+    /// Parsed filters, keyed by source text and variable names. A `Hunt` runs one filter thousands of times.
     private static let filters = Locked(RecentValues<[String], JQFilter>(capacity: 16))
 
     private static func compiled(_ source: String, variables: [String]) throws -> JQFilter {
@@ -62,7 +62,7 @@ struct JQProgram: Applet {
         return value
     }
 
-    /// Takes `--arg` and its like, which have two values each, out of the command line.
+    /// Removes `--arg` and similar options, which take two values each, from the command line.
     private func namedArguments(_ call: Call) async throws -> (rest: [String], JQValue.Members) {
         var words = call.arguments
         var named = JQValue.Members()
@@ -104,7 +104,7 @@ struct JQProgram: Applet {
         let filter: JQFilter
         let context: JQContext
         private var style = JSONStyle()
-        /// What waits for the end of the input.
+        /// The input values that are buffered until the input ends.
         private var held: [JQValue] = []
         /// The exit code for the last input.
         private var status: Int32

@@ -35,7 +35,7 @@ package enum NodePrograms {
         ("bridge", { _ in SmallProgram("link [show]", bridge) }),
     ]
 
-    /// The programs that need no node, which images can have too.
+    /// The programs that do not need a node, so container images can include them too.
     package static let portable: [(String, any Program)] = [
         ("openssl", OpenSSLProgram()), ("jq", JQProgram()), ("yq", YQProgram()),
     ]
@@ -50,12 +50,11 @@ package enum NodePrograms {
 }
 
 extension Call {
-    /// `instant` on the host's clock, in the notation of strftime(3).
+    /// Formats `instant` in the host's time zone, with a strftime(3) format.
     func time(_ instant: SimulatedInstant, _ format: String) -> String {
         TimeFormat.render(
             CivilTime(instant, secondsFromUTC: process.machine.secondsFromUTC), format)
     }
 
-    /// The host's packet filter.
     var rules: PacketRules { process.network.network.rules(of: process.network) }
 }

@@ -51,7 +51,7 @@ extension OpenSSLProgram {
 
     /// Checks a certificate's issuer and dates. The exit code is 2 if it is not accepted.
     func verify(_ arguments: Arguments, _ call: Call) async throws -> Int32 {
-        // Reports a file that is missing.
+        // Reading the file throws an error if the file is missing.
         if let path = arguments["CAfile"] { _ = try await call.content(path) }
         let name = arguments[""] ?? "stdin"
         let chain = PEM.decode(try await call.text(of: arguments[""] ?? "-"), type: "CERTIFICATE")
@@ -59,7 +59,7 @@ extension OpenSSLProgram {
             _ = try verifier(arguments, call).verifyClient(
                 chain: Array(chain.prefix(1)), now: call.simulation.now)
         } catch {
-            // The purpose is checked last, and `openssl verify` accepts any.
+            // The verifier checks the purpose last, and `openssl verify` accepts any purpose.
             if error != .wrongPurpose {
                 return try await call.fail(
                     "\(error.opensslText)\nerror \(name): verification failed", status: 2)

@@ -26,7 +26,7 @@ struct OpenSSLProgram: Applet {
           rand {-base64|-hex} BYTES | version
         """
 
-    /// Options by name; the operand has the empty name.
+    /// The options by name. The operand is stored under the empty name.
     typealias Arguments = [String: String]
 
     func main(_ call: Call) async throws -> Int32 {

@@ -7,15 +7,15 @@ package import Simulation
 ///   write ──▶ [ outbound, one-way latency ] ──▶ read
 ///   read  ◀── [ inbound,  one-way latency ] ◀── write
 /// ```
-/// TLS is a handshake that really shows certificates (`TLSHandshake.swift`); what follows it is
-/// not enciphered, since nobody can tap a wire that does not exist.
+/// The TLS handshake exchanges real certificates (`TLSHandshake.swift`). The data after it is
+/// not encrypted, because it never leaves the simulation.
 package final class Connection: ByteSource, ByteSink, PassageCarrier {
     package let local: Endpoint
     /// The peer's address as this end sees it: for a client of a Service, the Service's address.
     package let remote: Endpoint
     /// At the server's end, the typed command that has opened the connection.
     package let opener: TypedWork?
-    /// At the server's end, the way of a typed command that has led here.
+    /// At the server's end, the servers that the typed command's connection has passed.
     package let passage: Passage?
     /// At the server's end, the pass of a `Routine` that has opened the connection.
     let pass: Routine.Pass?

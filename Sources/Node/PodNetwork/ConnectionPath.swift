@@ -7,14 +7,14 @@ import Encoding
 ///   OUTPUT ───────────▶  FORWARD ───────────▶  INPUT           requests
 ///   INPUT  ◀───────────  FORWARD ◀───────────  OUTPUT          replies
 /// ```
-/// These packets have the state `ESTABLISHED`. They keep the translation of the first packet, so only the table
-/// `filter` is run. A network policy decides on the first packet alone.
+/// These packets have the state `ESTABLISHED`. They keep the translation of the first packet,
+/// so only the table `filter` is run. A network policy applies only to the first packet.
 package struct ConnectionPath: Sendable {
     /// One host on the way.
     private struct Crossing: Sendable {
         let host: NetworkNamespace
         let rules: PacketRules
-        /// As the filter sees a request: after DNAT, and before masquerading.
+        /// A request as the filter sees it: after DNAT, and before masquerading.
         let packet: Packet
         let isClient: Bool
 
@@ -61,7 +61,7 @@ package struct ConnectionPath: Sendable {
         return nil
     }
 
-    /// The client's address as the filter of the last host sees it, so after the masquerading of earlier hosts.
+    /// The client's address as the last host's filter sees it, after any masquerading by earlier hosts.
     var lastSource: IPv4Address? { crossings.last?.packet.source.address }
 
     /// Adds the next host. `isClient` says whether a process of the host itself has opened the connection.

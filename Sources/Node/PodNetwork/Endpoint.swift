@@ -18,7 +18,7 @@ package struct Endpoint: Hashable, Comparable, Sendable, CustomStringConvertible
     }
 }
 
-/// Why a socket call failed, as Linux tells it.
+/// Why a socket call failed, as a Linux error number.
 package enum SocketError: Error, Hashable, Sendable {
     /// ECONNREFUSED: the host is there, but nobody listens.
     case refused

@@ -2,7 +2,7 @@
 ///
 /// Upstream: containernetworking plugins `portmap`.
 package struct HostPortMapping: Hashable, Sendable {
-    /// The host's port; `.any` as its address stands for all of the host's addresses.
+    /// The host's address and port. The address `.any` means all addresses of the host.
     package var frontend: Endpoint
     package var containerPort: Int
     package var transport: PacketRules.Transport

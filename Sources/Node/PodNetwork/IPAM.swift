@@ -10,13 +10,13 @@ package import Simulation
 package final class IPAM: Sendable {
     private struct State {
         var pool: IPv4Block
-        /// A node's own, the first one chosen by the cluster.
+        /// The blocks of each node. The cluster chooses a node's first block.
         var blocks: [String: [IPv4Block]] = [:]
         var owned: Set<IPv4Block> = []
         var used: Set<IPv4Address> = []
-        /// By the id of the sandbox that has the address.
+        /// The allocated addresses, by sandbox ID.
         var holders: [String: IPv4Address] = [:]
-        /// Place in its blocks of the address that each node gives out next.
+        /// For each node, the position within its blocks of the next address to allocate.
         var next: [String: Int] = [:]
     }
     private let state: Confined<State>
@@ -25,26 +25,26 @@ package final class IPAM: Sendable {
         state = Confined(simulation, State(pool: pool))
     }
 
-    /// Another pool takes all blocks away from the nodes.
+    /// The pool of pod addresses. Changing it releases all blocks.
     package var pool: IPv4Block {
         get { state.value.pool }
         set { if newValue != pool { state.value = State(pool: newValue) } }
     }
 
-    /// Makes `block` the node's own; Calico chooses one by a hash, the cluster chooses it here.
+    /// Assigns `block` to the node. Calico chooses a block by a hash; here the cluster chooses it.
     package func assign(_ block: IPv4Block, to node: String, firstOffset: Int = 1) {
         state.value.blocks[node] = [block]
         state.value.owned.insert(block)
         state.value.next[node] = firstOffset
     }
 
-    /// Gives a node without a block the first free one, of 64 addresses at most.
+    /// If the node has no block, assigns it the first free block of up to 64 addresses.
     package func admit(_ node: String) {
         let size = IPv4Block(pool.base, prefixLength: max(26, pool.prefixLength))
         if blocks(of: node).isEmpty, let block = freeBlock(like: size) { assign(block, to: node) }
     }
 
-    /// The next free address of the node's blocks, or of a further one; nil when the pool is empty.
+    /// The next free address in the node's blocks or in a new block; nil if the pool is exhausted.
     package func allocate(on node: String) -> IPv4Address? {
         guard let blocks = state.value.blocks[node], let size = blocks.first?.count else {
             return nil
@@ -77,7 +77,7 @@ package final class IPAM: Sendable {
     /// The blocks that `node` gives addresses from.
     package func blocks(of node: String) -> [IPv4Block] { state.value.blocks[node] ?? [] }
 
-    /// The same as `allocate(on:)`, for an address that `release(of:)` frees.
+    /// Like `allocate(on:)`, and records the sandbox, so that `release(of:)` can free the address.
     package func allocate(on node: String, for sandboxID: String) -> IPv4Address? {
         let address = allocate(on: node)
         state.value.holders[sandboxID] = address

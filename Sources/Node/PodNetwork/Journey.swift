@@ -1,13 +1,13 @@
-/// The way of a connection's first packet, or of a datagram, and where it ended.
+/// The path of a connection's first packet, or of a datagram, and where it ended.
 ///
-/// The network writes one into the `Trail` for each that a typed command sends.
+/// The network adds a journey to the `Trail` for each such packet of a typed command.
 package struct Journey: Sendable {
     /// The sender's address, before any rule has changed it.
     package let source: Endpoint
     /// The machine on which the sender runs.
     package let sourceHost: String
     package let isFromPod: Bool
-    /// Whether a proxy has opened it for the connection before.
+    /// Whether a proxy opened this connection on behalf of an incoming connection.
     package let isRelayed: Bool
     package let transport: PacketRules.Transport
     /// The destination as the sender wrote it.
@@ -19,7 +19,7 @@ package struct Journey: Sendable {
     /// The destination after all rules.
     package var target: Endpoint { rewrites.last?.target ?? dialled }
 
-    /// A machine's kernel has replaced the destination.
+    /// A change of the destination by a machine's kernel.
     package struct Rewrite: Sendable {
         package let host: String
         /// The chain that has the rule; nil for IPVS.
@@ -46,7 +46,7 @@ package struct Journey: Sendable {
         case egressPolicy(host: String)
         case ingressPolicy(host: String)
 
-        /// The machine at which it happened.
+        /// The machine on which the packet stopped.
         package var host: String {
             switch self {
             case .accepted(let host, _), .nobodyListens(let host, _), .rejected(let host, _),
@@ -63,7 +63,7 @@ package struct Journey: Sendable {
 }
 
 extension NetworkNamespace {
-    /// The name of the machine that it is on.
+    /// The name of the host that this namespace is on.
     var hostName: String { (host ?? self).name }
 
     /// The addresses and ports on which programs wait for connections or datagrams.

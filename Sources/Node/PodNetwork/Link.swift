@@ -41,7 +41,7 @@ package struct Link: Sendable {
     package let index: Int
     package let mac: String
     package internal(set) var addresses: [InterfaceAddress] = []
-    /// In an object of its own, because a weak reference would make each copy of a link slow.
+    /// Boxed in an object, because a weak reference would make each copy of a link slow.
     fileprivate var otherEnd: WeakNamespace?
     package internal(set) var peerIndex = 0
     package var master: String?
@@ -85,7 +85,7 @@ extension NetworkNamespace {
     /// The interface called `name`.
     package func link(_ name: String) -> Link? { position(ofLink: name).map { links[$0] } }
 
-    /// By position, which copies no link: a node has one for each pod.
+    /// The index of an interface. This avoids copying links, of which a node has one per pod.
     private func position(ofLink name: String) -> Int? {
         let links = links
         return links.indices.first { links[$0].name == name }
@@ -134,7 +134,7 @@ extension NetworkNamespace {
         }
     }
 
-    /// Replaces the addresses of an interface with single ones, which need no routes.
+    /// Replaces the addresses of an interface with /32 addresses, which need no routes.
     package func setAddresses(_ addresses: [IPv4Address], of name: String) {
         changeLink(name) { $0.addresses = addresses.map { InterfaceAddress($0, prefixLength: 32) } }
         updateAddresses()

@@ -9,7 +9,7 @@ package final class NetworkNamespace: Sendable {
     package let network: SimulatedNetwork
     /// The node's own namespace when this one is a pod's; nil for a node.
     package let host: NetworkNamespace?
-    /// How far away a host is. Unit: time for one way to the machine room.
+    /// How far away a host is. Unit: one-way latency to the cluster's local network.
     let distance: Duration
     private struct State {
         var addresses: [IPv4Address] = []
@@ -53,7 +53,7 @@ package final class NetworkNamespace: Sendable {
         }
     }
 
-    /// Tells whether a host passes on packets that are not its own; nil if it always does.
+    /// Returns whether the host forwards packets for other addresses; nil if it always does.
     package var isForwarding: (@Sendable () -> Bool)? {
         get { state.value.isForwarding }
         set { state.value.isForwarding = newValue }
@@ -86,7 +86,7 @@ package final class NetworkNamespace: Sendable {
             + state.value.connections.sorted { $0.key < $1.key }.map(\.value)
     }
 
-    /// Lists an open connection; the result takes it off the list.
+    /// Adds an open connection to `sockets`. Returns a closure that removes it again.
     func list(_ socket: Socket) -> @Sendable () -> Void {
         state.value.lastConnection += 1
         let id = state.value.lastConnection
@@ -94,7 +94,7 @@ package final class NetworkNamespace: Sendable {
         return { [state] in state.value.connections[id] = nil }
     }
 
-    /// Takes the connections of a process that has ended off the list.
+    /// Removes the connections of a finished process from `sockets`.
     package func forgetConnections(of processID: Int) {
         for (id, socket) in state.value.connections where socket.owner?.processID == processID {
             state.value.connections[id] = nil
@@ -165,7 +165,7 @@ package final class NetworkNamespace: Sendable {
 
     /// A local port for one outgoing connection.
     func ephemeralPort() -> Int {
-        // Above the range of all others, so that neither a check nor a skipped pass shifts a port that a command shows.
+        // Checks and passes use a separate range, so that they do not shift the ports that commands show.
         if Peek.isActive || Routine.pass != nil {
             return network.simulation.random("ports of checks").int(in: 61_000..<65_536)
         }
@@ -183,7 +183,7 @@ package final class NetworkNamespace: Sendable {
 package final class Listener: Sendable {
     package let local: Endpoint
     let owner = Socket.Owner.current
-    /// An object that clients get instead of speaking a protocol, such as the files of an NFS server.
+    /// An object that clients use directly instead of a protocol, such as the files of an NFS server.
     package let offer: Confined<(any Sendable)?>
     private let namespace: NetworkNamespace
     private let arrivals: Mailbox<Connection>
@@ -218,6 +218,6 @@ extension NetworkNamespace {
 }
 
 extension SimulatedNetwork.Route {
-    /// The `offer` of the listener at the end of this route; nil without either.
+    /// The `offer` of the listener at the end of this route, if both exist.
     package var offer: (any Sendable)? { namespace.listener(at: endpoint)?.offer.value }
 }

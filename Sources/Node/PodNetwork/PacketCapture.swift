@@ -33,7 +33,7 @@ package final class PacketCapture: Sendable {
     }
 }
 
-/// The captured interfaces on the way of one connection, with the addresses that it has at each.
+/// The captured interfaces on a connection's path, with the packet's addresses at each interface.
 struct CapturePoints: Sendable {
     private var points:
         [(capture: PacketCapture, device: String, isIncoming: Bool, packet: Packet)] = []

@@ -9,15 +9,15 @@ import Encoding
 ///                 route, masquerade
 /// ```
 struct PacketPath {
-    /// With the addresses that the packet has by now.
+    /// The packet, with all translations so far.
     private(set) var packet: Packet
     private(set) var captured = CapturePoints()
     /// The hosts that the packet has crossed so far.
     private(set) var crossed = ConnectionPath()
-    /// Why the packet has not arrived, where that is more than an address that nobody has.
+    /// Why the packet did not arrive; nil if it arrived, or if no host has its address.
     var obstacle: Journey.End?
     private var rewrites: [Journey.Rewrite] = []
-    /// The last machine that the packet has come to.
+    /// The last machine that the packet has reached.
     private var place: NetworkNamespace
     let original: Packet
     private let source: NetworkNamespace
@@ -29,7 +29,7 @@ struct PacketPath {
         let next: NetworkNamespace
     }
 
-    /// `port` is the source port; 0 for a caller that only asks for the way.
+    /// `port` is the source port; 0 if the caller only wants to know the path.
     init(
         from source: NetworkNamespace, port: Int, to remote: Endpoint,
         _ transport: PacketRules.Transport
@@ -44,12 +44,12 @@ struct PacketPath {
     /// Whether no rule has translated or stopped the packet.
     var isUntouched: Bool { obstacle == nil && rewrites.isEmpty }
 
-    /// Writes the packet's way into the `Trail`; `receiver` is nil if it has reached none.
+    /// Adds the packet's `Journey` to the `Trail`. `receiver` is nil if the packet did not arrive.
     func noteJourney(to receiver: NetworkNamespace?) {
         TypedWork.note(.packet(journey(to: receiver)))
     }
 
-    /// The packet's way; `receiver` is nil if it has reached none.
+    /// The packet's `Journey`. `receiver` is nil if the packet did not arrive.
     func journey(to receiver: NetworkNamespace?) -> Journey {
         Journey(
             source: original.source, sourceHost: source.hostName,
@@ -70,7 +70,7 @@ struct PacketPath {
         return .nobodyListens(host: host, listening: receiver.listening(packet.transport))
     }
 
-    /// Notes `obstacle`, and gives the error of a packet that vanishes.
+    /// Records `obstacle`, and returns the error for a dropped packet.
     private mutating func lost(_ obstacle: Journey.End) -> SocketError {
         self.obstacle = obstacle
         return .timedOut
@@ -78,7 +78,7 @@ struct PacketPath {
 
     /// Returns the namespace that receives the packet.
     ///
-    /// - Throws: As Linux does if none does.
+    /// - Throws: The error that Linux would report if the packet does not arrive.
     mutating func follow() throws(SocketError) -> NetworkNamespace {
         guard source.isUp else { throw .networkUnreachable }
         var host = source.host ?? source
@@ -190,7 +190,7 @@ struct PacketPath {
         case .bridge: next = Self.member(of: link.name, on: host, owning: address)
         case .dummy: throw .timedOut
         case .ether where route.destination == IPRoute.everywhere:
-            // This stands for the router, and for the routes that the pod network announces.
+            // This lookup replaces the router and the routes that the pod network announces.
             next = network.owner(of: address).map { $0.host ?? $0 }
             if next === host || next == nil && address.bits >> 24 == 10 { throw .timedOut }
         case .ether: next = network.owner(of: route.gateway ?? address, askedBy: host)

@@ -27,9 +27,9 @@ package struct PodPolicy: Hashable, Sendable {
 
     /// Allows traffic with the given peers on the given ports.
     package struct Rule: Hashable, Sendable {
-        /// Nil is everybody.
+        /// Nil allows all peers.
         package var peers: Peers?
-        /// Nil is every port.
+        /// Nil allows all ports.
         package var ports: [Ports]?
 
         package init(peers: Peers? = nil, ports: [Ports]? = nil) {
@@ -70,7 +70,7 @@ package struct PodPolicy: Hashable, Sendable {
 }
 
 extension SimulatedNetwork {
-    /// The policy of either end that stops a connection; nil if none does. `target` is where it really goes.
+    /// The policy, at either end, that blocks a connection, if any. `target` is the destination after DNAT.
     ///
     /// Ingress rules match `seenAs`, the source address that the packet has on the pod's host; nil if no rule can have
     /// changed it. A pod is always reached from its own host, or else no probe would succeed.

@@ -15,11 +15,11 @@ package import Simulation
 /// Pods reach every pod and host without translation, as Kubernetes demands of a network.
 package final class SimulatedNetwork: Sendable {
     package let simulation: Simulation
-    /// Woken when a connection may end differently than before: a port opens or closes, a host goes off or
-    /// on, a cut is made or healed, or a host's rules change.
+    /// Woken when reachability may have changed: a port opens or closes, a host goes down or comes
+    /// up, a cut is made or healed, or a host's rules change.
     package let changes: WaitQueue
     private struct State {
-        /// Shape: a host's name, then a name below its `/run/netns`.
+        /// Shape: host name to namespace name (under `/run/netns`) to namespace.
         var named: [String: [String: NetworkNamespace]] = [:]
         var captures: [PacketCapture] = []
         var blocks: [(block: IPv4Block, host: IPv4Address)] = []
@@ -28,7 +28,7 @@ package final class SimulatedNetwork: Sendable {
         /// The hosts that answer ARP for an address that no interface has. Order: the latest is last.
         var answered: [IPv4Address: [NetworkNamespace]] = [:]
         var rules: [ObjectIdentifier: PacketRules] = [:]
-        /// Pairs of host names that cannot reach each other, each way on its own.
+        /// The pairs of hosts between which packets are dropped, one entry per direction.
         var cuts: Set<Cut> = []
     }
     private struct Cut: Hashable {
@@ -45,7 +45,7 @@ package final class SimulatedNetwork: Sendable {
 
     // MARK: - Making namespaces
 
-    /// A host with its addresses; `distance` is the time that a packet takes to the machine room.
+    /// Creates a host. `distance` is its one-way latency to the cluster's local network.
     package func makeHost(
         _ name: String, addresses: [IPv4Address], distance: Duration = .zero
     ) -> NetworkNamespace {
@@ -125,7 +125,7 @@ package final class SimulatedNetwork: Sendable {
         if isAnswering { state.value.answered[address, default: []].append(host) }
     }
 
-    /// The routes to the blocks that other hosts than `host` have announced.
+    /// The routes to the blocks that the other hosts have announced.
     package func announcedRoutes(for host: NetworkNamespace) -> [IPRoute] {
         state.value.blocks.filter { host.host == nil && !host.owns($0.host) }.map {
             IPRoute($0.block, via: $0.host, device: "eth0", origin: "bird")
@@ -158,7 +158,7 @@ package final class SimulatedNetwork: Sendable {
             ?? owner(of: address)
     }
 
-    /// The packet rules of a host, which also hold for its pods; kube-proxy writes them.
+    /// The packet rules of a host, which also apply to its pods. kube-proxy writes them.
     package func rules(of host: NetworkNamespace) -> PacketRules {
         let host = host.host ?? host
         if let rules = state.value.rules[ObjectIdentifier(host)] { return rules }
@@ -169,7 +169,7 @@ package final class SimulatedNetwork: Sendable {
 
     // MARK: - Faults
 
-    /// Lets packets from `source` to `destination` vanish (names of hosts), or pass again.
+    /// Starts or stops dropping packets from the host `source` to the host `destination`.
     package func setCut(from source: String, to destination: String, _ isCut: Bool) {
         let cut = Cut(from: source, to: destination)
         if isCut { state.value.cuts.insert(cut) } else { state.value.cuts.remove(cut) }
@@ -193,8 +193,8 @@ package final class SimulatedNetwork: Sendable {
 
     /// Where a packet from `source` to `remote` ends up, and how long it takes one way.
     ///
-    /// - Throws: As Linux does when it gets nowhere. Also for callers that move whole messages
-    ///   instead of bytes: the components' requests to the API server.
+    /// - Throws: The error that Linux would report if the packet does not arrive. Components also
+    ///   use this method for their requests to the API server, which are sent as whole messages.
     package func route(
         from source: NetworkNamespace, to remote: Endpoint, transport: PacketRules.Transport = .tcp
     ) throws(SocketError) -> Route {
@@ -257,14 +257,14 @@ package final class SimulatedNetwork: Sendable {
 
     package struct Route: Sendable {
         package var namespace: NetworkNamespace
-        /// After the packet rules.
+        /// The destination after the packet rules.
         package var endpoint: Endpoint
-        /// Unit: time for one way.
+        /// Unit: one-way latency.
         package var latency: Duration
-        /// Tells later whether a connection along this route still carries packets.
+        /// Used to check later whether a connection along this route still carries packets.
         package var path: ConnectionPath
 
-        /// The endpoint as others know it, also if the client has dialled `localhost`.
+        /// The server's external endpoint, even if the client has dialed `localhost`.
         package var server: Endpoint {
             guard endpoint.address.isLoopback, let address = namespace.addresses.first else {
                 return endpoint
@@ -273,8 +273,8 @@ package final class SimulatedNetwork: Sendable {
         }
     }
 
-    /// Opens a TCP connection. If no rule and no host takes the first packet, it is sent again after 1, 3, 7 and
-    /// more seconds, as in TCP. A client that connects just before a new Service has its rule therefore does not hang.
+    /// Opens a TCP connection. If the first packet is lost and no rule has touched it, it is resent after 1, 3, 7,
+    /// ... seconds, as in TCP. So a client that connects just before a new Service gets its rule does not hang.
     func connect(
         from source: NetworkNamespace, to remote: Endpoint
     ) async throws(SocketError) -> Connection {
@@ -284,7 +284,7 @@ package final class SimulatedNetwork: Sendable {
             var path = PacketPath(from: source, port: port, to: remote, .tcp)
             let route: Route
             do { route = try follow(&path, from: source) } catch {
-                // It is reported at once, because most clients give up before the kernel does.
+                // Report a loss at once, because most clients give up before the kernel does.
                 if waited == .zero || error != .timedOut { report(error, of: path) }
                 if error == .hostUnreachable { try await sleep(Defaults.neighbourTimeout) }
                 guard error == .timedOut else { throw error }
@@ -310,8 +310,8 @@ package final class SimulatedNetwork: Sendable {
         }
     }
 
-    /// Opens a TCP connection, and tells the way of its first packet. If that is lost, it returns at once and
-    /// does not wait for a timeout.
+    /// Opens a TCP connection, and also returns the path of its first packet. If that packet is
+    /// lost, returns at once instead of waiting for a timeout.
     package func attemptConnection(from source: NetworkNamespace, to remote: Endpoint) async -> (
         journey: Journey, connection: Connection?
     ) {
@@ -385,14 +385,14 @@ package final class SimulatedNetwork: Sendable {
         return answer
     }
 
-    /// Whether the hosts of both have power, and packets pass between them both ways.
+    /// Whether the hosts of both namespaces are up, and no cut separates them.
     package func connects(_ one: NetworkNamespace, _ other: NetworkNamespace) -> Bool {
         let one = one.host ?? one
         let other = other.host ?? other
         return one.isUp && other.isUp && !isCut(between: one, and: other)
     }
 
-    /// Whether packets from the host `from` to the host `to` vanish.
+    /// Whether packets from the host `from` to the host `to` are dropped.
     package func isCut(_ from: String, _ to: String) -> Bool {
         !state.value.cuts.isEmpty && state.value.cuts.contains(Cut(from: from, to: to))
     }

@@ -9,13 +9,13 @@ package struct Socket: Sendable {
     /// The process that has a socket open.
     package struct Owner: Sendable {
         package let name: String
-        /// As the host numbers it.
+        /// The PID on the host.
         package let processID: Int
 
         /// The process that the current task belongs to.
         @TaskLocal package static var current: Owner?
 
-        /// `name` is the program's, without its directory.
+        /// `name` is the program's name, without its directory.
         package init(name: String, processID: Int) {
             self.name = name
             self.processID = processID

@@ -1,6 +1,6 @@
 import Simulation
 
-/// What a server shows and asks for in its TLS handshake.
+/// The certificates that a server presents and requests in its TLS handshake.
 package struct TLSServerOptions: Sendable {
     /// DER, leaf first. If it is empty, the server refuses each name for which it has no other chain.
     package var certificateChain: [[UInt8]]
@@ -14,7 +14,7 @@ package struct TLSServerOptions: Sendable {
     }
 }
 
-/// What a client shows in its TLS handshake.
+/// The certificates that a client presents in its TLS handshake.
 package struct TLSClientOptions: Sendable {
     package var serverName: String
     /// DER, leaf first; empty for none.
@@ -28,7 +28,7 @@ package struct TLSClientOptions: Sendable {
 
 /// What both ends know of each other after the handshake.
 package struct TLSSession: Sendable {
-    /// The other end's certificates as it showed them, not judged; DER, leaf first.
+    /// The peer's certificates, not yet verified; DER, leaf first.
     package var peerCertificateChain: [[UInt8]]
     package var serverName: String
 }
@@ -52,10 +52,10 @@ enum TLSMessage: Sendable {
 }
 
 extension Connection {
-    /// The client's side: shows `options`, returns what the server showed.
+    /// The client's side: presents `options`, and returns the server's certificates.
     ///
-    /// The caller judges the server's certificates, and closes the connection if it must
-    /// (`refuseTLS` says why to the server).
+    /// The caller verifies the certificates, and closes the connection if they are invalid.
+    /// `refuseTLS` sends the reason to the server.
     package func startTLS(_ options: TLSClientOptions) async throws(TLSError) -> TLSSession {
         try await sendTLS(.clientHello(serverName: options.serverName))
         switch try await nextTLS() {

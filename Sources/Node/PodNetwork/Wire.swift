@@ -1,6 +1,6 @@
 import Simulation
 
-/// One direction of a connection: segments arrive in order, each a latency after it was sent.
+/// One direction of a connection. Segments arrive in order, after the route's latency.
 ///
 /// While a cut or a packet rule blocks the connection, no segment arrives.
 ///
@@ -68,7 +68,7 @@ final class Wire: Sendable {
             state.value.hasStalled = true
             try await networkChanges.wait()
         }
-        // Another reader may have been quicker while this one waited for the arrival.
+        // Another reader may have taken the segment while this reader was waiting.
         guard !state.value.segments.isEmpty else { return try await next(upTo: limit) }
         defer { writers.wakeAll() }
         guard case .bytes(let bytes) = state.value.segments[0].segment else {

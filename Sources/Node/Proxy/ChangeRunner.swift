@@ -1,7 +1,6 @@
 import Simulation
 
-/// Batches all changes of one instant into one sync, as upstream's bounded-frequency runner batches
-/// a burst.
+/// Batches all changes of one instant into one sync, like upstream's bounded-frequency runner.
 final class ChangeRunner: Sendable {
     private let simulation: Simulation
     private let isDirty: Confined<Bool>
@@ -13,16 +12,16 @@ final class ChangeRunner: Sendable {
         changes = WaitQueue(simulation)
     }
 
-    /// Asks for a sync; one that is asked for already serves this change, too.
+    /// Requests a sync. If a sync is already pending, that sync also covers this change.
     func changed() {
         isDirty.value = true
         changes.wakeAll()
     }
 
-    /// Waits for a change that has had no sync yet.
+    /// Waits until there is a change that has not been synced.
     func waitForChange() async throws(CancellationError) {
         while !isDirty.value { try await changes.wait() }
-        // What else happens in this moment belongs to the same sync.
+        // Let other changes at the same instant join this sync.
         await simulation.yield()
         isDirty.value = false
     }

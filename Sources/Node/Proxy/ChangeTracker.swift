@@ -1,7 +1,7 @@
 import API
 import Client
 
-/// The objects of one kind as kube-proxy's rules have them, and the changes that no sync has taken yet.
+/// The objects of one kind that kube-proxy's rules reflect, and the changes that have not been synced yet.
 ///
 /// A sync takes only the changes, so its cost does not grow with the number of objects.
 ///

@@ -2,11 +2,11 @@ import Simulation
 
 /// The defaults of kube-proxy, with upstream's names.
 enum Defaults {
-    /// How often all rules are written although nothing changed. Upstream: `FullSyncPeriod`.
+    /// How often all rules are written even without a change. Upstream: `FullSyncPeriod`.
     static let fullSyncPeriod: Duration = .hours(1)
-    /// How often kube-proxy looks whether its rules were flushed. Upstream: `syncPeriod`.
+    /// How often kube-proxy checks whether its rules were flushed. Upstream: `syncPeriod`.
     static let syncPeriod: Duration = .seconds(30)
-    /// The least time between two syncs. Upstream: `minSyncPeriod`.
+    /// The minimum time between two syncs. Upstream: `minSyncPeriod`.
     static let minSyncPeriod: Duration = .seconds(1)
     /// How long a sync takes. It is an estimate for `iptables-restore` with a few Services.
     static let syncTime: Duration = .milliseconds(50)
@@ -14,6 +14,6 @@ enum Defaults {
     static let masqueradeMark: UInt32 = 0x4000
     /// Serves `/proxyMode` on the loopback address. Upstream: `metricsBindAddress`.
     static let metricsPort = 10_249
-    /// Unit: endpoints that mode userspace tries for one connection.
+    /// How many endpoints the userspace mode tries for one connection. Unit: endpoints.
     static let userspaceAttempts = 4
 }

@@ -4,17 +4,17 @@ import Simulation
 
 /// Tells load balancers whether a Service has endpoints on this node.
 ///
-/// A balancer in front of a Service with `externalTrafficPolicy: Local` asks each node's
-/// `healthCheckNodePort` by HTTP: 200 if there is one that is ready, 503 if not.
+/// For a Service with `externalTrafficPolicy: Local`, the load balancer sends HTTP requests to each node's
+/// `healthCheckNodePort`. The response is 200 if the node has a ready endpoint, otherwise 503.
 ///
 /// Upstream: kubernetes pkg/proxy/healthcheck/service_health.go.
 final class HealthCheckPorts: Sendable {
-    /// What one port tells.
+    /// The data that one health check port reports.
     struct Check: Hashable, Sendable {
         var port: Int
         var namespace: String
         var name: String
-        /// Ready ones on this node.
+        /// The number of ready endpoints on this node.
         var localEndpoints: Int
     }
     private struct State {
@@ -29,7 +29,7 @@ final class HealthCheckPorts: Sendable {
         state = Confined(host.network.simulation, State())
     }
 
-    /// Listens on the ports of `checks`, and on no others any more.
+    /// Listens on the ports of `checks`, and closes all other ports.
     func replaceAll(_ checks: [Check]) {
         if checks.isEmpty, state.value.checks.isEmpty { return }
         state.value.checks = [:]

@@ -13,8 +13,8 @@ import Simulation
 /// ```
 /// The rules stay when the process ends, as iptables' do.
 ///
-/// A sync takes the caches as they are when it starts. Packets follow the old rules until it ends, and the
-/// next sync waits for `minSyncPeriod`. That is why a rollout can lose requests.
+/// A sync uses the content that the caches have when it starts. Packets follow the old rules until
+/// it ends, and the next sync waits for `minSyncPeriod`. That is why a rollout can lose requests.
 ///
 /// Differs: a sync of kube-proxy always takes 50 ms, however many Services there are.
 package final class KubeProxyProcess: Sendable {
@@ -22,7 +22,7 @@ package final class KubeProxyProcess: Sendable {
     private let informers: SharedInformers
     private let services: Informer<Service>
     private let slices: Informer<EndpointSlice>
-    /// The node itself, for its zone. It is watched only once a Service has a `trafficDistribution`.
+    /// Watches this node to learn its zone. The watch starts when a Service has a `trafficDistribution`.
     private let ownNode: Informer<Node>
     private let zoneNeeds: WaitQueue
     private let host: NetworkNamespace
@@ -32,18 +32,18 @@ package final class KubeProxyProcess: Sendable {
     private let runner: ChangeRunner
     private let configuration: ProxyConfiguration
     private let proxier: Proxier
-    /// The services that have a health check port, all under the empty key.
+    /// An index of the Services that have a health check port. They all have the empty key.
     private let checkedServices: InformerIndex<Service>
     private let state: Confined<State>
 
-    /// What the last sync has written, besides the Services and slices.
-    private struct Written {
-        /// The port numbers of all Services.
+    /// The inputs of the last sync, apart from the Services and EndpointSlices.
+    private struct LastSync {
         let numbers: Set<Int>
         let zone: String?
         var time: SimulatedInstant
 
-        /// Sets `time` to that of the last full sync up to `end`, as if no periodic pass had been skipped.
+        /// Advances `time` to when the last full sync before `end` would have run if no periodic
+        /// pass had been skipped.
         mutating func skipFullSyncs(upTo end: SimulatedInstant, passesEvery period: Duration) {
             let cycle = period * Int((Defaults.fullSyncPeriod / period).rounded(.up))
             time = time.advanced(by: cycle * Int(time.duration(to: end) / cycle))
@@ -55,7 +55,7 @@ package final class KubeProxyProcess: Sendable {
         var services = ChangeTracker<Service>()
         var slices = ChangeTracker<EndpointSlice>()
         /// Nil before the first sync.
-        var written: Written?
+        var written: LastSync?
         var needsZone = false
         var zone: String?
     }
@@ -145,7 +145,7 @@ package final class KubeProxyProcess: Sendable {
         await ownNode.run()
     }
 
-    /// Writes the same rules again when they are due, which repairs what others have changed.
+    /// Periodically rewrites the rules, which undoes changes that other programs have made.
     private func rewritePeriodically() async {
         let period = max(configuration.syncPeriod, .milliseconds(1))
         await Routine(simulation, every: period).run {
@@ -166,9 +166,10 @@ package final class KubeProxyProcess: Sendable {
         }
     }
 
-    /// Installs the rules. They are computed on first use, because most nodes carry no packet before the next sync.
+    /// Installs the rules. They are computed on first use, because most nodes see no traffic before
+    /// the next sync.
     private func write(numbers: Set<Int>, zone: String?) {
-        state.value.written = Written(numbers: numbers, zone: zone, time: simulation.now)
+        state.value.written = LastSync(numbers: numbers, zone: zone, time: simulation.now)
         proxier.sync(numbers: numbers) { [state, nodeName] in
             ProxyPlan(
                 services: state.value.services.objects, slices: state.value.slices.objects,

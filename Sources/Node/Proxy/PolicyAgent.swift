@@ -38,7 +38,7 @@ package final class PolicyAgent: Sendable {
         let rules = host.network.rules(of: host)
         rules.policyAgents.insert(ObjectIdentifier(self))
         defer {
-            // A reboot has removed the agent from the set, together with its rules.
+            // After a reboot, the agent and its rules have already been removed.
             if rules.policyAgents.remove(ObjectIdentifier(self)) != nil, rules.policyAgents.isEmpty
             {
                 isolateLaterPods(in: rules)
@@ -64,8 +64,8 @@ package final class PolicyAgent: Sendable {
         }
     }
 
-    /// Felix's rules drop the traffic of a Calico interface that they do not list. So a pod that starts
-    /// while no agent runs gets an address, but no connections.
+    /// Felix's rules drop the traffic of a Calico interface that they do not list. So a pod that
+    /// starts while no agent is running gets an address, but has no connectivity.
     private func isolateLaterPods(in rules: PacketRules) {
         let listed = Set(host.routes.map(\.device))
         let last = rules.policy

@@ -2,18 +2,17 @@ package import API
 import Encoding
 package import PodNetwork
 
-/// What the packet filter of a pod should be, from the network policies and the pods.
+/// Computes a pod's packet filter from the network policies and the cluster's pods.
 ///
 /// Worked example: the policy "to `app=db` only from `app=web`, port 5432" becomes, for each pod
 /// `app=db`, one ingress rule with the addresses of all pods `app=web`.
 ///
-/// Upstream: projectcalico felix, which makes the same of them; kubernetes network policies are
+/// Upstream: projectcalico felix, which computes the same rules; kubernetes network policies are
 /// additive, and a pod that no policy selects is open.
 package struct PolicyPlan {
     let policies: [NetworkPolicy]
     /// Lists all pods of the cluster; called only for a rule that has pods as its peers.
     let listPods: () -> [Pod]
-    /// Finds a namespace by its name.
     let namespace: (String) -> Namespace?
 
     package init(
@@ -25,7 +24,7 @@ package struct PolicyPlan {
         self.namespace = namespace
     }
 
-    /// Nil for a pod that policies do not apply to.
+    /// The pod's IP address; nil if policies do not apply to the pod.
     static func address(of pod: Pod) -> String? {
         pod.spec.hostNetwork || pod.isTerminal ? nil : pod.status.podIP
     }
@@ -50,20 +49,20 @@ package struct PolicyPlan {
 
     private var pods: [Pod] { listPods().filter { Self.address(of: $0) != nil } }
 
-    /// `taker` is the pod whose ports are meant; nil if they are the peers' own.
+    /// `destination` is the pod that receives the traffic and defines the named ports; nil if the peers receive it.
     private func rules(
-        _ rule: NetworkPolicyRule, of policy: NetworkPolicy, for taker: Pod?
+        _ rule: NetworkPolicyRule, of policy: NetworkPolicy, for destination: Pod?
     ) -> [PodPolicy.Rule] {
         let isNamed = rule.ports.contains { $0["port"].string != nil }
-        // A named port is another number in each pod: a rule for each of them.
-        if taker == nil, isNamed {
+        // A named port can have a different number in each pod, so each peer gets its own rule.
+        if destination == nil, isNamed {
             let peers = rule.peers.isEmpty ? pods : rule.peers.flatMap { selected($0, policy) }
             return peers.map {
                 PodPolicy.Rule(
                     peers: .addresses(addresses(of: [$0])), ports: ports(rule.ports, in: $0))
             }
         }
-        let own = rule.ports.isEmpty ? nil : ports(rule.ports, in: taker)
+        let own = rule.ports.isEmpty ? nil : ports(rule.ports, in: destination)
         if rule.peers.isEmpty { return [PodPolicy.Rule(ports: own)] }
         return rule.peers.map { PodPolicy.Rule(peers: peers($0, policy), ports: own) }
     }

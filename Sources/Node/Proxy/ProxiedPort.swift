@@ -6,7 +6,7 @@ import PodNetwork
 ///
 /// Upstream: kubernetes pkg/proxy/serviceport.go, topology.go.
 struct ProxiedPort: Sendable {
-    /// `default/web`
+    /// The Service's namespace and name: `default/web`.
     var service: String
     /// The port's name; empty if it has none.
     var portName = ""
@@ -18,18 +18,18 @@ struct ProxiedPort: Sendable {
     var sourceRanges: [IPv4Block] = []
     var nodePort: Int?
     var healthCheckNodePort: Int?
-    /// With `sessionAffinity: ClientIP`, how long a silent client keeps its endpoint.
+    /// With `sessionAffinity: ClientIP`, how long an idle client keeps its endpoint.
     var affinitySeconds: Int?
     var endpoints: [Endpoint] = []
-    /// Those on this node.
+    /// The endpoints on this node.
     var localEndpoints: [Endpoint] = []
     var isInternalLocal = false
     var isExternalLocal = false
 
-    /// `default/web:http`
+    /// The Service and the port name: `default/web:http`.
     var name: String { portName.isEmpty ? service : "\(service):\(portName)" }
 
-    /// The external IPs and the load balancer's, each with the port.
+    /// The external IPs and the load balancer's IPs, each with the port.
     var externalFrontends: [Endpoint] {
         (externalIPs + loadBalancerIPs).map { Endpoint($0, clusterIP.port) }
     }
@@ -49,13 +49,14 @@ struct ProxiedPort: Sendable {
     var internalEndpoints: [Endpoint] { isInternalLocal ? localEndpoints : endpoints }
     var externalEndpoints: [Endpoint] { isExternalLocal ? localEndpoints : endpoints }
 
-    /// Clients in the cluster use all endpoints at external addresses, whatever the policy says.
+    /// Whether any traffic is balanced over all endpoints. That includes traffic from inside the
+    /// cluster to an external address, regardless of the traffic policy.
     var usesAllEndpoints: Bool { !endpoints.isEmpty && (!isInternalLocal || isExternal) }
     var usesLocalEndpoints: Bool {
         !localEndpoints.isEmpty && (isInternalLocal || isExternalLocal && isExternal)
     }
 
-    /// The start of the hash of `text`, from which chains get their names.
+    /// The first `length` characters of the hash of `text`, for use in chain names.
     static func hash(_ text: String, length: Int) -> String {
         String(Base32.encode(Digest.sha256.bytes(of: Array(text.utf8)).prefix(10)).prefix(length))
     }

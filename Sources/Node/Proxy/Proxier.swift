@@ -20,7 +20,8 @@ struct Proxier: Sendable {
         }
     }
 
-    /// In the modes iptables and nftables, `ports` is called only when a packet or a reader needs the rules.
+    /// In the modes iptables and nftables, `ports` is called only when a packet or a command such
+    /// as `iptables-save` needs the rules.
     func sync(numbers: Set<Int>, ports: @escaping @Sendable () -> [ProxiedPort]) {
         let pods = configuration.clusterCIDR
         let nodeIP = host.addresses[0]
@@ -77,7 +78,7 @@ struct Proxier: Sendable {
         }
     }
 
-    /// Whether a period without changes writes the rules. `age` is the time since they were written.
+    /// Whether a periodic pass must rewrite unchanged rules. `age` is the time since they were written.
     ///
     /// Upstream: kubernetes pkg/util/iptables/iptables.go Monitor.
     func isDue(after age: Duration) -> Bool {
@@ -91,7 +92,7 @@ struct Proxier: Sendable {
 }
 
 extension RuleTable {
-    /// Leaves each rule of a base chain where it stood in `old`; only missing jumps come first.
+    /// Keeps the rules of each base chain in their order in `old`, and inserts missing jumps at the top.
     fileprivate mutating func keepOrderOfBaseChains(in old: RuleTable) {
         func target(_ rule: Rule) -> String? {
             if case .jump(let chain) = rule.action, chain.hasPrefix("KUBE-") { chain } else { nil }

@@ -1,12 +1,12 @@
 package import Encoding
 package import Settings
 
-/// What kube-proxy's settings decide.
+/// The settings of kube-proxy.
 package struct ProxyConfiguration: Sendable {
     /// How connections to a Service reach its endpoints.
     package enum Mode: String, Sendable { case iptables, ipvs, nftables, userspace }
 
-    /// Why kube-proxy does not start, as it logs it.
+    /// The error that kube-proxy logs when it cannot start.
     package struct Failure: Error, CustomStringConvertible { package let description: String }
 
     let mode: Mode
@@ -14,9 +14,9 @@ package struct ProxyConfiguration: Sendable {
     let serviceCIDR: IPv4Block
     var syncPeriod = Defaults.syncPeriod
     var minSyncPeriod = Defaults.minSyncPeriod
-    /// The ranges of the node's addresses that take node ports, or `primary`; empty for all addresses.
+    /// The address ranges in which node ports are open, or `primary`; empty for all addresses.
     var nodePortAddresses: [String] = []
-    /// Whether mode iptables takes node ports at a loopback address.
+    /// Whether the iptables mode opens node ports at the loopback address.
     var hasLocalhostNodePorts = true
 
     /// Whether `nodePortAddresses` admits `address` on a node whose first address is `primary`.
@@ -29,7 +29,7 @@ package struct ProxyConfiguration: Sendable {
 }
 
 extension ProxyConfiguration {
-    /// Reads `settings` for a release of kube-proxy that has `modes`.
+    /// Reads `settings`. `modes` are the modes that this version of kube-proxy supports.
     package init(_ settings: Settings, modes: [Mode], serviceCIDR: IPv4Block) throws(Failure) {
         let name = settings.text("mode") ?? ""
         guard let mode = name.isEmpty ? .iptables : Mode(rawValue: name), modes.contains(mode)

@@ -11,9 +11,8 @@ import PodNetwork
 struct ProxyPlan: Sendable {
     let services: [Service]
     let slices: [EndpointSlice]
-    /// The node that the rules are for.
     let node: String
-    /// The zone of that node, if it has one.
+    /// The zone of `node`, if it has one.
     var zone: String?
 
     private var slicesByService: [NamespacedName: [EndpointSlice]] {
@@ -24,7 +23,7 @@ struct ProxyPlan: Sendable {
         }
     }
 
-    /// O(endpoints): read it only when rules are needed.
+    /// Takes O(endpoints) time, so read it only when rules are needed.
     var ports: [ProxiedPort] {
         let byService = slicesByService
         return services.flatMap { service -> [ProxiedPort] in

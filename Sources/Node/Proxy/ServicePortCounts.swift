@@ -1,13 +1,12 @@
 import API
 import Client
 
-/// The port numbers that Services use, kept up to date without a look at the other Services.
+/// The port numbers that Services use. A change of one Service is applied without scanning the others.
 struct ServicePortCounts {
-    /// How many ports and node ports have each number; no entry for none.
+    /// For each port number in use, how many Service ports and node ports have that number.
     private var counts: [Int: Int] = [:]
-    /// The keys of `counts`.
     private(set) var numbers: Set<Int> = []
-    /// The numbers of each Service, as they were counted.
+    /// The port numbers that each Service has contributed to `counts`.
     private var counted: [NamespacedName: [Int]] = [:]
 
     mutating func apply(_ change: Informer<Service>.Change) {

@@ -86,7 +86,7 @@ package struct BuildingTask: Sendable {
         return commands
     }
 
-    /// The labs that the debrief may name. With `beyond-labs: yes`, the labs only prepare for the
-    /// task, and none teaches its point.
+    /// The labs that the closing explanation may recommend. Empty with `beyond-labs: yes`, which
+    /// means that no lab teaches the task's subject.
     var teachingLabs: [Int] { file.all("beyond-labs").last?.value == "yes" ? [] : entry.labs }
 }

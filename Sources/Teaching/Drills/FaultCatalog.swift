@@ -17,7 +17,6 @@ package struct FaultCatalog: Sendable {
         package init(shop: DrillFile) { self.shop = shop }
     }
 
-    /// The applications, by name.
     let applications: [String: DrillFile]
     /// The optional additions to an application, such as an Ingress, by name.
     let parts: [String: DrillFile]

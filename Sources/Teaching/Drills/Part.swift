@@ -23,13 +23,11 @@ package struct Part: Sendable {
 
     let addOns: [String]
     let etcdMembers: Int
-    /// The name of the cluster profile that the part needs.
     let profile: String?
     /// The shell functions that the hidden scripts and the goals' commands can call.
     let functions: [String]
     /// The scripts that create the part.
     let preparation: [String]
-    /// The paragraphs that describe the part to the learner.
     let description: [Phrase]
     /// The texts that tell the learner what must not be changed.
     let stays: [Phrase]
@@ -80,7 +78,7 @@ package struct Part: Sendable {
 /// A problem that the drill's fictional user reports. `proof` is a condition on the cluster that
 /// holds while the problem exists.
 package struct Symptom: Sendable {
-    /// Different wordings of the report.
+    /// Alternative wordings of the same report.
     var reports: [Phrase]
     package let proof: String
 

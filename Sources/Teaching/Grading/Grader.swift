@@ -81,8 +81,8 @@ package struct Grader {
             return
         }
         // Start one cluster before forking, so that the forked processes need not each start a
-        // cluster. One that needs another seed still inherits what a process builds at its first
-        // start, such as the API's schema.
+        // cluster. A process that needs another seed still inherits one-time set-up, such as the
+        // API's schema.
         let isWorthStarting = handIns.count > jobs || handIns.contains { $0.seed == nil }
         let fresh = isWorthStarting ? try? workbench.session(for: lab) : nil
         defer { fresh?.session.shutDown() }

@@ -257,7 +257,7 @@ extension Texts {
     }
     func stepName(_ number: Int, _ title: String) -> String {
         let name = Phrase("step \(number)", "第 \(number) 步")[language]
-        // A title that ends with an ellipsis is only the beginning of the task.
+        // Omit a title that ends with an ellipsis, because it is only the start of the task.
         return title.isEmpty || title.hasSuffix("…")
             ? name : Phrase("\(name) \"\(title)\"", "\(name)“\(title)”")[language]
     }

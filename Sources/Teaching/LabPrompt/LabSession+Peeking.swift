@@ -114,7 +114,7 @@ extension LabSession {
             // Disconnect the terminals in the forked process, so that output of background jobs
             // does not reach the web page.
             for terminal in session.openTerminals { terminal.onShown(nil) }
-            // The check that a replay repeats follows an input, and so finds the heartbeats fresh.
+            // Let periodic work such as heartbeats catch up, as it does before a recorded check.
             session.simulation.noteInput()
             let console = console(with: [])
             let reasons = states.map { state -> String? in

@@ -14,7 +14,7 @@ extension LabSession {
         for note in notes where output.isNew(note) { say(note) }
     }
 
-    /// Shows problems of controller programs, each with the lines below its sentence.
+    /// Shows the error messages about controller programs. A message may have several lines.
     func sayProgramProblems(_ problems: [Phrase]) {
         for problem in problems {
             say(lines: problem[texts.language].split(separator: "\n").map(String.init))

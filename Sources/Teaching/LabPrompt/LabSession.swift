@@ -58,7 +58,7 @@ package final class LabSession {
     var peeked: Peeked?
     /// Whether `skip` is typing a solution.
     var isSkipping = false
-    /// What the session gets in place of the learner's passwords.
+    /// The substitutes that replace the learner's passwords in the session's input.
     var substitutes = PasswordSubstitutes()
     /// The substitutes that were assigned since the last command was judged.
     var newSubstitutes: [String] = []

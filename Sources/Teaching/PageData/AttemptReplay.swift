@@ -8,7 +8,7 @@ package import Tutor
 /// Replays a saved attempt, so that the teacher's web page can show the learner's commands and
 /// their output for each step.
 package struct AttemptReplay {
-    private struct Turn {
+    private struct ReplayedCommand {
         let command: [String]
         let output: [String]
         /// The index of the step that was open when the command was typed.
@@ -17,13 +17,13 @@ package struct AttemptReplay {
         let entries: Int
     }
 
-    private var turns: [Turn] = []
+    private var commands: [ReplayedCommand] = []
     private var lastStep = 0
 
     /// The most lines of one command's output that are shown.
     private static let mostLines = 60
     /// The most commands that are shown.
-    private static let mostTurns = 200
+    private static let mostCommands = 200
 
     package init(_ recording: SessionRecording, of lab: Lab, _ workbench: LabWorkbench)
         throws(ClusterError)
@@ -33,8 +33,8 @@ package struct AttemptReplay {
             guard let ended = events.endedCommand, let command = ended.command,
                 core.progress.lab?.name == lab.name
             else { return }
-            turns.append(
-                Turn(
+            commands.append(
+                ReplayedCommand(
                     command: command.input, output: ended.result.output, step: ended.step,
                     entries: core.session.inputLog.count))
         }
@@ -44,18 +44,18 @@ package struct AttemptReplay {
     /// Returns the commands that were typed during `step`, as a JSON array of
     /// `{command, output, entries, step}`. The `step` field is the index of the step that was open
     /// after the command had finished.
-    package func turns(inStep step: Int) -> Value {
-        let following = turns.dropFirst().map(\.step) + [lastStep]
+    package func commands(inStep step: Int) -> Value {
+        let following = commands.dropFirst().map(\.step) + [lastStep]
         return .array(
-            zip(turns, following).filter { $0.0.step == step }.suffix(Self.mostTurns).map {
-                turn, next in
-                let cut = turn.output.count > Self.mostLines ? ["..."] : []
+            zip(commands, following).filter { $0.0.step == step }.suffix(Self.mostCommands).map {
+                replayed, next in
+                let cut = replayed.output.count > Self.mostLines ? ["..."] : []
                 return [
-                    "command": .string(turn.command.joined(separator: "\n")),
+                    "command": .string(replayed.command.joined(separator: "\n")),
                     "output": .string(
-                        (cut + turn.output.suffix(Self.mostLines).map { String($0.prefix(400)) })
+                        (cut + replayed.output.suffix(Self.mostLines).map { String($0.prefix(400)) })
                             .joined(separator: "\n")),
-                    "entries": Value(count: turn.entries), "step": Value(count: next),
+                    "entries": Value(count: replayed.entries), "step": Value(count: next),
                 ]
             })
     }

@@ -102,8 +102,8 @@ package struct ExamCloser {
         }
     }
 
-    /// Returns no attempts if a proof has all points. An attempt in which the learner has only
-    /// looked around is judged only if the task would otherwise get no proof.
+    /// Returns the attempts to judge, or an empty list if a proof already has full points. An
+    /// attempt without changes is judged only if the task would otherwise have no proof.
     private static func attemptsToJudge(among attempts: Attempts) -> [Int] {
         if points(of: attempts) == Drill.points { return [] }
         let worked = attempts.uncontinued.filter { attempts.summary(of: $0)?.isLook != true }

@@ -8,9 +8,9 @@ import UserFiles
 
 /// The results of exam tasks that were judged before the exam's end, in the files `N.judgement`.
 ///
-/// Such a file is a cache, which saves the end of the exam a replay. `grade` replays the resulting proof like any other.
+/// Such a file is a cache that avoids a replay at the exam's end. `grade` still replays the resulting proof.
 extension Attempts {
-    /// What `check` gives at the end of an attempt.
+    /// The result of running `check` at the end of an attempt.
     package struct Judgement: Codable, Equatable {
         /// The proof of the attempt, including that `check`.
         package let proof: String
@@ -31,7 +31,7 @@ extension Attempts {
         let judgement: Judgement
     }
 
-    /// Returns the saved judgement of the same work as `attempt`, in this release and this version of `lab`.
+    /// Returns a saved judgement of the same work as `attempt`, made by this release for this version of `lab`.
     ///
     /// That may be the judgement of another attempt, because reopening a task starts a new attempt.
     package func judgement(of attempt: Kept, at lab: Lab) -> Judgement? {

@@ -28,7 +28,7 @@ extension Attempts {
     /// The attempt that `--continue` opens: the latest attempt in which the learner changed
     /// something, provided that attempt is unfinished.
     ///
-    /// Otherwise the result is a more recent unfinished attempt in which the learner only read, or
+    /// If that attempt is finished, the result is a later unfinished attempt without changes, or
     /// nil.
     package var unfinished: Int? { unfinished { _ in true } }
 

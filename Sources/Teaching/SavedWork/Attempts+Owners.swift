@@ -2,7 +2,7 @@ import Labs
 import Session
 import UserFiles
 
-/// The methods that tell apart the attempts of several learners at one computer.
+/// The methods that distinguish the attempts of several learners who share one computer.
 ///
 /// An attempt gets its owner when it is handed in. `N.learner` holds a name that the learner gave
 /// with that hand-in. `N.assumed` holds a name that Kubarium only remembered from earlier work.
@@ -26,7 +26,7 @@ extension Attempts {
     }
 
     /// Records `learner` as the owner of `attempt` and of the earlier attempts that `attempt`
-    /// continues. An attempt keeps its recorded owner, unless `attempt` has only an assumed one.
+    /// continues. A recorded owner is kept, but a given name replaces the assumed owner of `attempt`.
     package func claim(_ attempt: Int, for learner: String, isAssumed: Bool) {
         let corrects = !isAssumed && assumedOwner(of: attempt) != nil
         for number in lineage(of: attempt)
@@ -47,7 +47,7 @@ extension Attempts {
         }
     }
 
-    /// The remembered name under which the attempt was handed in; nil if a learner has given a name.
+    /// The owner's name if Kubarium only assumed the name from earlier work; otherwise nil.
     package func assumedOwner(of number: Int) -> String? {
         namedOwner(of: number) == nil ? name(in: "\(number).assumed") : nil
     }
@@ -64,8 +64,8 @@ extension Attempts {
 }
 
 extension ProgressStore {
-    /// Whether a learner other than `learner` has given a name with a hand-in here, or has used a
-    /// class word. A remembered name does not count, because it may repeat a typo.
+    /// Whether a learner other than `learner` has entered a name or a class word on this computer.
+    /// An assumed name does not count, because that name may repeat a typo.
     package func isShared(by learner: String) -> Bool {
         let owners = attemptedLabs.flatMap { lab in
             let attempts = Attempts(name: lab, in: self)

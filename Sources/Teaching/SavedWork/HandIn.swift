@@ -14,7 +14,7 @@ package struct HandIn: Sendable {
     /// The number of the saved attempt that the proof comes from. Nil if the proof was not taken
     /// from the saved attempts, for example if it was read from a file.
     package var attempt: Int?
-    /// What the judge's replay of `text` has shown, if the judge has kept that.
+    /// The terminal output from the judge's replay of `text`; nil if the judge did not keep it.
     package var screen: ReplayedScreen?
 
     package init(lab: Lab, text: String, seed: UInt64, points: Int, steps: Int) {

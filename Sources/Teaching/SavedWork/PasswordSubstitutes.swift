@@ -19,7 +19,7 @@ package struct PasswordSubstitutes: Codable, Sendable {
         text.hasPrefix(prefix) && Int(text.dropFirst(prefix.count)) != nil
     }
 
-    /// Returns the substitute that `password` has got in this process, or that `store` has saved for it.
+    /// Returns the substitute that this process or `store` already has for `password`, if any.
     package func substitute(for password: String, store: ProgressStore?) -> String? {
         let checksum = Self.checksum(of: password)
         return (numbers[checksum] ?? Self.saved(in: store)[checksum]).map { Self.prefix + "\($0)" }

@@ -19,7 +19,6 @@ package struct Setup: Sendable {
     package var habits = StandInHabits()
     /// The number of nodes given with `--nodes`, including the control-plane node.
     package var chosenNodeCount: Int?
-    /// The number of nodes if the user has chosen none.
     var defaultNodeCount = 4
     package var seed: UInt64 = 3
     package var language = Language.english

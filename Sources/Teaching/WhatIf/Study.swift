@@ -15,7 +15,7 @@ import Simulation
 ///                      └────────── until no remedy is added ────────────────┘
 /// ```
 ///
-/// - Invariant: The patched objects are the user's with exactly the patches that the report shows.
+/// - Invariant: The patched objects differ from the user's by exactly the patches that the report shows.
 package struct Study {
     private let setup: Setup
     private let application: Application

@@ -45,7 +45,7 @@ package final class DockerEngine: Sendable {
     /// Whether the image was built, loaded or pulled here.
     package func hasImage(_ name: String) -> Bool { runtime.image(name) != nil }
 
-    /// The container with this name, or whose ID begins so.
+    /// The container with this name or ID prefix.
     func container(_ name: String) throws -> CRI.ContainerStatus {
         let all = runtime.containers(ofPod: nil)
         guard
@@ -67,7 +67,7 @@ package final class DockerEngine: Sendable {
         return (32_768...60_999).lazy.filter { !taken.contains($0) }
     }
 
-    /// Creates a container in a sandbox of its own. `ports` maps those of the host to the container's.
+    /// Creates a container in its own sandbox. `ports` maps host ports to container ports.
     func create(
         _ config: CRI.ContainerConfig, ports: [(host: Int, container: Int)], usesHostNetwork: Bool
     ) async throws -> CRI.ContainerStatus {
@@ -91,7 +91,7 @@ package final class DockerEngine: Sendable {
         }
     }
 
-    /// Starts a container and, like docker-proxy, passes its published ports on while it runs.
+    /// Starts a container and, like docker-proxy, forwards its published ports while it runs.
     func start(_ container: CRI.ContainerStatus) async throws {
         guard let sandbox = sandbox(of: container) else { return }
         var listeners: [Listener] = []
@@ -161,7 +161,7 @@ extension NodeRuntime {
         image(name) ?? image(String(name.trimmingPrefix("localhost/")))
     }
 
-    /// The image with this name, or whose ID begins so.
+    /// The image with this name or ID prefix.
     func local(_ name: String) throws -> Image {
         guard
             let found = named(name)

@@ -8,7 +8,7 @@ import Userland
 
 /// The commands for containers.
 extension DockerProgram {
-    /// The exit code; nil if `command` is not one of them.
+    /// Runs a container command and returns its exit code; nil if `command` is not one.
     func onContainers(_ command: String, _ words: ArraySlice<String>, _ call: Call) async throws
         -> Int32?
     {
@@ -192,7 +192,7 @@ extension DockerProgram {
         return config
     }
 
-    /// Joins the container to this process's streams, from `start` to its end.
+    /// Connects the container to this process's streams, from `start` until it ends.
     private func attach(
         _ container: CRI.ContainerStatus, _ call: Call, start: () async throws -> Void
     ) async throws -> Int32 {
@@ -202,7 +202,7 @@ extension DockerProgram {
         if let inner = console.terminal, let outer = process.streams.terminal,
             process.streams.isOutputTerminal
         {
-            leave = inner.sit(outer)
+            leave = inner.attach(outer)
         } else {
             let token = console.attach(output: process.output, error: process.error)
             let typing = call.simulation.spawn("docker stdin") {

@@ -127,7 +127,7 @@ package struct DockerProgram: Applet {
             try RegistryLogins(call.process).set(isLoggedIn: false, at: options.operands.first)
             try await call.print("Removing login credentials")
         default:
-            // Without this question, a password that is typed from habit would run as a command.
+            // Ask anyway: otherwise a password typed from habit would run as a command.
             if options.has("username"), !options.has("password"), !options.has("password-stdin") {
                 _ = try await call.process.streams.terminal?.readPassword(prompt: "Password: ")
             }
@@ -173,7 +173,7 @@ package struct DockerProgram: Applet {
             rows, columns: ["Repository", "Tag", "ID", "Size"], of: "IMAGE", options, call)
     }
 
-    /// Prints a table, or what `--quiet` or `--format` choose of each row.
+    /// Prints a table, or only the fields that `--quiet` or `--format` select.
     func print(
         _ rows: [[String: String]], columns: [String], of kind: String, _ options: Options,
         _ call: Call

@@ -5,9 +5,9 @@ import Userland
 
 /// One instruction of a Dockerfile.
 struct Instruction {
-    /// In capitals.
+    /// The instruction's name, in upper case.
     var name: String
-    /// `--from=builder` and its like.
+    /// Flags such as `--from=builder`.
     var flags: [String: String] = [:]
     var text: String
     var line: Int
@@ -19,7 +19,7 @@ struct Instruction {
         for (index, whole) in TextFile.lines(file).enumerated() {
             let line = whole.trimmed
             if line.isEmpty || line.hasPrefix("#") { continue }
-            // A continuation keeps its indentation, and nothing else is put between the lines.
+            // A continuation line keeps its indentation, and no separator is added.
             if !pending.isEmpty { pending += whole.prefix(while: \.isWhitespace) }
             pending += line.hasSuffix("\\") ? line.dropLast() : line[...]
             if line.hasSuffix("\\") { continue }

@@ -5,7 +5,7 @@ import Machine
 import Simulation
 import Userland
 
-/// The tar file that `podman save` writes by default, and the reading of all archives by `load`.
+/// The default tar format of `podman save`. Also reads every format that `load` accepts.
 ///
 /// Differs: a saved image has one layer, and only Kubarium can load it.
 /// Without `--format oci-archive`, `podman save` writes a `manifest.json` and a `rootfs` directory.
@@ -31,7 +31,7 @@ enum ImageArchive {
         ]
     }
 
-    /// All that an archive holds besides the files.
+    /// The archive's metadata: everything except the files.
     static func manifest(of image: Image) -> Value {
         var manifest = describe(image)
         manifest["History"] = .array(

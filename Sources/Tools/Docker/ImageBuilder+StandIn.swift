@@ -6,12 +6,12 @@ import Userland
 
 /// Building an application whose program Kubarium cannot run.
 extension ImageBuilder {
-    /// How long an image's command is tried.
-    private static let trialTime: Duration = .seconds(1)
+    /// How long an image's command is run to see whether it works.
+    private static let testRunTime: Duration = .seconds(1)
 
-    /// Carries out `instruction`, or skips it if it fails for something that Kubarium lacks.
+    /// Runs `instruction`, or skips it if it fails because of something that Kubarium lacks.
     ///
-    /// After one skipped step, any step that may need its result is skipped if it fails.
+    /// After a skipped step, a later step that fails is skipped too if it may depend on that step.
     mutating func performOrSkip(_ instruction: Instruction) async throws {
         let mark = call.simulation.gaps.mark
         do { try await perform(instruction) } catch let failure as AppletFailure {
@@ -24,7 +24,7 @@ extension ImageBuilder {
         }
     }
 
-    /// Adds the user of `image` if a skipped step was to create it.
+    /// Adds the user of `image` if it is missing, because a skipped step should have created it.
     func addMissingUser(to image: Image) throws {
         guard hasSkipped, UserDatabase(image.files).user(image.config.user) == nil else { return }
         let (name, group) = image.config.user.halves(at: ":") ?? (image.config.user, "")
@@ -32,7 +32,7 @@ extension ImageBuilder {
         if !group.isEmpty { try image.files.append("/etc/group", "\(group):x:1000:\n".bytes) }
     }
 
-    /// Makes `image` a stand-in, and says so, if its command fails for lack of a language or a skipped step.
+    /// Makes `image` a stand-in, with a message, if its command needs a missing language or a skipped step.
     func declareStandIn(_ image: inout Image) async throws {
         guard hasSkipped || image.hasLanguage, !image.isStandIn else { return }
         var copy = image
@@ -42,7 +42,7 @@ extension ImageBuilder {
         do {
             try await run(
                 image.config.entrypoint + image.config.command, in: copy,
-                output: DiscardingSink(), error: error, atMost: Self.trialTime)
+                output: DiscardingSink(), error: error, atMost: Self.testRunTime)
             return
         } catch let failure as AppletFailure {
             reason = error.text.split(separator: "\n").last.map(String.init) ?? failure.message

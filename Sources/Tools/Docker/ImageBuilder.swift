@@ -125,7 +125,7 @@ struct ImageBuilder {
             if instruction.name == "WORKDIR" {
                 image.config.workingDirectory = image.resolve(first)
             }
-        // Kubernetes reads neither.
+        // Kubernetes ignores both instructions.
         case "MAINTAINER", "HEALTHCHECK": break
         default:
             throw AppletFailure(
@@ -135,7 +135,7 @@ struct ImageBuilder {
         stages[stages.count - 1].image = image
     }
 
-    /// Whether the stage's CMD is still that of its base, which an ENTRYPOINT clears.
+    /// Whether the stage still has its base image's CMD, which an ENTRYPOINT would clear.
     private var inheritsCommand = true
 
     /// The index of the stage with this name or number.
@@ -152,8 +152,8 @@ struct ImageBuilder {
         return try await runtime.obtain(name)
     }
 
-    /// - Throws: If `command` fails. One that is still running after `limit` is stopped, and has
-    ///   not failed.
+    /// - Throws: If `command` fails. A command that still runs after `limit` is stopped and counts
+    ///   as successful.
     func run(
         _ command: [String], in image: Image, output: any ByteSink, error: any ByteSink,
         atMost limit: Duration? = nil
@@ -245,7 +245,7 @@ struct ImageBuilder {
 }
 
 extension Image {
-    /// `path` from the image's working directory.
+    /// Resolves `path` relative to the image's working directory.
     fileprivate func resolve(_ path: String) -> String {
         "/"
             + (path.hasPrefix("/") ? path : config.workingDirectory + "/" + path).split(

@@ -6,7 +6,7 @@ import Machine
 import Userland
 
 extension Image {
-    /// Notes an instruction that has been carried out on the files `before`.
+    /// Records an instruction in the image's history. `before` has the files from before it ran.
     ///
     /// The digest then depends on what the instruction has written, even if a later one removes that again.
     mutating func addStep(_ instruction: String, since before: FileSystem) throws {

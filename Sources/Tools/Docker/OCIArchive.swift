@@ -63,7 +63,7 @@ enum OCIArchive {
         "blobs/" + (descriptor?.text("digest") ?? "").replacing(":", with: "/")
     }
 
-    /// The image's configuration and files; nil if `members` are not of such an archive.
+    /// The image's configuration and files; nil if `members` are not an OCI archive.
     static func parts(of members: [TarArchive.Member]) -> (Value?, [TarArchive.Member])? {
         func content(_ name: String) -> [UInt8] { members.first { $0.name == name }?.content ?? [] }
         func blob(_ descriptor: Value?) -> [UInt8] { content(path(of: descriptor)) }

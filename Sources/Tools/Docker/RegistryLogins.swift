@@ -26,7 +26,7 @@ struct RegistryLogins {
 
     private var configuration: Value { (try? JSONParser.parse(files.read(path))) ?? [:] }
 
-    /// Notes or removes the login at `server`, such as `https://ghcr.io`. Nil stands for Docker Hub.
+    /// Records or removes the login at `server`, such as `https://ghcr.io`. Nil means Docker Hub.
     func set(isLoggedIn: Bool, at server: String?) throws {
         let address = server?.parts(between: "://").last ?? Self.dockerHub
         let host = String(address.prefix { $0 != "/" })

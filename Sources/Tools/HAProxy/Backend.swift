@@ -3,13 +3,13 @@ import PodNetwork
 import Simulation
 import Userland
 
-/// The servers of one backend of a running HAProxy: which are up, and whose turn it is.
+/// The servers of one backend of a running HAProxy: which are up, and which is next.
 final class Backend: Sendable {
     private typealias Server = HAProxyConfiguration.Server
 
     let proxy: HAProxyConfiguration.Proxy
     private let process: Process
-    private let state: Confined<(down: Set<Int>, turn: Int)>
+    private let state: Confined<(down: Set<Int>, connections: Int)>
 
     init(_ proxy: HAProxyConfiguration.Proxy, _ process: Process) {
         self.proxy = proxy
@@ -30,12 +30,13 @@ final class Backend: Sendable {
     private func next() -> PodNetwork.Endpoint? {
         let servers = usable
         if servers.isEmpty { return nil }
-        state.value.turn += 1
-        return servers[proxy.takesFirst ? 0 : (state.value.turn - 1) % servers.count].endpoint
+        state.value.connections += 1
+        return servers[proxy.takesFirst ? 0 : (state.value.connections - 1) % servers.count]
+            .endpoint
     }
 
-    /// The way to a server that takes a connection: `kept` while that is up, or the next in turn. Nil if the client's
-    /// connection is closed instead.
+    /// The route to a server: `kept` while it is up, or else the next one by round robin. Nil if no
+    /// server accepts, so that the client's connection is closed.
     ///
     /// Differs: a component's connection through HAProxy moves to another server as soon as its own is marked as down.
     func route(keeping kept: PodNetwork.Endpoint? = nil) async -> SimulatedNetwork.Route? {
@@ -67,7 +68,7 @@ final class Backend: Sendable {
 
     // MARK: - Health checks
 
-    /// Checks the server at `index` until the task is cancelled. One failure is enough at the start.
+    /// Checks the server at `index` until cancelled. At startup, one failure marks it as down.
     func watch(_ index: Int) async {
         let server = proxy.servers[index]
         var streak = server.fall

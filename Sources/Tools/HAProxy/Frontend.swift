@@ -2,7 +2,7 @@ package import API
 package import PodNetwork
 import Simulation
 
-/// What a port of HAProxy offers to components, which send whole messages.
+/// A port of HAProxy as components use it, with whole messages instead of bytes.
 package final class Frontend: Sendable {
     let backend: Backend?
     private let isHTTP: Bool
@@ -20,7 +20,7 @@ package final class Frontend: Sendable {
 
     func close() { closed.value = true }
 
-    /// The way on to an API server.
+    /// The route from HAProxy to an API server.
     package func route(keeping kept: PodNetwork.Endpoint?) async throws(TransportError)
         -> SimulatedNetwork.Route
     {

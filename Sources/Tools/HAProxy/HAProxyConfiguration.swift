@@ -30,7 +30,7 @@ struct HAProxyConfiguration {
         var line = 0
         var binds: [Endpoint] = []
         var defaultBackend: String?
-        /// That of a `use_backend` without a condition.
+        /// The backend of an unconditional `use_backend`.
         var usedBackend: String?
         var isHTTP = false
         var takesFirst = false
@@ -65,7 +65,7 @@ struct HAProxyConfiguration {
     /// Keywords that are accepted and have no effect.
     let unsimulated: [String]
     let warnings: [String]
-    /// HAProxy does not start without one.
+    /// Whether there is any listener. HAProxy does not start without one.
     let hasListener: Bool
 
     /// Names are looked up in `files`.
@@ -100,7 +100,7 @@ struct HAProxyConfiguration {
         }
     }
 
-    /// A server without a port gets the one to which the client has connected.
+    /// A server without a port uses the port to which the client has connected.
     private func withPorts(_ backend: Proxy) throws(HAProxyError) -> Proxy {
         let ports = Set(
             frontends.filter { $0.backend == backend.name }.flatMap(\.binds).map(\.port))

@@ -5,8 +5,8 @@ import Simulation
 
 /// Reads `haproxy.cfg` line by line. `HAProxyConfiguration` then checks the sections against each other.
 ///
-/// A word that HAProxy does not have gets HAProxy's error. A word that it has acts, is noted as not simulated, or,
-/// if it would decide where a request goes, is refused by name.
+/// An unknown keyword gets HAProxy's error. A known keyword takes effect, or is noted as not
+/// simulated. If an unsupported keyword would affect routing, it is refused by name.
 struct HAProxyReader {
     typealias Proxy = HAProxyConfiguration.Proxy
     typealias Server = HAProxyConfiguration.Server
@@ -108,7 +108,7 @@ struct HAProxyReader {
         if section?.sides.isEmpty == false { proxies.append(proxy) }
     }
 
-    /// Whether the line applies to `section`. HAProxy warns about one that needs the other side of a proxy.
+    /// Whether the line applies to `section`. HAProxy warns about a frontend line in a backend, and vice versa.
     private mutating func belongs(_ line: Words, in section: HAProxyConfiguration.Section)
         throws(HAProxyError) -> Bool
     {
@@ -294,7 +294,7 @@ struct HAProxyReader {
         ("m", .seconds(60)), ("h", .hours(1)), ("d", .hours(24)),
     ]
 
-    /// Without a unit it counts milliseconds. What follows the unit, as in `5sec`, gets a warning.
+    /// Parses a time, by default in milliseconds. Extra letters, as in `5sec`, get a warning.
     private mutating func time(_ text: String?, of keyword: String) throws(HAProxyError) -> Duration
     {
         let digits = (text ?? "").prefix(while: \.isNumber)

@@ -1,12 +1,12 @@
 import Encoding
 import GoCommandLine
 
-/// The words that exist in `haproxy.cfg`, from `haproxy-words.txt`. They tell a typo from a word that Kubarium lacks.
+/// The keywords of `haproxy.cfg`, from `haproxy-words.txt`, to distinguish a typo from an unsupported keyword.
 enum HAProxyWords {
     /// The part of a proxy to which a keyword belongs. A `listen` has both.
     enum Side: String, CaseIterable { case frontend, backend }
 
-    /// Shape: by what precedes the colon in the file.
+    /// Shape: the text before a line's colon, to the words after it.
     private static let lists: [String: [String]] = TextFile.lines(Embedded.haproxyWords)
         .filter { !$0.hasPrefix("#") }.reduce(into: [:]) { lists, line in
             let parts = line.split(separator: ":")
@@ -25,7 +25,7 @@ enum HAProxyWords {
         (["proxy"] + Side.allCases.map(\.rawValue)).flatMap { list([$0] + start) }
     }
 
-    /// The side that `word` after `start` needs; nil if either will do.
+    /// The side that `word` after `start` requires; nil if both sides allow it.
     static func side(of word: String, after start: [String]) -> Side? {
         Side.allCases.first { list([$0.rawValue] + start).contains(word) }
     }

@@ -1,4 +1,4 @@
-/// A server that answers HAProxy's health check by a call, which saves a TLS handshake for each check.
+/// A server that answers HAProxy's health check by a direct call, which saves a TLS handshake for each check.
 ///
 /// The server's listener holds the target as its `offer`.
 package protocol HealthCheckTarget: Sendable {

@@ -67,7 +67,7 @@ struct Chart {
         try self.init(Self.bundle(at: path, files))
     }
 
-    /// The files of a directory, but for those that its `.helmignore` names, or those of an archive.
+    /// The files of an archive, or of a directory without those that its `.helmignore` excludes.
     static func bundle(at path: String, _ files: FileSystem) throws -> FileBundle {
         var bundle = (try? files.read(path)).flatMap(FileBundle.init(packed:)) ?? FileBundle()
         let ignored = try IgnoredFiles(

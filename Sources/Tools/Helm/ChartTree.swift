@@ -4,18 +4,18 @@ import PublicFiles
 import Template
 import Userland
 
-/// A chart with the subcharts that are switched on, each under its alias, and the values of all.
+/// A chart with its enabled subcharts, each under its alias, and the values of all of them.
 ///
 /// Upstream: helm pkg/chart/v2/util dependencies.go, pkg/chart/common/util coalesce.go.
 struct ChartTree {
     let chart: Chart
     /// Where its files appear in messages: `web/charts/db`.
     let folder: String
-    /// Those of a subchart are under its name.
+    /// The values. A subchart's values are under the subchart's name.
     private(set) var values: Value
     private(set) var children: [ChartTree] = []
 
-    /// The subcharts before their parent.
+    /// All charts of the tree, each subchart before its parent.
     var all: [ChartTree] { children.flatMap(\.all) + [self] }
 
     /// The files in the `crds` of all charts.
@@ -44,7 +44,7 @@ struct ChartTree {
             guard var subchart = chart.subcharts.first(where: { $0.name == entry.text("name") })
             else { continue }
             subchart.metadata["name"] = entry["alias"] ?? entry["name"]
-            // A null must reach the subchart, whose default it removes.
+            // Keep a null, so that it removes the subchart's default.
             let own = (chart.defaults[subchart.name] ?? [:]).overlaid(
                 with: given[subchart.name] ?? [:])
             guard own.object != nil || own.isNull else {
@@ -87,13 +87,13 @@ struct ChartTree {
         path.split(separator: ".").reduce(values as Value?) { $0[String($1)] }
     }
 
-    /// The maps among the values that take any name; nil unless this is Kubarium's stand-in for a published chart.
+    /// The value maps that accept any key; nil unless this is Kubarium's stand-in for a published chart.
     var openValues: [String]? {
         chart.metadata["annotations"][PublishedChart.annotation].string?.parts(
             between: " ", omittingEmpty: true)
     }
 
-    /// The values of such a chart that have no effect.
+    /// The given values that have no effect in a stand-in chart.
     var unsimulatedValues: [String] {
         let open = openValues ?? []
         func unknown(_ value: Value, _ defaults: Value?, at path: [String]) -> [String] {
@@ -103,9 +103,9 @@ struct ChartTree {
                     name
                 ]
             }
-            // An empty map takes any name.
+            // An empty map accepts any key.
             guard let members = value.object, defaults != [:] else { return [] }
-            // A new name in an open map takes the fields that the listed ones have.
+            // A new key in an open map accepts the same fields as the default entries.
             let fields =
                 open.contains(name)
                 ? defaults.object?.reduce([:] as Value) { $0.overlaid(with: $1.value) } : nil

@@ -65,7 +65,7 @@ enum ChartValues {
         mapped(value) { $0.real.map(Value.double) ?? $0 }
     }
 
-    /// As JSON stores it: a whole float is written like an integer.
+    /// Converts whole floats to integers, as a round trip through JSON does.
     static func plain(_ value: Value) -> Value {
         mapped(value) { if case .double(let number) = $0 { Value(real: number) } else { $0 } }
     }
@@ -77,7 +77,7 @@ enum ChartValues {
         } ?? change(value)
     }
 
-    /// `given` over `defaults`. A default is dropped if it is null, or if null is given for it.
+    /// Merges `given` over `defaults`. A default is dropped if it is null or is set to null.
     static func coalesced(_ given: Value, over defaults: Value) -> Value {
         guard var result = given.object, let members = defaults.object else { return given }
         for (name, standard) in members {
@@ -97,7 +97,7 @@ enum ChartValues {
             })
     }
 
-    /// Reads `a.b[0]=`, and returns `old` with what `read` gives at that place.
+    /// Parses `a.b[0]=`, and returns `old` with the result of `read` stored at that path.
     private static func assign(
         _ cursor: inout TextCursor, in old: Value?, depth: Int = 0,
         read: (inout TextCursor) throws -> Value

@@ -17,7 +17,7 @@ struct Engine {
         let name: String
     }
 
-    /// A template cannot wait for the API server. So a run notes what it lacks, and is repeated with the answers.
+    /// A template cannot wait for the API server, so a run records its lookups, and is repeated with the answers.
     private typealias Unanswered = Confined<[Query]>
 
     /// What templates see as `.Release`.
@@ -25,7 +25,7 @@ struct Engine {
     let kubeVersion: String
     let apiVersions: [String]
     let simulation: Simulation
-    /// Nil where Helm asks no cluster: `lookup` finds nothing then.
+    /// Nil if Helm does not contact a cluster. `lookup` then finds nothing.
     let lookUp: ((Query) async throws -> Value)?
 
     /// The output of each template, by its path. Order: by path.
@@ -116,7 +116,7 @@ struct Engine {
         return dot
     }
 
-    /// `Chart.yaml` under the names of Go's fields.
+    /// `Chart.yaml` with its keys renamed to Go's field names.
     private static func fields(of metadata: Value) -> Value {
         func renamed(_ object: Value) -> Value {
             .object(
@@ -169,7 +169,7 @@ struct Engine {
 }
 
 extension TemplateError {
-    /// As Helm words it.
+    /// The error message in Helm's wording.
     var helmText: String {
         guard let place, kind == .syntax || kind == .demand else { return description }
         return "\(kind == .syntax ? "parse" : "execution") error at (\(place)): \(reason)"

@@ -6,7 +6,7 @@ import Userland
 
 /// The commands that need no cluster.
 extension HelmCommand {
-    /// False if `command` is not one of them.
+    /// Runs a chart command. Returns false if `command` is not one.
     func onCharts(_ command: String) async throws -> Bool {
         switch command {
         case "version":

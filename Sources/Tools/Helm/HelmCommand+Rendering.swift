@@ -7,7 +7,7 @@ import Userland
 
 /// From a chart to a revision of a release; `helm template` and `helm lint`.
 extension HelmCommand {
-    /// With a `store`, templates see what the cluster has.
+    /// Renders a release. With a `store`, templates can look up the cluster's objects.
     func release(
         _ name: String, of tree: ChartTree, values: Value, revision: Int = 1,
         in store: ReleaseStore? = nil
@@ -58,7 +58,7 @@ extension HelmCommand {
             )
         }
         let isUpgrade = revision > 1 || options.has("is-upgrade")
-        // Without a cluster Helm knows the kinds of client-go, which lacks the aggregator's.
+        // Without a cluster, Helm knows only client-go's kinds, which exclude APIService.
         let kinds = ResourceCatalog.shared.kinds.filter {
             store != nil || !$0.apiVersion.hasPrefix("apiregistration.")
         }
@@ -198,7 +198,7 @@ extension HelmCommand {
                 "[ERROR] \(error.path.drop { $0 != "/" }.dropFirst()): unable to parse YAML: \(error.reason)"
             )
         } catch let error as TemplateError where error.kind == .demand {
-            // A value that the chart demands is given at the installation.
+            // Only a hint: the user supplies a required value at installation.
             findings.append("[INFO] Missing required value: " + error.reason)
         } catch let error where error is HelmError || error is TemplateError {
             findings.append("[ERROR] templates/: " + Self.text(of: error))

@@ -24,7 +24,6 @@ package struct HelmProgram: Applet {
         rendering + finding + deploying
         + "wait-for-jobs take-ownership create-namespace dry-run=? atomic rollback-on-failure force-conflicts skip-crds hide-notes description= o,output= "
 
-    /// The options of each command.
     private static let syntax = [
         "install": installing + "g,generate-name",
         "upgrade": installing
@@ -117,7 +116,7 @@ struct HelmCommand {
         try await repositories.chart(name, version: options["version"], in: options["repo"])
     }
 
-    /// Prints a table, or with `-o` a list of objects, in which the columns of `numbers` are no strings.
+    /// Prints a table, or with `-o` a list of objects. The columns in `numbers` are not quoted.
     func print(_ titles: [String], _ rows: [[String]], numbers: [String] = []) async throws {
         guard isTable else {
             return try await print(

@@ -75,7 +75,7 @@ struct Release {
         return copy
     }
 
-    /// The objects of the release or of one of its hooks, with its namespace and its marks of ownership.
+    /// The objects of the release or of one of its hooks, with the namespace and Helm's ownership metadata.
     func objects(of hook: Value? = nil) throws -> [Value] {
         try Manifest.documents((hook ?? value).text("manifest") + "\n").filter { !$0.isNull }.map {
             object in
@@ -109,7 +109,7 @@ struct Release {
         ChartValues.coalesced(value["config"] ?? [:], over: value["chart"]["values"] ?? [:])
     }
 
-    /// What `helm status` prints. `resources` and `details` stand before and after the line about tests.
+    /// What `helm status` prints. `resources` comes before the line about tests, and `details` after it.
     func summary(resources: [String] = [], details: [String] = [], hidesNotes: Bool = false)
         -> [String]
     {
@@ -128,7 +128,7 @@ struct Release {
             + (notes.isEmpty ? [] : ["NOTES:"] + notes)
     }
 
-    /// The values, given and computed, if there are `computed` ones; then the hooks and the manifest.
+    /// The given and the computed values, if `computed` is set, followed by the hooks and the manifest.
     func details(computed: Value?) -> [String] {
         let values = computed.map {
             [

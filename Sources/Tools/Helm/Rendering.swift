@@ -33,7 +33,7 @@ struct Rendering {
     var hooks: [Document] { documents.filter { !$0.annotation("hook").isEmpty } }
     var manifest: String { documents.filter { $0.annotation("hook").isEmpty }.map(\.yaml).joined() }
 
-    /// Output of a template that is no YAML.
+    /// The error for template output that is not valid YAML.
     struct InvalidYAML: Error, CustomStringConvertible {
         let path: String
         let reason: String

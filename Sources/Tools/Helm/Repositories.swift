@@ -77,7 +77,7 @@ struct Repositories {
         if entries.first["annotations"][PublishedChart.annotation] != nil,
             let exact = version.flatMap(Self.lowest)
         {
-            // If the site lacks that archive, it notes the gap itself.
+            // If the site lacks this archive, the site records the gap.
             if let found = try? await chart(
                 Path.join(address, "\(name)-\(exact).tgz"), version: nil, in: nil)
             {
@@ -92,7 +92,7 @@ struct Repositories {
                 + (url == address ? "; see helm search repo --versions" : ""))
     }
 
-    /// The version that `constraint` begins with, if it satisfies it: 18.2.0 for `~18.2` or `18.2.x`.
+    /// The version at the start of `constraint`, if it satisfies the constraint: 18.2.0 for `~18.2` or `18.2.x`.
     private static func lowest(_ constraint: String) -> String? {
         let numbers = constraint.drop { !$0.isNumber }.prefix { $0.isNumber || $0 == "." }.split(
             separator: ".")

@@ -9,7 +9,7 @@ struct Unreadiness {
     var hasFailed = false
     var message: String
 
-    /// How long a pod may be unschedulable before it has failed. Source: kstatus.
+    /// How long a pod may be unschedulable before it counts as failed. Source: kstatus.
     private static let scheduleWindow = Duration.seconds(15)
 
     private static func waiting(_ message: String) -> Self { Self(message: message) }
@@ -110,7 +110,7 @@ struct Unreadiness {
         return mustEnd ? waiting("Job in progress") : nil
     }
 
-    /// The first of the status's `counts` that is below `wanted`. Shape: the word in the message, the field.
+    /// The first of the status's `counts` that is below `wanted`. Shape: label in the message to field name.
     private static func shortage(
         _ wanted: Int, _ status: Value, _ counts: KeyValuePairs<String, String>
     ) -> Self? {

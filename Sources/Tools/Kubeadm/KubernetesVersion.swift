@@ -5,7 +5,7 @@ package struct KubernetesVersion: Comparable, Hashable, CustomStringConvertible,
     package let minor: Int
     package let patch: Int
 
-    /// That of the default cluster, whose API all versions serve.
+    /// The version of the default cluster. All simulated versions serve its API.
     package static let usual =
         KubernetesVersion(Schema.kubernetesVersion) ?? KubernetesVersion(minor: 0, patch: 0)
 
@@ -14,7 +14,7 @@ package struct KubernetesVersion: Comparable, Hashable, CustomStringConvertible,
         self.patch = patch
     }
 
-    /// The `v` may be missing.
+    /// Parses a version, with or without the leading `v`.
     package init?(_ text: String) {
         guard let found = text.wholeMatch(of: /v?1\.(\d{1,3})\.(\d{1,3})/),
             let minor = Int(found.1),

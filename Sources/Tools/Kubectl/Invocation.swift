@@ -37,17 +37,16 @@ final class Invocation: Sendable {
     }
 
     var simulation: Simulation { environment.simulation }
-    /// The cluster's time.
     var now: SimulatedInstant { environment.simulation.now }
 
     // MARK: - Streams
 
-    /// Prints sentences and tables, for people: without control characters.
+    /// Prints human-readable text, with control characters escaped.
     func print(_ text: String) async throws(KubectlError) {
         try await printData(TerminalText.escaped(text))
     }
 
-    /// Prints what programs read, byte by byte: objects, templates, logs.
+    /// Prints machine-readable output unchanged: objects, templates, logs.
     func printData(_ text: String) async throws(KubectlError) {
         try await write(Array(text.utf8), to: environment.standardOutput)
     }
@@ -67,7 +66,7 @@ final class Invocation: Sendable {
         }
     }
 
-    /// Says a warning of the server, once.
+    /// Prints a warning from the server, unless it was printed before.
     func warn(_ text: String) async throws(KubectlError) {
         guard opened.value.warnings.insert(text).inserted else { return }
         try await printError("Warning: \(text)\n")
@@ -94,7 +93,6 @@ final class Invocation: Sendable {
         return String(decoding: line, as: UTF8.self)
     }
 
-    /// All of standard input.
     func readInput() async throws(KubectlError) -> [UInt8] {
         do { return try await environment.standardInput.readAll() } catch { throw .interrupted }
     }
@@ -154,7 +152,7 @@ enum DryRun: Sendable {
     case none
     /// Only shows what would be sent.
     case client
-    /// Lets the server do everything but store it.
+    /// The server processes the request, but does not store the result.
     case server
 
     /// What is added to the line about an object.
@@ -166,6 +164,6 @@ enum DryRun: Sendable {
         }
     }
 
-    /// The query that asks the server not to store.
+    /// The query parameter for a server-side dry run.
     var query: [(String, String)] { self == .server ? [("dryRun", "All")] : [] }
 }

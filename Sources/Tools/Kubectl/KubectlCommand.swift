@@ -18,10 +18,10 @@ package enum KubectlCommand {
         await run(arguments, in: environment, onFlagRead: nil)
     }
 
-    /// Its commands, as its help lists them.
+    /// The names of kubectl's commands, as its help lists them.
     package static var commandNames: [String] { CommandTree.root.subcommands.map(\.name) }
 
-    /// The places in a command line that are values of the flags before them: 2 in `get -n web po`.
+    /// The indices of the words that are flag values: 2 in `get -n web po`.
     package static func flagValues(in words: [String]) -> Set<Int> {
         let flags = CommandResolution(CommandTree.root, words).command.flags + GlobalFlags.all
         var values: Set<Int> = []
@@ -32,7 +32,7 @@ package enum KubectlCommand {
         return values
     }
 
-    /// The same; `onFlagRead` is told the name of each flag that the command looks at.
+    /// Runs kubectl, and calls `onFlagRead` with the name of each flag that the command reads.
     static func run(
         _ arguments: [String], in environment: KubectlEnvironment,
         onFlagRead: (@Sendable (String) -> Void)?
@@ -42,7 +42,7 @@ package enum KubectlCommand {
             return 0
         } catch {
             if Task.isCancelled { return 130 }
-            // Nobody may be reading any more; the exit code stands all the same.
+            // Standard error may be closed. The exit code is the same in that case.
             try? await environment.standardError.write(TerminalText.escaped(error.report))
             return error.exitCode
         }
@@ -90,7 +90,7 @@ package enum KubectlCommand {
         try invocation.failOnWarnings()
     }
 
-    /// A group without a command of its own: its list of commands, or a complaint.
+    /// Handles a command group: prints its subcommands, or an error for an unknown one.
     private static func showGroup(
         _ command: CommandSpec, _ invocation: Invocation
     ) async throws(KubectlError) {

@@ -1,18 +1,18 @@
 package import API
 package import Simulation
 
-/// Everything of the outside world that kubectl touches.
+/// Everything outside kubectl that kubectl uses.
 ///
-/// The same kubectl runs at the prompt of the master, in a container of the ambassador image and
-/// as a client of its own: they differ only in what stands here.
+/// The same kubectl runs at the prompt of the master, in a container of the ambassador image and as
+/// a client of its own: only this environment differs.
 package struct KubectlEnvironment: Sendable {
     package var simulation: Simulation
-    /// Opens the way to the server that a kubeconfig names. It need not be reachable.
+    /// Creates a transport to the server that a kubeconfig names. The server need not be reachable.
     package var client: @Sendable (KubectlConfig) async throws(KubectlError) -> any APITransport
     package var standardInput: any ByteSource
     package var standardOutput: any ByteSink
     package var standardError: any ByteSink
-    /// There when standard input is a terminal; `exec -it` hands it on.
+    /// Set if standard input is a terminal. `exec -it` passes it to the container.
     package var terminal: (any Terminal)?
     package var isOutputTerminal: Bool
     /// `KUBECONFIG`, `HOME`, `KUBERNETES_SERVICE_HOST`, ...
@@ -20,7 +20,7 @@ package struct KubectlEnvironment: Sendable {
     /// Absolute; relative paths are taken from here.
     package var workingDirectory: String
     package var files: any KubectlFiles
-    /// The machine below, for ports and other programs; nil where there is none.
+    /// The machine that kubectl runs on, for ports and other programs; nil if there is none.
     package var host: (any KubectlHost)?
     /// Shared by the commands of one cluster.
     package var memory: KubectlMemory
@@ -47,7 +47,7 @@ package struct KubectlEnvironment: Sendable {
         self.memory = memory ?? KubectlMemory(simulation)
     }
 
-    /// `path` from the root, whatever it was given relative to.
+    /// Resolves `path` against the working directory.
     func absolute(_ path: String) -> String {
         if path.hasPrefix("/") { return path }
         return workingDirectory.hasSuffix("/")
@@ -65,10 +65,10 @@ package protocol KubectlHost: Sendable {
     /// The body of the page at `url`, for `-f URL`.
     func download(_ url: String) async throws(KubectlError) -> [UInt8]
 
-    /// Makes Ctrl-C cancel the task and leave the exit code to kubectl, which would die of it.
+    /// Makes Ctrl-C cancel the task instead of killing kubectl, which then chooses its exit code.
     func endOnInterrupt()
 
-    /// kubectl's own number among the machine's processes.
+    /// kubectl's PID.
     var processID: Int { get }
     /// Unit: seconds east of UTC, for times in log lines.
     var secondsFromUTC: Int { get }
@@ -97,16 +97,16 @@ package protocol KubectlHost: Sendable {
 /// A port that kubectl listens at.
 package protocol KubectlListener: Sendable {
     var port: Int { get }
-    /// The next connection; nil once nobody can come any more.
+    /// The next connection; nil once the listener is closed.
     func accept() async throws(CancellationError) -> (any ByteChannel)?
 }
 
 /// The file system that kubectl reads manifests and its kubeconfig from. Paths are absolute.
 package protocol KubectlFiles: Sendable {
     func read(_ path: String) throws(KubectlFileError) -> [UInt8]
-    /// Replaces the contents of a file; one that must be made gets `mode`.
+    /// Replaces the contents of a file. A new file gets `mode`.
     func write(_ bytes: [UInt8], to path: String, mode: UInt16) throws(KubectlFileError)
-    /// Makes a directory and those above it, as far as they are not there.
+    /// Creates a directory and its missing parents.
     func makeDirectory(_ path: String) throws(KubectlFileError)
     /// What is at `path`; a link is not followed.
     func status(_ path: String) throws(KubectlFileError) -> KubectlFileStatus
@@ -118,7 +118,7 @@ package protocol KubectlFiles: Sendable {
 }
 
 extension KubectlFiles {
-    /// Writes what only its owner may read: kubeconfigs and drafts.
+    /// Writes a file that only its owner may read, such as a kubeconfig or an edit's draft.
     func write(_ bytes: [UInt8], to path: String) throws(KubectlFileError) {
         try write(bytes, to: path, mode: 0o600)
     }

@@ -1,24 +1,24 @@
 package import API
 import Encoding
 
-/// Why a command of kubectl ends early, and what it says then.
+/// Why a kubectl command ends early, and the message that it prints.
 package indirect enum KubectlError: Error, Sendable {
-    /// Said as `error: <text>`.
+    /// Printed as `error: <text>`.
     case message(String)
-    /// Said as it is.
+    /// Printed unchanged.
     case bare(String)
     /// The server's answer.
     case server(Status)
     /// No answer came from `host`; the text is that of Go's dialer.
     case unreachable(host: String, reason: String)
-    /// Several things went wrong, said in this order.
+    /// Several errors, printed in this order.
     case several([KubectlError])
-    /// Everything has been said; only the exit code is left.
+    /// All messages have been printed; only the exit code remains.
     case exit(Int32)
     /// Ctrl-C.
     case interrupted
 
-    /// A misused command: what is wrong, and where to look.
+    /// A usage error: the problem, and a pointer to the command's help.
     static func usage(_ text: String, of command: String) -> KubectlError {
         .message("\(text)\nSee '\(command) -h' for help and examples")
     }
@@ -28,7 +28,7 @@ package indirect enum KubectlError: Error, Sendable {
         .message("\(text)\nSee '\(command) --help' for usage.")
     }
 
-    /// One of `errors` as it is, or all of them.
+    /// Combines `errors` into one. A single error is returned unchanged.
     static func all(_ errors: [KubectlError]) -> KubectlError? {
         errors.count > 1 ? .several(errors) : errors.first
     }
@@ -50,7 +50,7 @@ package indirect enum KubectlError: Error, Sendable {
         }
     }
 
-    /// A server's refusal with words put in front of its message; the reason stays.
+    /// A server error with `words` before its message. The reason is kept.
     func prefixed(_ words: String) -> KubectlError {
         switch self {
         case .server(var status):
@@ -61,7 +61,7 @@ package indirect enum KubectlError: Error, Sendable {
         }
     }
 
-    /// A plain error in whose text this one is swallowed.
+    /// A plain error whose message is `words` followed by this error's text.
     func wrapped(_ words: String) -> KubectlError {
         switch self {
         case .server, .message, .bare: .message(words + text)
@@ -79,10 +79,10 @@ package indirect enum KubectlError: Error, Sendable {
     }
 }
 
-// MARK: - What is said on standard error
+// MARK: - Messages on standard error
 
 extension KubectlError {
-    /// The lines for standard error, each ended by a newline; empty if all has been said.
+    /// The lines for standard error, each ended by a newline; empty if everything has been printed.
     ///
     /// Upstream: kubectl pkg/cmd/util/helpers.go checkErr, StandardErrorMessage.
     var report: String {
@@ -115,7 +115,7 @@ extension KubectlError {
         }
     }
 
-    /// Every cause on a line of its own, unless there is only one.
+    /// Prints each cause on its own line, unless there is only one.
     private static func reportInvalid(_ status: Status) -> String {
         let kind = status.details?.kind ?? ""
         let name = status.details?.name ?? ""

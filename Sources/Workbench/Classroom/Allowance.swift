@@ -1,20 +1,20 @@
 import Phrases
 
-/// Judges what a learner's process uses.
+/// Enforces the limits on the memory and processor time of a learner's process.
 ///
-/// Processor time beyond `Defaults.processorShare` is a debt, which resting pays off. At the limit the
-/// running command is interrupted; at twice the limit the session ends.
+/// Processor time above `Defaults.processorShare` adds to a debt, which idle time reduces. At the
+/// limit, the running command is interrupted. At twice the limit, the session ends.
 struct Allowance {
     enum Action: Equatable { case interrupt(Phrase), end(Phrase) }
 
     private let limits: ClassSettings.Limits
-    /// Unit: seconds.
+    /// The process's total processor time at the last tick. Unit: seconds.
     private var used = 0.0
     private var debt = 0.0
 
     init(_ limits: ClassSettings.Limits) { self.limits = limits }
 
-    /// Takes the process's totals, one tick after the last ones.
+    /// Checks the process's total processor time and its memory. Call this method once per tick.
     mutating func judge(seconds: Double, megabytes: Int) -> Action? {
         if megabytes > limits.megabytes {
             return .end(

@@ -6,7 +6,7 @@ import Simulation
 struct ClassCertificate: Codable, Equatable, Sendable {
     let der: Data
     let privateKeyPEM: String
-    /// Unit: seconds since 1970.
+    /// When the certificate was created. Unit: seconds since 1970.
     let made: Int64
 
     init(address: String, now: Date) throws {
@@ -17,7 +17,7 @@ struct ClassCertificate: Codable, Equatable, Sendable {
         privateKeyPEM = identity.privateKeyPEM
     }
 
-    /// Whether it is valid at `now`, and will be for as long as a class may run.
+    /// Whether the certificate is valid at `now` and for `Defaults.certificateMargin` longer.
     func lasts(from now: Date) -> Bool {
         let age = now.timeIntervalSince1970 - Double(made)
         let lifetime = (PKI.Defaults.leafLifetime - Defaults.certificateMargin).components.seconds
@@ -26,7 +26,7 @@ struct ClassCertificate: Codable, Equatable, Sendable {
 }
 
 extension ClassRecord {
-    /// The certificate for `address`: the one of earlier starts if it lasts, or else a new one.
+    /// Returns the saved certificate for `address`, or a new one if it is missing or expires soon.
     mutating func certificate(for address: String, now: Date) throws -> ClassCertificate {
         if let kept = certificates[address], kept.lasts(from: now) { return kept }
         let new = try ClassCertificate(address: address, now: now)

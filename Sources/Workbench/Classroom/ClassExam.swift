@@ -6,14 +6,14 @@ import Drills
 /// ──── all work ────┤end├── those with more time work ──┤last end├── a few minutes ──┤reportTime├
 /// ```
 ///
-/// - Invariant: A report names the faults, so no learner's time ends after `reportTime`. Until then
-///   the teacher can give more time, also to a learner whose time is up.
+/// - Invariant: No learner's time ends after `reportTime`, because a report reveals the faults.
+///   Until then the teacher can give more time, even to a learner whose time is up.
 ///
-/// Unit: of all times: seconds since 1970.
+/// All times are in seconds since 1970.
 struct ClassExam: Codable, Equatable, Sendable {
     let paper: ExamPaper
     private(set) var end: Int
-    /// Shape: a learner who has got more time to that learner's end. Nil if there is none.
+    /// The end times of the learners who were given more time, by name. Nil if there are none.
     private var laterEnds: [String: Int]?
     private var reportsAt: Int
 
@@ -26,12 +26,12 @@ struct ClassExam: Codable, Equatable, Sendable {
     /// When the exam is over for all, and the learners get their reports.
     var reportTime: Int { reportsAt }
 
-    /// The end for all, and those of single learners.
+    /// The common end time, followed by the end times of the learners with more time.
     var ends: [Int] { [end] + (laterEnds ?? [:]).values.sorted() }
 
     func end(of learner: String) -> Int { laterEnds?[learner] ?? end }
 
-    /// Adds `minutes` to the learner's time; if that is up, they count from `now`.
+    /// Adds `minutes` to the learner's time. If the time is already up, the minutes count from `now`.
     ///
     /// - Throws: If the exam is over for all, or `minutes` is out of range.
     mutating func give(_ minutes: Int, to learner: String, now: Int) throws(Refusal) {
@@ -50,7 +50,7 @@ struct ClassExam: Codable, Equatable, Sendable {
         reportsAt = max(reportTime, own + Defaults.reportDelaySeconds)
     }
 
-    /// Ends it for everybody, those with more time included, and lets the reports come.
+    /// Ends the exam for all learners, including those with more time, and releases the reports.
     mutating func finish(now: Int) {
         reportsAt = min(reportTime, now)
         end = min(end, now)

@@ -62,7 +62,7 @@ final class ClassFolder: Sendable {
                 })
         }
         if saved == nil {
-            // The work of a class that has begun was done with its seeds.
+            // Keep the seeds of an existing class, because the learners' work depends on them.
             let isNew = record.seats.isEmpty && !wantingOneSeed
             record.seedWord = savedSeedWord ?? (isNew ? ClassLogin.newKey() : nil)
         }
@@ -74,7 +74,7 @@ final class ClassFolder: Sendable {
         return record
     }
 
-    /// Gives `hand-ins` what `kubarium grade` needs: the word of the seeds, and a folder for each learner.
+    /// Prepares `hand-ins` for `kubarium grade`: writes the class word, and a folder for each learner.
     func prepareHandIns(for record: ClassRecord) throws(Refusal) {
         if record.seats.isEmpty { return }
         if let word = record.seedWord, word != savedSeedWord {

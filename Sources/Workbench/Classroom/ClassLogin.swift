@@ -4,13 +4,13 @@ import UserFiles
 
 /// Makes the codes and keys of a class, and checks the ones that browsers send.
 ///
-/// A code has 31^8 values. At ten tries a minute, an hour's guessing from 250 addresses succeeds once in
-/// five million classes. A personal code has 31^6, and is guessed from one address once in a million hours.
+/// A join code has 31^8 values. At ten tries a minute, 250 addresses that guess for an hour succeed with a
+/// chance of 1 in 5 million. A personal code has 31^6 values, so one address needs about a million hours.
 struct ClassLogin {
     /// What a browser must know.
     enum Secret { case code(String), key(String), personalCode(String) }
 
-    /// Shape: address to the wrong tries since `windowStart`.
+    /// The number of wrong tries since `windowStart`, by client address.
     private var tries: [String: Int] = [:]
     private var windowStart = ContinuousClock.now
 
@@ -36,12 +36,12 @@ struct ClassLogin {
 
     private static let keyFile = "web-key"
 
-    /// From the system's random numbers, without characters that look alike.
+    /// Returns a string from the system's random number generator, without look-alike characters.
     private static func secret(_ length: Int) -> String {
         String((0..<length).compactMap { _ in "ABCDEFGHJKMNPQRSTUVWXYZ23456789".randomElement() })
     }
 
-    /// Ignores case, blanks and dashes. It compares digests, so its time tells nothing about the secret.
+    /// Compares digests, to prevent timing attacks. Ignores case, spaces and dashes.
     static func matches(_ given: String, _ secret: String) -> Bool {
         Set(
             [given, secret].map {

@@ -1,35 +1,35 @@
 import SavedWork
 
-/// Who gets which seat, and which lab it opens.
+/// The rules for assigning seats to learners, and for choosing the lab that a seat opens.
 ///
 /// **Invariants**
-/// 1. A seat that has a token opens only for that token, or for its personal code. Leaving, that code
-///    and the teacher each make the token worthless.
+/// 1. A seat that has a token opens only for that token, or for its personal code. The token becomes invalid
+///    if the learner leaves, the code is used, or the teacher frees the seat or removes the learner.
 /// 2. No entry is ever deleted, so a name never leads to another learner's work by accident.
 /// 3. No new name differs from a known one only in case.
 /// 4. A name with other accents may be another learner's, so it opens a seat only with that seat's token or code.
 extension ClassRecord {
     subscript(name: String) -> SeatRecord? { seats.first { $0.name == name } }
 
-    /// The seat of the first of a browser's `tokens` that belongs to this class.
+    /// Returns the seat for the first of a browser's `tokens` that is valid in this class.
     func seat(for tokens: [String]) -> SeatRecord? {
         tokens.lazy.compactMap { token in seats.first { $0.opens(for: token) } }.first
     }
 
-    /// The seat of a name in any case, and with or without its accents.
+    /// Returns the seat called `name`, ignoring case and accents.
     func seat(called name: String) -> SeatRecord? {
-        // A folder of learners can have both `Ff` and `ff`, or `José` and `Jose`. Each is then found by its spelling.
+        // Prefer an exact match, because seats may exist for both `Ff` and `ff`, or `José` and `Jose`.
         let plain = LearnerName.withoutAccents(name.lowercased())
         return seat(spelled: name)
             ?? seats.first { LearnerName.withoutAccents($0.name.lowercased()) == plain }
     }
 
-    /// The seat of a name in any case, with these very accents.
+    /// Returns the seat called `name`, ignoring case but not accents.
     private func seat(spelled name: String) -> SeatRecord? {
         self[name] ?? seats.first { $0.name.lowercased() == name.lowercased() }
     }
 
-    /// Gives a taken seat a token that no browser has yet, and returns it.
+    /// Replaces the token of an occupied seat, and returns the new token.
     @discardableResult
     mutating func renewToken(of name: String) -> String {
         let token = ClassLogin.newKey()
@@ -39,7 +39,7 @@ extension ClassRecord {
 
     /// Gives the seat called `name`, or a new one, to a browser that has `tokens`.
     ///
-    /// With `isNew`, the learner has said that a seat whose name has other accents is somebody else's.
+    /// `isNew` means that the learner wants a new seat even if a seat's name differs only in accents.
     ///
     /// - Throws: If the seat is another browser's, has other accents, or its learner was removed.
     mutating func claim(_ name: String, tokens: [String] = [], isNew: Bool = false) throws(Refusal)
@@ -72,20 +72,20 @@ extension ClassRecord {
         return seat
     }
 
-    /// Adds a seat for each name that has none. It goes to its first claimant.
+    /// Adds a seat for each new name. The first learner who joins with that name gets the seat.
     mutating func adopt(_ names: [String]) {
         for name in names where self[name] == nil {
             seats.append(SeatRecord(name: name, dueLab: lab))
         }
     }
 
-    /// Makes `lab` due at every seat, and at those that are taken later.
+    /// Sets `lab` as the lab to open next at every seat, including seats that are added later.
     mutating func openForAll(_ lab: LabKey) {
         self.lab = lab
         for index in seats.indices { seats[index].dueLab = lab }
     }
 
-    /// Notes where a session says that it is; nil is the learner's own cluster.
+    /// Records the lab and step that the learner's session reports. Nil means that no lab is open.
     mutating func note(_ place: SeatRecord.Place?, of name: String) {
         change(name) {
             $0.place = place

@@ -10,7 +10,7 @@ struct ClassRecord: Codable, Equatable, Sendable {
     var code = ClassLogin.newCode()
     /// The learners' address at the last start.
     var url: String?
-    /// Shape: an address of `--listen` to its certificate.
+    /// The certificate for each address that was given with `--listen`.
     var certificates: [String: ClassCertificate] = [:]
     /// The teacher's last message and last lab, for those who come later.
     var announcement = ""
@@ -18,16 +18,16 @@ struct ClassRecord: Codable, Equatable, Sendable {
     var exam: ClassExam?
     /// Nil until the teacher has closed the hand-ins of a lab.
     var closedLabs: [ClosedLab]?
-    /// With a learner's name it gives that learner's seed. Nil in a class whose learners all have the labs' own.
+    /// The class word, which with a learner's name determines that learner's seed. Nil if all use the default seeds.
     var seedWord: String?
-    /// Order: as they were first taken.
+    /// The seats, in the order in which they were first taken.
     var seats: [SeatRecord] = []
 }
 
 /// A lab whose hand-ins the teacher has closed.
 struct ClosedLab: Codable, Equatable, Sendable {
     let lab: LabKey
-    /// Shape: a learner to the number of proofs that the seat had saved by then. Only those can still be collected.
+    /// How many proofs each learner had saved at closing time. Only those can still be collected.
     let proofCounts: [String: Int]
 }
 
@@ -38,7 +38,7 @@ extension [ClosedLab] {
 
 /// One learner's entry in a `ClassRecord`.
 struct SeatRecord: Codable, Equatable, Sendable {
-    /// Who may sit there.
+    /// The learner who may use the seat.
     enum Owner: Codable, Equatable, Sendable {
         /// The first learner who joins with the name.
         case firstClaimant
@@ -58,7 +58,7 @@ struct SeatRecord: Codable, Equatable, Sendable {
     /// Also the name of the learner's folders.
     let name: String
     var owner = Owner.firstClaimant
-    /// With the name, it brings the learner back in any browser. Nil until the learner has been shown one.
+    /// The code that, with the name, opens the seat in any browser. Nil until the learner is shown one.
     var personalCode: String?
     var place: Place?
     /// A lab that the teacher or the learner has chosen, and that the session has not opened yet.

@@ -140,7 +140,7 @@ package struct ClassServer: Sendable {
         try pipeline.addHandler(files)
     }
 
-    /// Keeps other web sites out, also those whose name resolves to loopback, where no code is asked.
+    /// Whether the request comes from the class's own page. On loopback, also guards against DNS rebinding.
     private func isOwnPage(_ head: HTTPRequestHead) -> Bool {
         let host = head.headers.first(name: "Host") ?? ""
         return head.headers.first(name: "Origin") == (tls == nil ? "http://" : "https://") + host

@@ -5,7 +5,7 @@ import SavedWork
 import Tutor
 import UserFiles
 
-/// What the class does with a learner's folder of state, without the learner's session.
+/// Operations on a learner's state folder that do not need the learner's session.
 extension ClassSettings {
     func seatFolder(of learner: String) -> SeatFolder {
         SeatFolder(

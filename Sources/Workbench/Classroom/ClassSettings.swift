@@ -10,7 +10,7 @@ package struct ClassSettings: Sendable {
         let megabytes: Int
         let seconds: Int
 
-        /// `seconds` is processor time at a stretch; see `Allowance`.
+        /// `seconds` limits the processor time that a learner may use in one burst. See `Allowance`.
         package init(learners: Int, megabytes: Int, seconds: Int) {
             self.learners = learners
             self.megabytes = megabytes
@@ -36,8 +36,8 @@ package struct ClassSettings: Sendable {
     /// The program that runs sessions and grades.
     var program = Bundle.main.executablePath ?? CommandLine.arguments[0]
 
-    /// Without `address` it serves loopback, with neither TLS nor a code. Without `folder` it serves one
-    /// seat: that of `ownState`, or else the picture of the process that started it.
+    /// If `address` is nil, the server listens on loopback, without TLS or a join code. If `folder` is nil,
+    /// the server has one seat: that of `ownState`, or else a view of the session that started the server.
     package init(library: LabLibrary, address: String?, port: Int, folder: String?, limits: Limits)
     {
         var library = library
@@ -53,7 +53,7 @@ package struct ClassSettings: Sendable {
         host = address ?? "127.0.0.1"
     }
 
-    /// The address for a browser. A container listens on all of its own, and is reached through its host's loopback.
+    /// The host for a browser. A container that listens on 0.0.0.0 is reached at 127.0.0.1.
     var hostInURL: String { host == "0.0.0.0" ? "127.0.0.1" : host }
 
     var language: Language { library.language }
@@ -78,7 +78,7 @@ package struct ClassSettings: Sendable {
 /// A sentence for the teacher or a learner.
 struct Refusal: Error, CustomStringConvertible {
     let description: String
-    /// The same for a page.
+    /// The same message for a web page, which shows it in the reader's language.
     let phrase: Phrase
     /// The name of a seat that differs from the refused name only in accents. The page then offers a new seat.
     var namesake: String?

@@ -4,15 +4,15 @@ import Session
 enum Defaults {
     /// How often the learners' processes are measured. Unit: milliseconds.
     static let tickMillis: Int64 = 250
-    /// The part of a processor that a learner may use for ever.
+    /// The fraction of one processor that a learner may use continuously.
     static let processorShare = 0.1
     /// How many bytes of a terminal's output the page shows again after a reload.
     static let screenBytes = 200_000
     /// The most bytes that a terminal may print in one tick.
     static let outputBytes = 64_000
-    /// What is kept of a picture's past. Unit: bytes.
+    /// How much of a session's scene history is kept for the page. Unit: bytes.
     static let pictureBytes = 4 << 20
-    /// What may wait for a slow browser before it is disconnected. Unit: bytes.
+    /// How much unsent data a slow browser may have before it is disconnected. Unit: bytes.
     static let backlogBytes = 8 << 20
     /// The largest message from a browser. Unit: bytes.
     static let messageBytes = 64 << 10
@@ -30,9 +30,9 @@ enum Defaults {
     static let extraMinutes = 1440
     /// How often waiting keys are offered to a terminal. Unit: milliseconds.
     static let keyMillis: Int64 = 10
-    /// For how many such rounds Ctrl-C waits at most, until the end of a paste has been read.
+    /// The most intervals of `keyMillis` for which Ctrl-C waits until the session has read a paste.
     static let interruptPumps = 300
-    /// The tokens that one browser may show, for several classes and learners.
+    /// The most seat tokens that one browser may send, for several classes and learners.
     static let tokens = 40
     /// A certificate that expires sooner than this is replaced at the start.
     static let certificateMargin = Duration.seconds(14 * 24 * 3600)

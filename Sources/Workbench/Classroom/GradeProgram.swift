@@ -14,7 +14,7 @@ struct GradeProgram: Sendable {
     /// What `kubarium grade` gives one file.
     struct FileResult: Sendable {
         let score: Score
-        /// Why the first points were lost, or why the file cannot be judged.
+        /// The first reason for lost points, or the reason why the file cannot be judged.
         let reason: String?
     }
 
@@ -51,7 +51,7 @@ struct GradeProgram: Sendable {
         let temporary = PrivateFolder(NSTemporaryDirectory()).folder(
             "kubarium-judging-" + ClassLogin.newKey())
         defer { temporary.removeWhole() }
-        // `grade` also reads what lies beside its folder.
+        // Use a subfolder, because `grade` also reads files in the parent of the graded folder.
         let folder = temporary.folder("hand-ins")
         let name = "0-\(learner).txt"
         do { try folder.write(proof, to: name) } catch {

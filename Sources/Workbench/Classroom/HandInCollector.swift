@@ -9,8 +9,8 @@ import UserFiles
 
 /// Takes the proofs that sessions send, and knows each learner's points.
 ///
-/// Judging takes seconds, so the caller does it elsewhere: it takes `nextCase()` and reports to
-/// `close(_:score:)`.
+/// Judging takes seconds, so the caller judges each `nextCase()` in the background, and passes the
+/// result to `close(_:score:)`.
 ///
 /// - Invariant: A learner is told that a lab is handed in only after it is on disk. A hand-in that
 ///   cannot be saved waits for `retry()`, and after a restart `collect` finds it in the seat's
@@ -43,7 +43,7 @@ struct HandInCollector {
 
     private let folder: PrivateFolder
     private let library: LabLibrary?
-    /// Shape: learner to lab to the score that counts, which is nil while it is not known.
+    /// The score that counts, by learner and then by lab. A score is nil while it is unknown.
     private var scores: [String: [LabKey: Score?]] = [:]
     private var waiting: [HandIns] = []
     /// For each learner and lab, the best delivery that could not be saved.
@@ -77,7 +77,7 @@ struct HandInCollector {
 
     /// Takes a `proof` message of `PageFeed`; returns what to tell the learner, if anything.
     ///
-    /// A hand-in that the learner has not asked for is told only if it fails or has all points.
+    /// An automatic hand-in gets a reply only if it fails or has full points.
     mutating func receive(_ message: Value, from learner: String, closed: [ClosedLab] = [])
         -> Phrase?
     {
@@ -126,7 +126,7 @@ struct HandInCollector {
             "Lab \(lab) is handed in: \(score).", "实验 \(lab) 已提交：\(score.points)/\(score.most) 分。")
     }
 
-    /// Takes from a learner's `seat` each proof that is better than the one that counts, and the work at each open step.
+    /// Collects from `seat` each proof that beats the current hand-in, and the work on unfinished steps.
     mutating func collect(
         from seat: SeatFolder, of learner: String, menu: LabMenu, closed: [ClosedLab]
     ) {
@@ -144,7 +144,7 @@ struct HandInCollector {
                 saveOrRetry(Delivery(proof, score: score, to: handIns))
             }
             let count = closed[lab: key].map { $0.proofCounts[learner] ?? 0 }
-            // After more time in an exam, a later proof with the same points has the final reasons.
+            // In an exam, also take a proof with equal points: after extra time, it has the final feedback.
             take(seat.bestWork(of: name, amongFirst: count ?? .max)) {
                 task == nil ? $0 > $1 : $0 >= $1
             }
@@ -191,7 +191,7 @@ struct HandInCollector {
 
     // MARK: - What cannot be saved
 
-    /// - Throws: If the disk does not take `delivery`, which then waits for `retry()`.
+    /// - Throws: If `delivery` cannot be written. `retry()` then tries to save it again.
     private mutating func save(_ delivery: Delivery) throws(FileProblem) -> HandIns.Standing {
         let handIns = delivery.handIns
         do {
@@ -232,7 +232,7 @@ struct HandInCollector {
         do { _ = try settle(handIns, in: today) } catch { postpone(handIns, because: error) }
     }
 
-    /// Tries again to save what could not be saved; returns what to tell each learner for whom that has worked.
+    /// Retries the failed saves. Returns a notice for each learner whose hand-in is now saved.
     mutating func retry() -> [(learner: String, notice: Phrase)] {
         var notices: [(learner: String, notice: Phrase)] = []
         for handIns in exchange(&postponed, with: []) {
@@ -258,7 +258,7 @@ struct HandInCollector {
         unsaved.filter { $0.handIns.learner == learner }.map(\.handIns.lab)
     }
 
-    /// What the teacher must know about grades that are made now; nil if all hand-ins are saved.
+    /// A warning that the grades would miss unsaved hand-ins; nil if all hand-ins are saved.
     var unsavedWarning: Phrase? {
         let missing = unsaved.map(\.handIns) + postponed
         guard !missing.isEmpty else { return nil }
@@ -305,7 +305,7 @@ struct HandInCollector {
         switch standing {
         case .missing: scores[learner]?.removeValue(forKey: lab)
         case .best(let score): scores[learner]?[lab] = score
-        // The last one is judged first, so a learner who hands in does not wait for all others.
+        // The last entry is judged first, so a new hand-in does not wait for all earlier ones.
         case .unjudged: waiting.append(handIns)
         }
         return standing

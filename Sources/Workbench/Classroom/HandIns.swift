@@ -18,11 +18,11 @@ import UserFiles
 /// 2. The file in `hand-ins` is replaced only if an attempt has the same content. Any other file
 ///    there, such as one that the teacher has put there, must first be judged and added as an attempt.
 struct HandIns: Hashable, Sendable {
-    /// What the file in `hand-ins` is.
+    /// The state of the learner's file in `hand-ins`.
     enum Standing: Equatable {
         case missing
         case best(Score)
-        /// It has this content, which is not that of an attempt.
+        /// The file has this content, which matches none of the attempts.
         case unjudged([UInt8])
     }
 
@@ -40,7 +40,7 @@ struct HandIns: Hashable, Sendable {
     let learner: String
     let lab: LabKey
 
-    /// One for each lab of which `learner` has a file.
+    /// Returns a `HandIns` for each lab for which `learner` has a file.
     static func all(of learner: String, in classFolder: PrivateFolder) -> [HandIns] {
         let names = ["attempts", "hand-ins"].flatMap {
             classFolder.folder($0).folder(learner).names
@@ -89,7 +89,7 @@ struct HandIns: Hashable, Sendable {
         return .best(best.score)
     }
 
-    /// The score in the name of `attempt`; if the lab has changed since, with the points that its seal earns `today`.
+    /// Returns the score in the attempt's file name. If the lab has changed, recomputes the points for `today`.
     private func score(of attempt: KeptProof, in today: Lab?) -> Score {
         let then = attempt.score
         // A proof that was refused has no points, whatever its seal says.

@@ -9,12 +9,12 @@ struct HomeProof: Sendable {
     let lab: LabKey
     /// The proof with the learner's name in it.
     let text: String
-    /// The name that the file had in it, if that is not the learner's.
+    /// The name in the uploaded file, if it differs from the learner's name.
     let otherName: String?
 
     /// Reads the file that the teacher's page has sent as `base64`.
     ///
-    /// - Throws: If it is too large, no proof, or of no lab of `menu`.
+    /// - Throws: If the file is too large, is not a proof, or belongs to a lab that is not in `menu`.
     init(base64: [UInt8], of learner: String, menu: LabMenu) throws(Refusal) {
         guard base64.count <= Defaults.uploadBytes else {
             throw Refusal("That file is too large for a proof.", "这个文件太大，不是证明。")

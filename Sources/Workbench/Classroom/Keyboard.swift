@@ -3,23 +3,23 @@
 /// **Invariants**
 /// 1. A paste is typed whole or refused whole. Only Ctrl-C discards keys.
 /// 2. Ctrl-C does not wait behind keys that the session is not reading.
-/// 3. While readline is reading, Ctrl-C waits until it has read what the terminal holds, and the end
-///    mark of a cut paste. The terminal discards unread input at Ctrl-C, and readline would wait for
-///    ever: for the mark, and for bytes that it has counted but not read.
+/// 3. While readline is reading, Ctrl-C waits until readline has read all pending input and the end
+///    marker of an interrupted paste. Ctrl-C makes the terminal discard unread input, so readline
+///    would otherwise wait forever for the marker, or for bytes that it has counted but not read.
 ///
 /// The caller calls `pump()` every `Defaults.keyMillis` while `isBusy`.
 struct Keyboard {
     private static let interrupt: [UInt8] = [3]
     private static let pasteEnd = Array("\u{1B}[201~".utf8)
-    /// In line mode the system cuts a longer line. Source: termios(3).
+    /// In line mode, the kernel truncates a line that has more bytes. Source: termios(3).
     private static let lineBytes = 4095
     private static let settledPumps = 3
 
     private let terminal: PseudoTerminal
     private var waiting: ArraySlice<UInt8> = []
-    /// For how many pumps all keys have been read. The terminal shows new input with a delay.
+    /// The number of `pump()` calls in a row without unread input. The terminal reports new input late.
     private var quietPumps = Keyboard.settledPumps
-    /// A Ctrl-C that waits: what is typed before it, and for how many more pumps it waits at most.
+    /// A delayed Ctrl-C: the bytes to type first, and the most `pump()` calls that it still waits.
     private var due: (ending: ArraySlice<UInt8>, pumps: Int)?
 
     init(_ terminal: PseudoTerminal) { self.terminal = terminal }
@@ -28,7 +28,7 @@ struct Keyboard {
 
     /// Takes a key or a whole paste.
     ///
-    /// - Throws: If too much would wait.
+    /// - Throws: If the paste is too long, or if too much earlier input is still waiting.
     mutating func type(_ keys: [UInt8]) throws(Refusal) {
         if keys == Self.interrupt { return interrupt() }
         guard keys.count <= Defaults.pasteBytes else {
@@ -47,7 +47,7 @@ struct Keyboard {
         feed()
     }
 
-    /// Types what the terminal has room for by now.
+    /// Types as many of the waiting keys as the terminal can accept now.
     mutating func pump() {
         let isReading = !terminal.collectsLines
         quietPumps = isReading && terminal.hasUnreadInput ? 0 : quietPumps + 1
@@ -64,7 +64,7 @@ struct Keyboard {
         waiting = type(from: waiting)
     }
 
-    /// Returns what the terminal had no room for.
+    /// Writes `keys` to the terminal, and returns the keys that did not fit.
     private mutating func type(from keys: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
         guard !keys.isEmpty else { return [] }
         quietPumps = 0
@@ -73,7 +73,7 @@ struct Keyboard {
     }
 
     private mutating func interrupt() {
-        // An end mark that is typed in part is at the start, without its first bytes.
+        // If the end marker was partly typed, its remaining bytes are at the start of `waiting`.
         let isCut =
             waiting.contains(Self.pasteEnd)
             || waiting.prefix(Self.pasteEnd.count).contains(UInt8(ascii: "~"))

@@ -19,7 +19,7 @@ enum LabKey: Hashable, Comparable, Sendable, Codable, CustomStringConvertible,
 
     init(integerLiteral number: Int) { self = .number(number) }
 
-    /// From a session's message.
+    /// Reads the key from a JSON value in a session's message.
     init?(_ value: Value?) { self.init(value.int.map { String($0) } ?? value.string ?? "") }
 
     init(from decoder: any Decoder) throws {
@@ -37,7 +37,7 @@ enum LabKey: Hashable, Comparable, Sendable, Codable, CustomStringConvertible,
         }
     }
 
-    /// For a page.
+    /// The key as a JSON value for a web page.
     var value: Value {
         if case .number(let number) = self { Value(count: number) } else { .string(description) }
     }

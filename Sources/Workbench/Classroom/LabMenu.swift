@@ -24,7 +24,7 @@ struct LabMenu {
 
     private let entries: [Entry]
     let value: Value
-    /// The ways through the labs, each with its `title` and its `labs`.
+    /// The learning paths, each with its `title` and its `labs`.
     let paths: Value
     /// The topics of the drills.
     let topics: Value

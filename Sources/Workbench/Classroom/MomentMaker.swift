@@ -9,21 +9,21 @@ import UserFiles
 
 /// Writes a moment of a learner's session into the class's course of moments.
 struct MomentMaker {
-    /// Where in whose work the moment is.
+    /// Identifies a moment: the learner, the lab, and the position in an attempt.
     struct Source {
         let learner: String
         /// Nil for the learner's own cluster.
         let lab: LabKey?
-        /// The place of the step that is open there.
+        /// The index of the step that is open at the moment.
         let step: Int
-        /// Nil for the newest attempt, and for all of its entries.
+        /// If `attempt` is nil, the latest attempt is used. If `entries` is nil, all entries are used.
         let attempt: Int?
         let entries: Int?
     }
 
     let settings: ClassSettings
 
-    /// Tries it, which blocks, and returns the new lab. With a `task`, that is the exercise, and the command `check` judges it.
+    /// Creates and tests the lab, and returns its key. Blocks. `task` is an optional exercise that `check` judges.
     func make(of source: Source, task: String, check: String) throws(Refusal) -> LabKey {
         let lab: Lab?
         do {
@@ -50,7 +50,7 @@ struct MomentMaker {
         do {
             try course.write(
                 Array("name: \(Moment.courseFolder)\ntitle: Moments\n".utf8), to: Course.headFile)
-            // The file that makes the folder a moment comes last.
+            // Write `Moment.file` last, because that file marks the folder as a moment.
             try course.folder("labs").folder(name).write(Array(text.utf8), to: Moment.sessionFile)
             try course.folder("labs").folder(name).write(
                 Array(encoder.encode(moment)), to: Moment.file)
@@ -88,7 +88,7 @@ struct MomentMaker {
         return .step(lab: lab.name, name: open.name)
     }
 
-    /// The attempt up to the end of a command.
+    /// Returns the attempt's recording up to the last command that had finished at the moment.
     private func recording(of source: Source, at lab: Lab?) throws(Refusal) -> SessionRecording {
         let attempts = ProgressStore(
             folder: settings.path("learners/" + source.learner), migrator: settings.library.migrator

@@ -13,7 +13,7 @@ struct Paste {
         if bytes.count <= limit { bytes += part.utf8 }
     }
 
-    /// The whole paste, or the key if no parts came before it.
+    /// Adds the `last` part, and returns the whole paste. A single key is a paste with one part.
     mutating func finish(with last: String) -> [UInt8] {
         add(last)
         return exchange(&bytes, with: [])

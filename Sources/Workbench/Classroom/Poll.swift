@@ -5,10 +5,10 @@ import Phrases
 /// One of a lab's questions, put to a whole class, and the learners' answers.
 ///
 /// **Invariants**
-/// 1. `tally` has no name, and no text that a learner has typed except a short number.
+/// 1. `tally` contains no names, and no text that a learner typed except short numbers.
 /// 2. While answers are taken, `tally` tells only how many there are.
 struct Poll {
-    /// How far the projector is.
+    /// The stage of the poll that the projector shows.
     enum Phase: String {
         /// Learners answer, and may change their minds.
         case open
@@ -21,10 +21,10 @@ struct Poll {
     static let isClosed = Refusal("The question is closed.", "这个问题已经截止。")
 
     var phase = Phase.open
-    /// The question as the deck has it.
+    /// The question's entry in the presenter's deck.
     private let card: Value
     private let key: AnswerKey
-    /// Shape: a learner's name to the answer as it was typed.
+    /// The answers as they were typed, by the learner's name.
     private var votes: [String: String] = [:]
 
     /// `card` is the deck's entry for `question`, with the answers of the projector's cluster.
@@ -65,7 +65,7 @@ struct Poll {
         return value
     }
 
-    /// `Tally` of `page/messages.d.ts`. `present` learners could answer.
+    /// Returns a `Tally` of `page/messages.d.ts`. `present` is the number of learners who can answer.
     func tally(of present: Int) -> Value {
         [
             "phase": .string(phase.rawValue), "text": card["text"] ?? "",
@@ -76,7 +76,7 @@ struct Poll {
         ]
     }
 
-    /// Order: the choices, then typed answers by their spelling, which does not tell the right one; then the rest.
+    /// The tally's rows: the choices, then typed answers (sorted, so the order gives no clue), then all others.
     private var rows: [Value] {
         let groups = Dictionary(grouping: votes.values) { given in
             key.spelling(of: given)

@@ -38,7 +38,7 @@ extension Room {
         collect()
     }
 
-    /// Gives the learner `name` of a teacher's message `minutes` more.
+    /// Extends one learner's time. `request` has the learner's `name` and the number of `minutes`.
     func giveMoreTime(_ request: Value?, by teacher: Visitor) {
         guard let name = record[request["name"].string ?? ""]?.name, var exam = record.exam else {
             return
@@ -91,7 +91,7 @@ extension Room {
         }
     }
 
-    /// Tells a seat's session of the exam; the session knows whether it has begun or finished it.
+    /// Sends the exam to a seat's session, which knows whether the learner has begun or finished it.
     func offerExam(at seat: Seat) {
         guard let exam = record.exam, seat.isRunning else { return }
         let paper = exam.paper

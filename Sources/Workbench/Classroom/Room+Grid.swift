@@ -18,7 +18,7 @@ extension Room {
         }
     }
 
-    /// Answers `{name, lab, step}` with the same and `AttemptReplay`'s turns.
+    /// Answers `{name, lab, step}` with the same fields, plus that step's commands from `AttemptReplay`.
     func replay(_ request: Value?, for teacher: Visitor) {
         guard let name = record[request["name"].string ?? ""]?.name,
             let lab = LabKey(request["lab"]).flatMap({ menu[$0] }),
@@ -48,7 +48,7 @@ extension Room {
 
     /// Makes an exercise of the moment that `request` names, and opens it for all.
     ///
-    /// With `{name, lab, attempt, entries, step}` it is a turn of a replay; with `{name}`, where that learner is now.
+    /// With `{name, lab, attempt, entries, step}` it is a replayed command; with `{name}`, where that learner is now.
     /// `{task, check}` say what to do, in place of the step that is open there.
     func giveMoment(_ request: Value?, by teacher: Visitor) {
         guard let seat = record[request["name"].string ?? ""] else {

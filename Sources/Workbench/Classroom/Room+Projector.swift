@@ -12,7 +12,7 @@ struct Presentation {
     var deck: Value
     /// One for each question of the lab.
     var polls: [Poll]
-    /// The place of the question that the projector shows.
+    /// The index of the question that the projector shows.
     var asked: Int?
 
     var poll: Poll? { asked.map { polls[$0] } }
@@ -20,7 +20,7 @@ struct Presentation {
 
 /// The projector's page shows a lab's demonstration, and tells the room when it has come to a question.
 extension Room {
-    /// Takes a page that has shown the teacher's key. `order` is what it has shown last, if anything.
+    /// Adds a page that has sent the teacher's key. `order` is the page's last request for a deck, if any.
     func addProjector(_ visitor: Visitor, order: Value?) {
         visitor.isProjector = true
         projectors.append(visitor)
@@ -76,7 +76,7 @@ extension Room {
         for projector in projectors { projector.send(.deck, .null) }
     }
 
-    /// Follows the projector to `{question, phase}`; anything else ends the poll.
+    /// Switches to the poll and the phase in `{question, phase}`. Any other value ends the poll.
     func ask(_ place: Value?) {
         guard var changed = presentation else { return }
         changed.asked = nil

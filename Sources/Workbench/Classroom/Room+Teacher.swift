@@ -138,7 +138,7 @@ extension Room {
         }
         let program = GradeProgram(settings: settings, seedWord: record.seedWord)
         collect { [self] in
-            // Without the word of the seeds, `kubarium grade` would give right work no points.
+            // Without the class word, `kubarium grade` would give no points for correct work.
             do throws(Refusal) { try folder?.prepareHandIns(for: record) } catch {
                 return finishGrading(.failure(error), as: type)
             }
@@ -175,7 +175,7 @@ extension Room {
         ]
     }
 
-    /// How much later than for all the exam ends for this learner; nil if no more time can be given.
+    /// Returns the learner's extra minutes in the exam, or nil if no more time can be given.
     private func extraMinutes(of name: String) -> Int? {
         guard let exam = record.exam, time(nil) < exam.reportTime else { return nil }
         return (exam.end(of: name) - exam.end + 30) / 60

@@ -16,20 +16,20 @@ import Encoding
 /// 4. Every change of `record` is saved before a browser learns of it, so the process may be
 ///    killed at any moment. If that fails, the teacher is told, and `retrySaving` tries again.
 final class Room {
-    /// The only seat of `--page` and `kubarium web`, which the key opens.
+    /// The only seat, with `--page` or `kubarium web`. A browser opens it with the teacher's key.
     var ownSeat: Seat?
-    /// Shape: address to its open connections.
+    /// The number of open connections, by client address.
     var connections: [String: Int] = [:]
     let settings: ClassSettings
     let loop: any EventLoop
     var record: ClassRecord { didSet { if record != oldValue { save() } } }
     var collector: HandInCollector
-    /// Shape: name to seat, for those that were used since the start.
+    /// The seats that have been used since the server started, by the learner's name.
     var seats: [String: Seat] = [:]
     var teachers: [Visitor] = []
     var projectors: [Visitor] = []
     var presentation: Presentation?
-    /// The order for whose deck the projectors wait.
+    /// The teacher's request for a deck, while the projectors are waiting for that deck.
     var wantedOrder: Value?
     /// The table that the teachers have got last.
     var table: Value = []
@@ -38,8 +38,8 @@ final class Room {
     var isReplaying = false
     /// Judges exams and uploaded proofs, one at a time, so that the class has the other processors.
     let background = DispatchQueue(label: "judge")
-    /// When `retrySaving` has last tried, and up to when the exam's times have been acted on.
-    /// Unit: seconds since 1970.
+    /// The time of the last retry by `retrySaving`, and the time up to which the exam's deadlines
+    /// have been handled. Unit: seconds since 1970.
     private var lastRetry = 0
     var examFollowedUntil = time(nil)
     let folder: ClassFolder?
@@ -48,7 +48,7 @@ final class Room {
     private var login = ClassLogin()
     /// Why the last save failed.
     private var unsaved: Refusal?
-    /// The learners whose folders could not take the exam's times.
+    /// The learners to whose folders the exam's times could not be written.
     var unscheduled: Set<String> = []
 
     /// Without `folder` nothing is saved.
@@ -153,7 +153,7 @@ final class Room {
             let name = try ClassLogin.name(name)
             let given = message.text("personalCode").trimmed
             if !given.isEmpty {
-                // A mistyped name must not make a new seat, nor a code open a free or a removed one.
+                // A code opens only an occupied seat, so a mistyped name cannot create a new seat.
                 guard let known = record.seat(called: name), known.token != nil,
                     let own = known.personalCode
                 else {
@@ -202,7 +202,7 @@ final class Room {
         }
     }
 
-    /// The limit protects this machine, so it counts sessions and not the seats of earlier lessons.
+    /// Throws if the class is full. Only active seats count, because the limit protects this machine.
     private func checkRoom(for name: String) throws(Refusal) {
         let others = seats.values.count { $0.name != name && ($0.isRunning || $0.hasLearner) }
         guard others < settings.limits.learners else {
@@ -242,7 +242,7 @@ final class Room {
     static let noSuchLab = Phrase(
         "This class has no such lab. Reload the page, and choose again.", "这个课堂没有该实验。请刷新页面后重新选择。")
 
-    /// Opens the lab that has just become due, or leaves it due if the learner is away.
+    /// Opens `lab` in the seat's session. If the learner is away, the lab opens when the learner returns.
     func open(_ lab: LabKey, at seat: Seat, isForAll: Bool = false) {
         guard seat.isRunning else { return seat.hasLearner ? start(seat) : () }
         seat.write(FromPage.lab.message(lab.value, ["isForAll": .bool(isForAll)]))

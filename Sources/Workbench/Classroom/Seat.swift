@@ -4,7 +4,7 @@ import NIOCore
 import PageBridge
 import Phrases
 
-/// One learner: a process, what it has shown, and the browsers that look at it.
+/// One learner's seat: the session's process, its output, and the browsers that display it.
 final class Seat {
     let name: String
     /// Called with each place that the session reports, and with each of its `proof` and `stumble` messages.
@@ -170,7 +170,7 @@ final class Seat {
 
     // MARK: - Browsers
 
-    /// Shows `visitor` all that there is, and from now on what comes.
+    /// Sends `visitor` the seat's current screen and messages, and subscribes it to later output.
     func add(_ visitor: Visitor) {
         visitor.seat?.remove(visitor)
         visitor.seat = self

@@ -25,7 +25,7 @@ struct SeatMemory {
         parts.append((type, at, line))
         size += line.utf8.count
         guard size > Defaults.pictureBytes else { return }
-        // Drops every other past scene, so that the whole session stays in view, and the oldest output.
+        // Drop the oldest output. Drop every second scene, so the rest still span the whole session.
         var counts: [String: Int] = [:]
         var printed: Int = 0
         parts = parts.reversed().filter {

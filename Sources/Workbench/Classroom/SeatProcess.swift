@@ -14,7 +14,7 @@ struct SeatProcess {
         let environment = [
             "TERM": "xterm-256color", "LANG": "C.UTF-8", "INPUTRC": "/dev/null", "HOME": "/root",
             "KUBARIUM_STATE": settings.ownState ?? settings.path("learners/" + name),
-            // The class looks there for the proofs that the learner's folder could not take.
+            // The server looks in this folder for proofs that could not be written to the state folder.
             "TMPDIR": FileManager.default.temporaryDirectory.path,
         ].merging(settings.libraryVariables) { $1 }
         let words =
@@ -47,7 +47,7 @@ struct SeatProcess {
 
     func interrupt() { kill(child.id, SIGINT) }
 
-    /// Order: once.
+    /// Kills the process, and waits for it to exit. Call this method only once.
     func end() {
         kill(child.id, SIGKILL)
         waitpid(child.id, nil, 0)

@@ -29,7 +29,7 @@ struct StepGrid {
     private enum Standing: String { case done, shown, open, ahead }
 
     private let folder: PrivateFolder
-    /// By learner, as far as they have been read.
+    /// The progress files that have been read so far, by the learner's name.
     private var books: [String: ProgressBook] = [:]
     private var stumbles: [String: [Stumble]] = [:]
 
@@ -40,7 +40,7 @@ struct StepGrid {
 
     init(classFolder: String) { folder = PrivateFolder(classFolder) }
 
-    /// The learner's session has moved on, so its file is to be read again.
+    /// Discards the learner's cached progress, so that the file is read again.
     mutating func forgetProgress(of learner: String) { books[learner] = nil }
 
     /// Takes a `stumble` message of `PageFeed`.

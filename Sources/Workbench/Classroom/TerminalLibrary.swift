@@ -45,7 +45,7 @@ struct TerminalLibrary {
 }
 
 extension ClassSettings {
-    /// Beside the labs, beside the installed program, and in Debian's packages.
+    /// Where to look for xterm.js: beside the labs, beside the program, and in Debian's packages.
     var terminalPlaces: [TerminalLibrary.Place] {
         let programs = URL(fileURLWithPath: program).deletingLastPathComponent().path
         return [

@@ -39,7 +39,7 @@ final class Visitor: ChannelInboundHandler {
     func send(line: String) { write(.text, ByteBuffer(string: line)) }
     func send(output: ByteBuffer) { write(.binary, output) }
 
-    /// Says why, and obeys nothing more. With `isReplaced` the page does not offer to join again.
+    /// Sends `reason`, and closes the connection. With `isReplaced`, the page does not offer to rejoin.
     func refuse(_ reason: Phrase, isReplaced: Bool = false) {
         send(isReplaced ? .replaced : .refused, .string(reason.text(in: room.settings.language)))
         isRefused = true

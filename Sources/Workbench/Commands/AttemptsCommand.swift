@@ -36,7 +36,7 @@ struct AttemptsCommand: ParsableCommand {
             }
             let points = proofs.filter { $0.attempt == number }
                 .compactMap { attempts.claimedPoints(of: $0, in: found) }.max()
-            // An attempt that has only taken its steps over from another has no proof of its own.
+            // An attempt has no proof if all its finished steps come from an earlier attempt.
             let best = points.map { "\($0)/\(found.points)" }
             return [
                 String(number), String(summary.commands), "\(summary.steps)/\(found.steps.count)",

@@ -59,7 +59,7 @@ struct BlessCommand: ParsableCommand {
         }
     }
 
-    /// As git colors a difference: what went red, what came green.
+    /// Colors `diff` as git does: removed lines are red, and added lines are green.
     private static func colored(_ diff: String) -> String {
         diff.split(separator: "\n").map { line in
             let code =

@@ -10,8 +10,8 @@ struct BridgeOptions: ParsableArguments {
             valueName: "file"), completion: .file())
     var kubeconfig: String?
 
-    /// - Throws: If no bridge can be opened. Order: before the command reads input or changes
-    ///   anything.
+    /// Throws if the option is given but no bridge can be opened. Call this method before the
+    /// command reads input or changes anything.
     func check() throws(Failure) {
         guard kubeconfig != nil else { return }
         guard isatty(STDIN_FILENO) == 1 else {

@@ -1,8 +1,8 @@
 import API
 import Foundation
 
-/// A recording of a terminal that players such as asciinema show: a line of JSON for the head, one for
-/// each piece of output.
+/// A terminal recording for players such as asciinema: one JSON line for the header, and one for
+/// each output.
 ///
 /// Source: asciicast file format, version 2.
 final class CastFile {
@@ -10,7 +10,7 @@ final class CastFile {
     static let rows = 30
 
     private var lines: [String] = []
-    /// How far the recording is. Unit: seconds.
+    /// The time since the start of the recording. Unit: seconds.
     var time = 0.0
 
     init(title: String) {
@@ -21,10 +21,10 @@ final class CastFile {
         add(head)
     }
 
-    /// Notes what is shown now.
+    /// Records `text` as output at the current `time`.
     func show(_ text: String) {
         let milliseconds = Int64((time * 1000).rounded())
-        // A screen that is written to directly needs the carriage return, too.
+        // Add carriage returns, because a player has no terminal driver that would add them.
         let output = text.replacing("\n", with: "\r\n")
         let moment = String(format: "%d.%03d", milliseconds / 1000, milliseconds % 1000)
         let string = String(decoding: JSONWriter.compact(.string(output)), as: UTF8.self)

@@ -8,7 +8,7 @@ import Labs
 import Transcript
 import UserFiles
 
-/// `kubarium check PATH...`: plays routes and exercises, so that a change of them needs no build.
+/// `kubarium check PATH...`: plays routes and exercises from files, which can change without a rebuild.
 struct CheckCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "check",
@@ -49,7 +49,7 @@ struct CheckCommand: ParsableCommand {
     private struct Report {
         let path: String
         var summary = ""
-        /// Shape: a route's place in the file to its problems; exercises have only place 0.
+        /// The problems, by the route's index in the file. A file of exercises uses only index 0.
         var problems: [Int: [String]] = [:]
     }
 
@@ -64,7 +64,7 @@ struct CheckCommand: ParsableCommand {
         var reports = try paths.flatMap(Self.files).map { Report(path: $0) }
         var routes: [Route] = []
         var exercises: [(file: Int, content: Exercises)] = []
-        // All files are read first, so that a mistake in the last one is told at once.
+        // Read all files first, so that a mistake in any file is reported at once.
         for (file, path) in reports.map(\.path).enumerated() {
             let text = try UserFile.text(path)
             if let parsed = LearnerRoute.parse(text) {
@@ -148,7 +148,7 @@ extension CheckCommand {
         let library: LabLibrary
     }
 
-    /// What routes expect to be said is in one language, whatever the locale is.
+    /// English unless `--lang` is given, because a route's expected messages must not depend on the locale.
     private var chosenLanguage: LanguageOptions {
         var options = language
         options.lang = options.lang ?? .english

@@ -34,7 +34,7 @@ package struct ClassCommand: ParsableCommand {
             "In a new class, give all learners the same clusters. By default each gets a seed of their own."
     )
     package var oneSeed = false
-    /// `--page` starts its server with this.
+    /// A session with `--page` passes this flag to the server that it starts.
     @Flag(help: .private)
     package var pictureOnly = false
     @OptionGroup package var language: LanguageOptions
@@ -71,7 +71,7 @@ package struct ClassCommand: ParsableCommand {
 
     private static let defaultFolder = "kubarium-class"
 
-    /// A running class holds the lock of its folder. A move replaces no folder that has files.
+    /// Moves `folder` unless a running class has locked it, or `target` has files. Returns true on success.
     private static func moveUnlessInUse(_ folder: String, to target: String) -> Bool {
         let lock = open(folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
         guard lock >= 0 else { return false }

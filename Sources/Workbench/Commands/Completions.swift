@@ -10,7 +10,7 @@ extension CompletionKind {
     private static func ofLibrary(_ words: @escaping @Sendable (LabLibrary) -> [String]) -> Self {
         .custom { _, _, _ in
             let library = try? LanguageOptions.parse([]).library()
-            // Bash expands what it is offered, and a course's author chooses its name.
+            // Drop names with special characters: bash expands candidates, and course authors choose the names.
             return (library.map(words) ?? []).filter {
                 $0.allSatisfy { $0.isLetter || $0.isNumber || "-_./".contains($0) }
             }
@@ -21,7 +21,7 @@ extension CompletionKind {
 /// What ArgumentParser's script for bash lacks: the options of the default command, and the names of
 /// files where no lab or profile fits.
 enum BashCompletion {
-    /// `message`, with the supplement if it is that script.
+    /// Appends the supplement to `message` if `message` is the completion script for bash.
     static func supplemented(_ message: String) -> String {
         message.hasPrefix("#!/bin/bash") ? message + supplement : message
     }

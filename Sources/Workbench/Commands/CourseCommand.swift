@@ -29,7 +29,7 @@ struct CourseCommand: ParsableCommand {
         return shelf
     }
 
-    /// Lists the labs of `course`, and names the faulty ones on standard error. With `texts`, it tries each lab.
+    /// Lists the labs of `course`, and prints errors to standard error. With `texts`, also test-runs each lab.
     private static func show(_ course: Course, of library: LabLibrary, trying texts: Texts? = nil) {
         let (labs, faults) = library.readableLabs(of: course)
         var rows =
@@ -165,8 +165,8 @@ struct CourseCommand: ParsableCommand {
                 ?? ProgressBook()
         }
 
-        /// - Throws: If the update has a fault, or the user does not want it. Without a terminal
-        ///   nobody is asked.
+        /// Throws if the update has errors, or if the user declines to lose points. The user is
+        /// asked only at a terminal.
         private func approve(_ update: CourseUpdate, of course: String) throws(LabError) {
             let texts = language.texts
             for fault in update.faults { StandardError.write("kubarium: \(fault)\n") }
@@ -190,7 +190,7 @@ struct CourseCommand: ParsableCommand {
             }
         }
 
-        /// A repository and the archives that its host makes of it give one name.
+        /// The course's name, derived from `source`. A repository and its archives give the same name.
         private var nameOfSource: String {
             let last =
                 (LabFolder.real(source) ?? source).split { $0 == "/" || $0 == ":" }.last.map(

@@ -13,9 +13,9 @@ import Tutor
 
 /// A whole lab as the presenter's page shows it: `Deck` in `page/messages.d.ts`.
 ///
-/// The lab is played once. The page cuts the cues into slides, so a presenter moves both ways without a cluster.
+/// The lab is played once, in advance, so a presenter can move forward and back without a cluster.
 struct Deck {
-    /// What has gone differently than the lab says.
+    /// The differences between the lab's expectations and what happened during the play.
     private(set) var findings: [Finding] = []
     private let lab: Lab
     private let texts: Texts
@@ -31,7 +31,7 @@ struct Deck {
     /// How many items of the script have been played.
     private var played = 0
 
-    /// With `showsAll`, the page shows every sentence, command and hop, and not the lecture.
+    /// With `showsAll`, the page shows every sentence, command and hop instead of the shorter lecture.
     init(_ lab: Lab, _ workbench: LabWorkbench, showsAll: Bool) throws {
         self.lab = lab.withLectureScenes
         self.showsAll = showsAll
@@ -76,7 +76,7 @@ struct Deck {
         ]
     }
 
-    /// The question that stands before the open step.
+    /// The question that is asked before the open step.
     private var question: LabQuestion? { lab.questions.first { $0.place == step } }
 
     private mutating func begin(step place: Int) {

@@ -23,7 +23,7 @@ struct DemoRun {
 
     var runner: LabRunner { LabRunner(lab, on: console, texts: labSession.texts) }
 
-    /// Gives the teacher the prompt of this cluster, and returns when it is given back.
+    /// Opens a prompt on this cluster for the teacher, and returns when the teacher leaves it.
     @MainActor
     func lendPrompt(at terminal: String, page: PageFeed?) {
         labSession.session.control.terminal = terminal
@@ -31,12 +31,12 @@ struct DemoRun {
         host.isHidden = false
         _ = PromptLoop(labSession, host: host, givesBack: true, page: page).run()
         host.isHidden = true
-        // The teacher may have opened a lab, which has another cluster than the script.
+        // Return to the script's cluster, in case the teacher has opened a lab.
         labSession.comeBack()
         labSession.session.control.pace = .instant
     }
 
-    /// Goes on in the session that `undo` at a lent prompt has made.
+    /// Switches to the current session, because `undo` at the teacher's prompt replaces the session.
     mutating func followSession() { console = SessionConsole(labSession.session) }
 
     /// What programs in the background have printed since the last call.

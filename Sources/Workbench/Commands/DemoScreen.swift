@@ -5,30 +5,30 @@ import Labs
 
 /// Where a demonstration is seen.
 protocol DemoScreen: AnyObject {
-    /// Shows text in a terminal; new lines are in it.
+    /// Shows `text` in a terminal. `text` includes its own newlines.
     func write(_ text: String, to terminal: String)
-    /// Words of Kubarium's own, in the place of the terminal that comes next.
+    /// Shows a message from Kubarium. A split screen shows the message in the pane of `terminal`.
     func say(_ text: String, near terminal: String)
     func showPause(_ isPaused: Bool)
     /// Says that a step is over, until `showPause(false)`.
     func showWait()
-    /// Empties everything: the demonstration has gone back.
+    /// Clears the screen after the demonstration has gone back.
     func clear()
-    /// Leaves the screen to somebody else, and takes it back.
+    /// `suspend` releases the screen for other output, and `resume` takes the screen back.
     func suspend()
     func resume()
-    /// Takes in that the window may have another size now.
+    /// Adapts the screen to the window's current size.
     func refresh()
 }
 
-/// One terminal after another on a screen that scrolls; for narrow windows and screen readers, too.
+/// A scrolling screen that shows the terminals in turn. It also suits narrow windows and screen readers.
 ///
-/// Where another terminal's turn comes, a line says so. Every line of ours begins with `##`, so that
-/// what is copied from the screen can be judged.
+/// A line announces each switch to another terminal. Kubarium's own lines begin with `##`, so that
+/// text copied from the screen can be judged.
 final class ScrollingScreen: DemoScreen {
     private let texts: Texts
     private let hasTerminals: Bool
-    /// Whether the cursor can go back: the mark of a pause is taken away again.
+    /// Whether the terminal can move the cursor back, which is needed to erase the pause marker.
     private let canErase: Bool
     private var terminal = ""
     private var isAtLineStart = true
@@ -38,7 +38,7 @@ final class ScrollingScreen: DemoScreen {
     /// How wide the window is.
     private let columns: () -> Int
 
-    /// `output` takes what is shown. `hasKeys`: whether somebody can press some.
+    /// `output` receives the text to show. `hasKeys` is true if a person can press keys.
     init(
         _ texts: Texts, hasTerminals: Bool, canErase: Bool, hasKeys: Bool = true,
         columns: @escaping () -> Int = { WindowSize.current.width },
@@ -73,7 +73,7 @@ final class ScrollingScreen: DemoScreen {
 
     func showWait() { show(mark: texts.demoWaits) }
 
-    /// Replaces the mark, which gives way to the next output.
+    /// Replaces the pause marker with `new`. The next output erases the marker.
     private func show(mark new: String?) {
         guard canErase else { return }
         if hasMark { output("\u{1b}8\u{1b}[J") }
@@ -148,7 +148,7 @@ final class SplitScreen: DemoScreen {
         draw()
     }
 
-    /// The other screen of the terminal keeps what was there before.
+    /// Leaves the terminal's alternate screen, which brings back the earlier content.
     func suspend() { put("\u{1b}[?25h\u{1b}[?1049l") }
 
     func resume() {

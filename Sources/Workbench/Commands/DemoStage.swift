@@ -58,8 +58,8 @@ final class DemoStage {
         return code
     }
 
-    /// Plays without anybody: time jumps from one key to the next. `onTime` is told how much of it
-    /// has gone by.
+    /// Plays the demonstration unattended, and without real delays. `onTime` receives the elapsed
+    /// time before each tick.
     func play(onTime: (Duration) -> Void) -> Int32 {
         while let next = player.nextTick {
             onTime(next)
@@ -113,7 +113,7 @@ final class DemoStage {
         command(item).map(demoRun.runner.play)
     }
 
-    /// The end of the line that was typed, and what came of it.
+    /// Ends the typed line, and shows the command's output.
     private func show(_ command: Transcript.Command?) {
         guard let command else { return }
         let text = command.output.map { $0 + "\n" }.joined()

@@ -114,7 +114,7 @@ struct ExamCommand: ParsableCommand {
     var minutes: Int?
     @Option(help: "The level of its repairs; without it 2, or 1 with --mock or --for.")
     var level: Int?
-    /// `kubarium class` judges the ended exams of a learner's folder with this, and shows what it prints to the teacher.
+    /// `kubarium class` passes this flag to judge a learner's ended exams. The teacher sees the output.
     @Flag(help: .private)
     var judgeOnly = false
     @OptionGroup var session: SessionOptions

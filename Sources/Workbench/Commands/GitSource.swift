@@ -14,7 +14,7 @@ struct GitSource {
         url = word
     }
 
-    /// The files of its newest commit. Neither its submodules nor anything of it that git could run are fetched.
+    /// Returns the files of the latest commit. Git fetches no submodules, and runs no code from the repository.
     func files() throws(LabError) -> CourseSource {
         if [".zip", ".tar.gz", ".tgz", ".tar"].contains(where: url.hasSuffix) {
             throw LabError("Kubarium downloads no archives; download it, and name the file")

@@ -134,7 +134,7 @@ struct GradeCommand: ParsableCommand {
                 throw Failure(error.description)
             }
         }
-        // One run names all options that are missing.
+        // Collect the errors, so that one run reports all missing options.
         var questions: [String] = []
         if worksheet != nil, choice.isEmpty {
             do { try handIns.requireOneLab(among: labs, texts) } catch {
@@ -182,7 +182,7 @@ struct GradeCommand: ParsableCommand {
         choice.labs = named.map(\.lab)
         choice.exams = lab.filter(DrillName.isExamName)
         var library = try named.first?.library ?? language.library()
-        // A class stores the exercises that it has made of its moments beside its hand-ins.
+        // A class stores its moments (labs made from a learner's cluster) beside its hand-ins.
         let moments = folder + "/../" + Moment.courseFolder
         if FileManager.default.fileExists(atPath: moments + "/" + Course.headFile) {
             library.coursePaths.insert(moments, at: 0)
@@ -190,14 +190,14 @@ struct GradeCommand: ParsableCommand {
         return (library, choice)
     }
 
-    /// Returns the labs that a file may be of, and the numbers of the labs that cannot be loaded.
+    /// Returns the labs that a file may belong to, and the numbers of the labs that fail to load.
     private func knownLabs(in library: LabLibrary, _ choice: HandInCollection.Choice) -> (
         [Lab], Set<Int>
     ) {
         var names: Set<String> = []
         guard choice.labs.count != 1 || !choice.exams.isEmpty else { return (choice.labs, []) }
         let (labs, faults) = library.allLabs()
-        // The fault of a course's lab is shown in the rows of its files.
+        // Skip errors in a course's labs, which the report shows in the rows of the affected files.
         for fault in faults where fault.number != nil {
             StandardError.write("kubarium: \(fault.error)\n")
         }
@@ -232,7 +232,7 @@ struct GradeCommand: ParsableCommand {
         }
     }
 
-    /// The shell completes a path with the graded folder in front, and the report lists it without.
+    /// Returns `path` relative to the graded folder, as the report lists it.
     private func belowFolder(_ path: String) -> String {
         String(path.trimmingPrefix(folder.droppingSuffix("/") + "/"))
     }
@@ -251,7 +251,7 @@ struct GradeCommand: ParsableCommand {
     private struct Worksheet {
         let table: TeachersTable
         let copyPath: String
-        /// Without a byte-order mark, Excel would read the UTF-8 copy in the encoding that the table had.
+        /// Whether the UTF-8 copy needs a byte-order mark, so that Excel detects its encoding.
         let needsMark: Bool
     }
 

@@ -2,7 +2,7 @@ package import ArgumentParser
 import Cluster
 import Session
 
-/// The executable: arguments in, a session or a verdict out.
+/// The root command of the `kubarium` executable.
 ///
 /// Exit codes: 0 passed, 1 failed, 2 wrong usage or a setting that cannot work.
 package struct Kubarium: ParsableCommand {

@@ -33,7 +33,7 @@ struct LabsCommand: ParsableCommand {
 }
 
 extension LabLibrary {
-    /// The labs that can be used. The others are named on standard error, and `onFault` is told.
+    /// Returns the labs that load. For each other lab, prints the error and calls `onFault`.
     func usableLabs(withCourses: Bool = true, onFault: () -> Void = {}) -> [Lab] {
         let all = withCourses ? allLabs() : readableLabs()
         for fault in all.faults {
@@ -136,7 +136,7 @@ struct VerifyCommand: ParsableCommand {
         if verdict.outcome != .passed { throw ExitCode(1) }
     }
 
-    /// Types the lab's own solution, and then each of its other ways.
+    /// Replays the lab's main solution, and then each alternative solution.
     private func replay(_ lab: Lab, _ workbench: LabWorkbench) throws -> Finding? {
         guard lab.prelude == nil else {
             throw Failure("a moment has no solution of its own; name a proof")

@@ -8,7 +8,7 @@ import REPL
 import Session
 import Tutor
 
-/// The terminal's side of `demo N --page`: it passes keys on to the page, and lends out a prompt for a detour.
+/// Runs the terminal during `demo N --page`: forwards keys to the page, and opens a prompt on request.
 @MainActor
 struct Lectern {
     let lab: Lab
@@ -35,7 +35,7 @@ struct Lectern {
         return 1
     }
 
-    /// Each detour gets a cluster of its own, so nothing that is typed can spoil the rest of the script.
+    /// Opens a prompt on a separate cluster, so that the teacher's commands cannot affect the script.
     private func detour(after played: Int) throws {
         let script = DemoScript(lab)
         let demoRun = try DemoRun(lab, workbench)
@@ -64,7 +64,7 @@ struct Lectern {
 enum DemoKey: String {
     case space, next, back, command, earlierStep, detour, quit
 
-    /// Arrows and a presenter's remote count, too; what else is pressed means nothing here.
+    /// Returns the keys in `bytes`, including arrows and a presentation remote's keys. Ignores other input.
     static func all(in bytes: [UInt8]) -> [DemoKey] {
         var keys: [DemoKey] = []
         var rest = bytes[...]
@@ -91,7 +91,7 @@ enum DemoKey: String {
         return keys
     }
 
-    /// What it means where the terminal itself shows the demonstration.
+    /// The equivalent key for a demonstration that is shown in the terminal.
     var forPlayer: DemoPlayer.Key {
         switch self {
         case .space: .space

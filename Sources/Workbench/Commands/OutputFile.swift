@@ -6,8 +6,7 @@ import Session
 import Tutor
 import UserFiles
 
-/// A file that a command writes. It replaces an earlier one of its kind, which goes to the trash, and
-/// no other.
+/// A command's output file. It replaces only a file of the same kind, which goes to the trash.
 ///
 /// A device and a pipe are written to as they are.
 struct OutputFile {

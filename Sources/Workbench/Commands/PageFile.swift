@@ -7,10 +7,10 @@ import REPL
 
 /// Writes a demonstration's deck with the presenter's page as one HTML file.
 ///
-/// Each script, and the deck too, is a `data:` address in Base64. So no text of a lab or a pod
-/// ever stands in the HTML itself.
+/// Each script and the deck are embedded as Base64 `data:` URLs, so text from a lab or a pod never
+/// appears in the HTML itself.
 struct PageFile {
-    /// In the head of each such file.
+    /// The tag in the HTML head that identifies a file written by this type.
     static let mark = #"<meta name="generator" content="kubarium demo --html">"#
 
     static let page = "presenter.html"
@@ -41,7 +41,7 @@ struct PageFile {
         var next = 0
         while next < modules.count {
             let module = modules[next]
-            // A module at a data: address has no folder, so it imports by the import map's names.
+            // A module at a `data:` URL cannot use relative imports, so use the import map's names.
             let source = files[module] ?? ""
             files[module] = source.replacing(/(?m)^(import .* from ")(\.[^"]+)/) { match in
                 let imported = Self.path(of: match.2, importedBy: module)

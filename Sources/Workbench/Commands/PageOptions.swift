@@ -10,10 +10,10 @@ import REPL
 struct PageOptions: ParsableArguments {
     @Flag(help: "Also show the lesson and the scene in the browser.")
     var page = false
-    /// `kubarium class` starts each learner's prompt with this.
+    /// `kubarium class` passes this flag to each learner's session.
     @Flag(help: .private)
     var seat = false
-    /// `kubarium web` adds this.
+    /// `kubarium web` passes this flag in addition to `--seat`.
     @Flag(help: .private)
     var alone = false
 

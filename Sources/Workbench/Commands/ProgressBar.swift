@@ -4,8 +4,8 @@ import Simulation
 
 /// A progress bar for work longer than a second, shown on standard error if that is a terminal.
 ///
-/// It is drawn on one line and taken away at the end. A dumb terminal, which cannot go back, and a
-/// screen reader, to which a redrawn line is noise, get none.
+/// The bar takes one line, and is erased at the end. It is not shown on a dumb terminal, which
+/// cannot erase a line, or with a screen reader, which would read each update aloud.
 package final class ProgressBar: Sendable {
     private struct State {
         /// When the work began; nil while there is none.

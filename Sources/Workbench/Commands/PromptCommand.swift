@@ -153,7 +153,7 @@ struct RunCommand: ParsableCommand {
             }
         }
         guard real.cluster != nil else { return try run(found, on: nil) }
-        // What would stop the session is found before the cluster is touched.
+        // Check the workspace first, so that an error leaves the real cluster unchanged.
         _ = try session.openWorkspace()
         try real.withNamespace(
             for: found, of: library, language.texts, takesInterrupt: isatty(STDIN_FILENO) != 1, run)

@@ -10,9 +10,9 @@ import Session
 package protocol RealClusterAccess: Sendable {
     var server: String { get }
     var context: String { get }
-    /// Creates a namespace for the lab called `lab`. `others` are those of other runs.
+    /// Creates a namespace for the lab called `lab`. `others` are the namespaces of other runs.
     func enter(for lab: String) throws(ClusterError) -> (cluster: RealCluster, others: [String])
-    /// Deletes that namespace, if there is one, from any thread; returns it, and why that has failed.
+    /// Deletes the lab's namespace, if any, from any thread. `problem` says why the deletion failed.
     func leave() -> (cluster: RealCluster, problem: String?)?
 }
 
@@ -34,8 +34,8 @@ struct RealClusterOptions: ParsableArguments {
         }
     }
 
-    /// Runs `body` with `lab` as it is done on the real cluster, and a namespace there. That is deleted
-    /// afterwards, and also if a signal ends the process. Unless `takesInterrupt`, Ctrl-C is left to `body`.
+    /// Runs `body` with the real-cluster version of `lab`, in a new namespace. The namespace is deleted
+    /// afterwards, even if a signal ends the process. If `takesInterrupt` is false, `body` handles Ctrl-C.
     func withNamespace(
         for lab: Lab, of library: LabLibrary, _ texts: Texts, takesInterrupt: Bool,
         _ body: (Lab, RealCluster) throws -> Void

@@ -42,9 +42,9 @@ struct RecordCommand: ParsableCommand {
         if code != 0 { throw ExitCode(code) }
     }
 
-    /// The session that `--continue` goes on with.
+    /// Returns the unfinished recording for `--continue`, or nil without that flag.
     ///
-    /// - Throws: Unless flag and file belong together.
+    /// - Throws: If a draft exists without `--continue`, or `--continue` has no usable draft.
     private func unfinished(at paths: RecordingPaths) throws(Failure) -> SessionRecording? {
         let isThere = FileManager.default.fileExists(atPath: paths.draft)
         if isThere, !continues {
@@ -68,7 +68,7 @@ struct RecordCommand: ParsableCommand {
         _ options: SessionOptions, _ language: LanguageOptions, _ paths: RecordingPaths,
         from unfinished: SessionRecording?
     ) throws -> Int32 {
-        // What a lab rests on must be there for everybody who does it.
+        // A lab must not depend on data or files that only its author has.
         if options.isKept || options.workspace != nil {
             throw Failure("a lab is recorded on a fresh cluster: no --data-dir, no --workspace")
         }
@@ -84,7 +84,7 @@ struct RecordCommand: ParsableCommand {
             .fitting(start)
         let labSession = try typed(workbench, start, draft: paths.draft)
         let isEmpty = labSession.commands.allSatisfy { ["", "exit"].contains($0) }
-        // Without a command there is nothing to go on with.
+        // Discard the draft if it has no commands, because there is nothing to continue.
         if isEmpty { labSession.file?.discard() }
         let recording: LabRecorder.Recording
         do {
@@ -204,7 +204,7 @@ private struct ReviewAtPrompt: MistakeReviewer {
 private struct RecordingPaths {
     private enum Target {
         case file(String)
-        /// `NAME.lab.md`, for `NAME.txt`. Scripts expect both files, so that one is written as an empty transcript.
+        /// The argument was `NAME.txt`: writes `NAME.lab.md`, and an empty `NAME.txt` that scripts expect.
         case pair(lesson: String, transcript: String)
         /// The course's next lab, which is named after its title.
         case course(Course, folder: String)
@@ -214,7 +214,7 @@ private struct RecordingPaths {
 
     /// The lab's title if no comment gives it one.
     let name: String
-    /// Has the session until the lab is written.
+    /// The path of the file that holds the session until the lab is written.
     let draft: String
     private let target: Target
 
@@ -270,7 +270,7 @@ private struct RecordingPaths {
         }
     }
 
-    /// Returns the file that it has written, and what names the lab to `kubarium run`.
+    /// Writes the lab. Returns the file's path, and the argument for `kubarium run` that opens the lab.
     func write(_ recording: LabRecorder.Recording) throws(Failure) -> (
         path: String, argument: String
     ) {

@@ -18,7 +18,7 @@ struct ReplayCommand: ParsableCommand {
     @OptionGroup var state: StateOptions
     @OptionGroup var language: LanguageOptions
 
-    /// What a learner has typed may never end.
+    /// Limits this process's processor time, because a learner's command may never finish.
     static func limitProcessorTime(replays: Int = 1) {
         OwnProcess.limitProcessorTime(seconds: UInt(replays * Judge.secondsPerFile))
     }
@@ -43,7 +43,7 @@ struct ReplayCommand: ParsableCommand {
                 LabWorkbench(library: library, texts: language.texts))
             print(
                 JSONWriter.text([
-                    "attempt": Value(count: number), "turns": replay.turns(inStep: step),
+                    "attempt": Value(count: number), "turns": replay.commands(inStep: step),
                 ]))
         } catch { throw Failure("\(error)", code: 1) }
     }

@@ -37,8 +37,8 @@ struct RestoreCommand: ParsableCommand {
             try Self.entries(word, of: all, texts)
         }
         if to != nil, chosen.count != 1 { throw Failure(texts.restoreNeedsOne) }
-        // Of several contents of one file the newest counts. All are read first, because the files that
-        // they replace may push them out of the trash.
+        // Restore only the newest version of each file. Read all versions first, because restoring
+        // adds the replaced files to the trash, which may evict older entries.
         var paths: Set<String> = []
         let newest = chosen.sorted { $0.number > $1.number }.filter {
             paths.insert($0.path).inserted

@@ -19,7 +19,7 @@ package struct ServeCommand: ParsableCommand {
     @OptionGroup package var etcd: ServedEtcdOptions
     @OptionGroup package var chosen: ServedClusterOptions
     @OptionGroup package var session: SessionOptions
-    /// Nothing is kept of a learner here; every command takes the flag.
+    /// `serve` saves no learner state, but accepts this flag as all other commands do.
     @OptionGroup var state: StateOptions
 
     package init() {}

@@ -28,7 +28,7 @@ package struct ServedClusterOptions: ParsableArguments {
 
     /// `topology` with what was chosen.
     ///
-    /// - Throws: A sentence if there can be no such cluster.
+    /// - Throws: If the resulting topology is not valid.
     package func applied(to topology: Topology) throws -> Topology {
         var topology = topology
         do {

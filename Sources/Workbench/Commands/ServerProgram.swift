@@ -48,7 +48,7 @@ enum ServerProgram {
     /// Returns the commands if this program has them. Otherwise replaces the process with
     /// `kubarium-server`, which starts again with the same arguments.
     ///
-    /// Order: before the command reads input or changes anything.
+    /// Call this method before the command reads input or changes anything.
     ///
     /// - Throws: If that program cannot be started.
     static func require() throws(Failure) -> any ServerCommands {

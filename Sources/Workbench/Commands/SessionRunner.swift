@@ -21,7 +21,7 @@ import UserFiles
 struct SessionRunner {
     /// Where a lab begins.
     enum Start: Sendable {
-        /// At its first step, unless a person chooses to go on with an unfinished attempt.
+        /// At the first step, unless the learner chooses to continue an unfinished attempt.
         case ask
         case unfinished
         case attempt(Int)
@@ -88,7 +88,7 @@ struct SessionRunner {
     }
 
     private func run(lab: Lab?, continuing attempt: Attempts.Kept?) throws {
-        // Other threads, a kept cluster and a class's limits each rule out snapshots.
+        // Snapshots are not possible with other threads, with a persistent cluster, or in a class.
         if isTerminal, bridge?.kubeconfig == nil, real == nil, !options.isKept, !picture.seat {
             SnapshotKeeper.start()
         }
@@ -142,7 +142,7 @@ struct SessionRunner {
         throw ExitCode(labSession.isFileSaved ? code : 1)
     }
 
-    /// Remembers the name and the class word. A pair that is new may be a typo.
+    /// Saves the name and the class word. Warns about a new combination, which may be a typo.
     private func enrol(_ learner: String, with word: String) {
         guard let store = kept.state.store, let seed = options.chosenSeed else { return }
         if let last = store.enrolments.last, store.enrolment(with: seed) == nil {
@@ -151,7 +151,7 @@ struct SessionRunner {
         try? store.remember([Enrolment(learner: learner, word: word, seed: seed)])
     }
 
-    /// The attempt at `lab` that goes on; with `--learner`, the one with that learner's seed comes first.
+    /// Returns the attempt at `lab` to continue. With `--learner`, prefers that learner's seed.
     private func unfinished(among attempts: Attempts, at lab: Lab) -> Int? {
         guard options.learner != nil, !lab.hasFixedSeed else { return attempts.unfinished }
         return attempts.unfinished {
@@ -280,7 +280,7 @@ struct SessionRunner {
             do { attempt = try attempts.session(number) } catch {
                 throw Failure(error.description, code: 1)
             }
-            // The seed of a drill or an exam is in its name, and they take no other options.
+            // Skip this check for a drill or an exam task, whose name alone determines the cluster.
             if lab.drill == nil {
                 attempt.recording = try options.requireContinuing(attempt.recording)
             }
@@ -289,7 +289,7 @@ struct SessionRunner {
         }
     }
 
-    /// Says whose attempt goes on, if that is known, because several learners may use this computer.
+    /// Prints the owner of the continued attempt, if known, because learners may share this computer.
     private func sayOwner(of number: Int, at lab: Lab) {
         guard lab.drill == nil, let store = kept.state.store else { return }
         let attempts = store.attempts(at: lab)

@@ -17,7 +17,7 @@ package struct LanguageOptions: ParsableArguments {
 
     package init() {}
 
-    /// As given, else as the environment's locale says.
+    /// The language from `--lang`, or else from the environment's locale.
     package var language: Language { lang ?? Self.ofLocale }
 
     /// The language of the environment's locale; an empty variable counts as unset.
@@ -36,8 +36,8 @@ package struct LanguageOptions: ParsableArguments {
         do { return (library, try library.lab(name)) } catch { throw Failure(error.description) }
     }
 
-    /// The library for a lab's number or name, a file that `record` wrote, or a lab's folder; and the lab's
-    /// name there.
+    /// Returns the library that has the lab `word`, and the lab's name in that library. `word` is a
+    /// lab's number, name or folder, or a file that `record` wrote.
     func library(for word: String) throws(Failure) -> (library: LabLibrary, name: String) {
         let (library, names, _) = try labs(word)
         guard names.count == 1 else {
@@ -48,7 +48,7 @@ package struct LanguageOptions: ParsableArguments {
         return (library, names[0])
     }
 
-    /// The same for a word that may name a whole course, with what is wrong with the list of its labs.
+    /// Like `library(for:)`, but `word` may name a course. Also returns the errors in its list of labs.
     func labs(_ word: String) throws(Failure) -> (
         library: LabLibrary, names: [String], problems: [LabError]
     ) {
@@ -74,7 +74,7 @@ package struct LanguageOptions: ParsableArguments {
         }
     }
 
-    /// `word` for an author: in a course's folder, a number or a name is first that of the course's own lab.
+    /// Resolves `word` for an author: inside a course's folder, the course's own labs take precedence.
     func authored(_ word: String, around path: String = ".") -> String {
         (try? library())?.folder(ofLab: word, around: path) ?? word
     }
@@ -174,7 +174,7 @@ package struct SessionOptions: ParsableArguments {
     static let clusterChoices =
         "--nodes, --etcd-members, --addons, --data-dir, --store and the admission plugins"
 
-    /// - Throws: If an option would change the cluster, which `what` makes itself.
+    /// - Throws: If an option configures the cluster, because `what` creates its own cluster.
     func requireOwnCluster(for what: String) throws {
         guard isKept || nodes != nil || etcdMembers != nil || !cluster.isEmpty else { return }
         throw ValidationError(
@@ -194,7 +194,7 @@ package struct SessionOptions: ParsableArguments {
         return dataDir.map { .directory($0) } ?? .memory
     }
 
-    /// What was asked for; nil for the lab's own.
+    /// The seed from `--learner` and `--class`, or from `--seed`. Nil means the lab's default seed.
     package var chosenSeed: UInt64? {
         if let learner, let classWord { return LearnerSeed(secret: classWord).seed(of: learner) }
         return seed
@@ -214,7 +214,7 @@ package struct SessionOptions: ParsableArguments {
         return options
     }
 
-    /// `recording` as it goes on with these options; nil if they ask for another cluster than it has.
+    /// Returns `recording` with these options applied, or nil if they ask for a different cluster.
     func continuing(_ recording: SessionRecording) -> SessionRecording? {
         var recording = recording
         recording.assume(cluster)
@@ -226,9 +226,9 @@ package struct SessionOptions: ParsableArguments {
         return fits ? recording : nil
     }
 
-    /// The same.
+    /// Like `continuing(_:)`, but throws instead of returning nil.
     ///
-    /// - Throws: In place of nil.
+    /// - Throws: If the options ask for a different cluster than `recording` has.
     func requireContinuing(_ recording: SessionRecording) throws(Failure) -> SessionRecording {
         guard let fitting = continuing(recording) else {
             throw Failure(
@@ -260,7 +260,7 @@ struct StateOptions: ParsableArguments {
         noState ? nil : StateFolder.path(environment: ProcessInfo.processInfo.environment)
     }
 
-    /// Where proofs go that the folder of state cannot take.
+    /// The fallback folder for proofs that cannot be written to the state folder.
     static var spareRoot: String { StateFolder.temporary("proofs") }
 
     var store: ProgressStore? {

@@ -7,15 +7,15 @@ import Labs
 ///
 /// `print` buffers text and ignores write errors; `FileHandle` ends the process with a stack trace.
 enum StandardOutput {
-    /// Brings out what `print` has kept back. Order: before the process ends.
+    /// Flushes the output that `print` has buffered. Call this method before the process ends.
     ///
     /// - Throws: If some of the output is lost.
     static func finish() throws(Failure) {
         if fflush(nil) != 0 { throw Failure(problem(errno), code: 1) }
     }
 
-    /// Shows what a session shows, echoes included, and ends the process with a sentence
-    /// where that cannot be written.
+    /// Writes a session's output, including echoed input. If the write fails, the process exits
+    /// with an error.
     static let show: @Sendable (LabSession.Shown) -> Void = { shown in
         switch shown {
         case .output(let bytes): write(bytes)
@@ -32,11 +32,11 @@ enum StandardOutput {
             if count > 0 {
                 rest = rest.dropFirst(count)
             } else if errno == EAGAIN {
-                // Somebody has made the pipe one that does not wait.
+                // Standard output is non-blocking, so wait until it accepts more data.
                 var ready = pollfd(fd: STDOUT_FILENO, events: Int16(POLLOUT), revents: 0)
                 _ = poll(&ready, 1, -1)
             } else if errno != EINTR {
-                // A reader that has gone away, as `head` does, has all that it wants.
+                // Print no message if the reader has closed the pipe, as `head` does.
                 if errno != EPIPE { StandardError.write("kubarium: \(problem(errno))\n") }
                 exit(1)
             }

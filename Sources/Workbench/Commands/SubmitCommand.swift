@@ -85,7 +85,7 @@ struct SubmitCommand: ParsableCommand {
         let problems: ExamCloser.Problems
         do {
             (tasks, problems) = try runner.provedTasks(of: paper)
-            // A classmate may have sat the same paper here since.
+            // If the last exam is a classmate's, look for this learner's tasks in the same exam.
             if let last = tasks.first?.drill?.name, !submitter.mayOwn(seed: last.seed) {
                 tasks = try runner.provedTasks(of: last.task?.examName).tasks
             }
@@ -123,7 +123,7 @@ struct SubmitCommand: ParsableCommand {
         if !problems.unjudged.isEmpty { throw ExitCode(1) }
     }
 
-    /// Moves the proofs of other exams from `folder` to the trash, so that it holds one paper. Returns what to say.
+    /// Moves the proofs of other exams from `folder` to the trash. Returns the messages to show.
     private func removeTasks(besides tasks: [Lab], from folder: String) throws(Failure) -> [String]
     {
         let own = tasks[0].drill?.name
@@ -141,7 +141,7 @@ struct SubmitCommand: ParsableCommand {
         return keeper.keptEntries.map { [language.texts.otherExamIsInTrash(folder, $0)] } ?? []
     }
 
-    /// What the folder of the exam with this `task` must be called, and how the teacher must grade it.
+    /// Returns advice on how to name the folder for the exam of `task`, and how the teacher must grade it.
     private func folderAdvice(_ folder: String, for task: Lab) -> [String] {
         let texts = language.texts
         let enrolments = state.store?.enrolments ?? []
@@ -172,7 +172,7 @@ struct SubmitCommand: ParsableCommand {
             throw Failure(outcome.lines(texts).joined(separator: "\n"), code: 1)
         }
         print(texts.handIn(outcome.path))
-        // What goes to a device is read by a program, which expects nothing more than it ever got.
+        // If the proof goes to a device or a pipe, print the notes to standard error.
         let isStream = FilePlace.isStream(outcome.path)
         for note in outcome.notes { isStream ? StandardError.write(note + "\n") : print(note) }
     }

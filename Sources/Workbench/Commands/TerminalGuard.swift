@@ -6,9 +6,9 @@ import Platform
 /// A forked child does the drawing. The parent only waits, and restores the terminal whether the
 /// child exits, crashes or is killed by a signal.
 enum TerminalGuard {
-    /// Runs `body` in a copy; gives its exit code, or 128 and the signal that ended it.
+    /// Runs `body` in a forked child. Returns its exit code, or 128 + N if signal N killed it.
     ///
-    /// Order: from a process with one thread.
+    /// - Precondition: The process has a single thread.
     static func run(_ body: () -> Int32) -> Int32 {
         var settings = termios()
         guard tcgetattr(STDIN_FILENO, &settings) == 0 else { return body() }
@@ -22,14 +22,14 @@ enum TerminalGuard {
         guard process > 0 else { return body() }
         let code = wait(for: process)
         tcsetattr(STDIN_FILENO, TCSAFLUSH, &settings)
-        // A crash has left the screen as it was drawn: the other screen, without a cursor.
+        // After a crash, leave the alternate screen and show the cursor again.
         if code >= 128, isatty(STDOUT_FILENO) == 1 {
             FileHandle.standardOutput.write(Data("\u{1b}[?1049l\u{1b}[?25h\u{1b}[0m\n".utf8))
         }
         return code
     }
 
-    /// Signals that would end this process are handed on, so that the terminal is still put back.
+    /// Waits for `process`, and forwards termination signals to it, so that the terminal is still restored.
     private static func wait(for process: pid_t) -> Int32 {
         let signals = [SIGTERM, SIGHUP, SIGINT, SIGQUIT]
         OwnProcess.block(signals: signals)
@@ -40,7 +40,7 @@ enum TerminalGuard {
             guard let number = OwnProcess.takeSignal(of: signals, withinMillis: 20) else {
                 continue
             }
-            // The keyboard's own go to the whole group anyway.
+            // The terminal already sends SIGINT and SIGQUIT to the whole process group.
             if number == SIGTERM || number == SIGHUP { kill(process, number) }
         }
         let signal = status & 0x7f
@@ -72,7 +72,7 @@ struct RawKeyboard {
         tcsetattr(STDIN_FILENO, TCSANOW, &settings)
     }
 
-    /// The bytes that were pressed within `milliseconds`; nil if the keyboard is gone.
+    /// Returns the bytes typed within `milliseconds`, or nil if the input has ended.
     func read(within milliseconds: Int) -> [UInt8]? {
         var polled = pollfd(fd: STDIN_FILENO, events: Int16(POLLIN), revents: 0)
         guard poll(&polled, 1, Int32(max(0, milliseconds))) > 0 else { return [] }
@@ -90,7 +90,7 @@ struct WindowSize: Equatable {
     /// The width for tables: the window's, or no limit if the output is a pipe or a file.
     static var tableWidth: Int { isatty(STDOUT_FILENO) == 1 ? current.width : .max }
 
-    /// What the terminal says; 80 by 24 if it says nothing.
+    /// The size that the terminal reports, or 80 by 24 if the size is unknown.
     static var current: WindowSize {
         guard let size = TerminalDevice(STDOUT_FILENO).size else { return WindowSize() }
         return WindowSize(width: size.columns, height: size.rows)

@@ -4,7 +4,7 @@ import Labs
 import Session
 import Tutor
 
-/// `kubarium try-moment NAME`: prints why a moment is no exercise, or `good`. A class's server runs it.
+/// `kubarium try-moment NAME`: prints `good`, or why the moment is unusable. A class's server runs it.
 struct TryMomentCommand: ParsableCommand {
     static let configuration = CommandConfiguration(commandName: "try-moment", shouldDisplay: false)
 

@@ -2,7 +2,7 @@ import Encoding
 import Foundation
 import Platform
 
-/// The real computer's resolver, and its curl with the usual variables for a proxy and for CAs.
+/// Uses the real computer's resolver and curl, with the standard variables for proxies and CAs.
 struct ComputerNetwork: RealNetwork {
     /// The largest body. Unit: bytes.
     var sizeLimit = Defaults.downloadBytes

@@ -110,7 +110,7 @@ struct Downloader {
         throw .tooManyRedirects
     }
 
-    /// Empty if the name is left to the proxy.
+    /// The checked addresses of `host`; empty if the proxy resolves the name.
     private func publicAddresses(of host: String) throws(DownloadFailure) -> [IPv4Address] {
         guard RealAddress.isPublic(host: host) else { throw .notPublic(host) }
         let addresses = network.addresses(of: host)

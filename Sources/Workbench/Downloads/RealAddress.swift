@@ -3,7 +3,7 @@ import Foundation
 
 /// An `https` URL that Kubarium may request: it has a host name, port 443, and no user.
 struct RealAddress: Hashable, CustomStringConvertible {
-    /// Small letters, digits, dashes and dots.
+    /// Lowercase letters, digits, dashes and dots.
     let host: String
     /// Path and query, from the first slash, in printable ASCII.
     let target: String
@@ -14,7 +14,8 @@ struct RealAddress: Hashable, CustomStringConvertible {
         "test",
     ]
 
-    /// What the Internet does not route. Source: IANA's IPv4 Special-Purpose Address Registry.
+    /// The address blocks that are not routed on the Internet. Source: IANA's IPv4 Special-Purpose
+    /// Address Registry.
     ///
     /// 198.18.0.0/15 is left out: a fake-IP proxy, such as Clash or sing-box, answers every public name from that block.
     private static let specialBlocks = """

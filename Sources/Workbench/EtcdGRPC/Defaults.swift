@@ -1,17 +1,16 @@
 import NIOCore
 
-/// Limits of the gRPC service and client, each with where it comes from.
+/// Limits of the gRPC service and client, with their sources.
 enum Defaults {
-    /// Unit: bytes of one message to the server: etcd's limit on a request, and 512 KiB for
-    /// what is around it.
+    /// The largest message to the server: etcd's request limit plus 512 KiB of overhead. Unit: bytes.
     ///
     /// Upstream: etcd server/etcdserver/api/v3rpc/grpc.go `grpcOverheadBytes`.
     static let requestBytesMax = 1_572_864 + 524_288
-    /// Unit: bytes of one message to a client, which reads snapshots and long ranges.
+    /// The largest message to a client, which reads snapshots and long ranges. Unit: bytes.
     ///
     /// Upstream: etcd client/v3/options.go `defaultMaxCallRecvMsgSize`.
     static let responseBytesMax = Int(Int32.max)
-    /// Unit: bytes of a snapshot in one message.
+    /// The size of the pieces in which a snapshot is sent. Unit: bytes.
     ///
     /// Upstream: etcd server/etcdserver/api/v3rpc/maintenance.go `snapshotSendBufferSize`.
     static let snapshotPieceBytes = 32 * 1024
@@ -29,32 +28,32 @@ enum Defaults {
     ///
     /// Upstream: kubernetes apiserver/pkg/storage/storagebackend/factory/etcd3.go `dialTimeout`.
     static let dialTimeout = Duration.seconds(20)
-    /// When a silent connection is asked whether it is alive, and how long that may take.
+    /// After how much silence a keepalive ping is sent, and how long its answer may take.
     ///
     /// Upstream: the same file, `keepaliveTime` and `keepaliveTimeout`.
     static let keepaliveTime = Duration.seconds(30)
     static let keepaliveTimeout = Duration.seconds(10)
-    /// etcd ends a connection that is tested too often. Upstream: grpc-go `KeepaliveMinPingTime`.
+    /// etcd closes a connection that pings too often. Upstream: grpc-go `KeepaliveMinPingTime`.
     static let keepaliveTimeMin = Duration.seconds(10)
-    /// Of several members, how long one may take to open its port, or to answer a read, before the
-    /// next one is tried.
+    /// With several members, how long one may take to connect or to answer a read before the next
+    /// is tried.
     static let memberTimeoutMax = Duration.seconds(5)
-    /// Between two attempts to reach a member.
+    /// The pause between two attempts to reach a member.
     static let retryPause = Duration.milliseconds(100)
-    /// How long the cluster's time waits for a watch to show what was written here.
+    /// How long the cluster's clock waits for a watch to deliver the cluster's own write.
     static let ownWriteMax = Duration.seconds(2)
     /// Responses of a watch that wait in the cluster for a slow reader.
     static let remoteWatchQueueMax = 256
-    /// How long a watch of the API server looks for a member before its caches begin again.
+    /// How long a watch of the API server waits for a member before it fails and the caches relist.
     static let watchResumeMax = Duration.seconds(60)
     /// Unit: seconds; how long the lock on an etcd outlives a process that has crashed.
     ///
-    /// Longer than a pause of ten seconds, in which etcd may count on while it cannot be asked.
+    /// The lease must survive an etcd pause of ten seconds, during which it cannot be renewed.
     static let lockSeconds: Int64 = 20
     /// How often the lock is renewed. Renewals show a waiting process that the holder is alive.
     static let lockRenewal = Duration.seconds(2)
     /// How often a process that waits for the lock looks at it.
     static let lockPoll = Duration.milliseconds(250)
-    /// How long a program that ends waits until the lock is given back.
+    /// How long an exiting program waits for the release of the lock.
     static let lockReleaseMax = Duration.seconds(1)
 }

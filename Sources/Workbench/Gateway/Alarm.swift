@@ -1,9 +1,9 @@
 import NIOCore
 
-/// Runs an action at a deadline that every request moves. Used on its event loop only.
+/// Runs an action at a deadline that is moved often, by every request. Use it only on its event loop.
 ///
-/// Scheduling and cancelling a task costs about as much as parsing a request. So a later deadline
-/// leaves the task in place, and the task schedules its successor.
+/// Scheduling and cancelling a task costs about as much as parsing a request. So setting a
+/// later deadline keeps the scheduled task, which reschedules itself when it fires early.
 final class Alarm {
     private let loop: any EventLoop
     private let action: () -> Void
@@ -23,10 +23,10 @@ final class Alarm {
         schedule(deadline)
     }
 
-    /// Lifts the deadline until the next `set`.
+    /// Clears the deadline until the next `set`.
     func suspend() { deadline = nil }
 
-    /// Lifts the deadline, and releases the task with its reference to the action.
+    /// Clears the deadline, and cancels the task, which holds a reference to the action.
     func cancel() {
         suspend()
         task.take()?.handle.cancel()

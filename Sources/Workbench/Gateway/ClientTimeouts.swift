@@ -10,7 +10,7 @@ package struct ClientTimeouts: Sendable {
     package var head = Duration.seconds(32)
     /// For a request's body. Source: kube-apiserver, `--request-timeout`.
     package var body = Duration.seconds(60)
-    /// For another request on a connection that is kept. Source: kube-apiserver, 90 s.
+    /// For the next request on a keep-alive connection. Source: kube-apiserver, 90 s.
     package var idle = Duration.seconds(90)
     /// Within this time, a client may reset `Defaults.resetsMax` streams.
     package var resetsWindow = Duration.seconds(2)
@@ -19,7 +19,7 @@ package struct ClientTimeouts: Sendable {
 }
 
 extension TimeAmount {
-    /// The same length of time, as the event loops count it.
+    /// Converts a `Duration` to the time type of SwiftNIO.
     init(_ duration: Duration) {
         let (seconds, attoseconds) = duration.components
         self = .nanoseconds(seconds * 1_000_000_000 + attoseconds / 1_000_000_000)

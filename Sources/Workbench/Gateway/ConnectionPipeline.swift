@@ -14,7 +14,7 @@ import NIOSSL
 /// ```
 struct ConnectionPipeline: Sendable {
     let tls: NIOSSLContext
-    /// DER; stands behind every certificate that a client shows.
+    /// DER certificates that are appended to every client's certificate chain.
     let intermediates: [[UInt8]]
     let pipeline: RequestPipeline
 
@@ -41,7 +41,7 @@ struct ConnectionPipeline: Sendable {
     private func configureHTTP1(_ channel: any Channel, _ state: ConnectionState) throws {
         let peer = negotiatedPeer(channel, state)
         let operations = channel.pipeline.syncOperations
-        // From the socket on; they leave from the other end.
+        // Ordered from the socket inwards. An upgrade removes them in reverse order.
         let codec: [any RemovableChannelHandler] = [
             ByteToMessageHandler(
                 HTTPRequestDecoder(
@@ -82,7 +82,7 @@ struct ConnectionPipeline: Sendable {
             eventLoop: channel.eventLoop,
             configuration: .init(
                 maxIdleTime: TimeAmount(pipeline.timeouts.idle), maxAge: nil,
-                // A client on this machine cannot vanish unnoticed, but it may be stopped for a while.
+                // No keepalive: a local client cannot vanish unnoticed, but it may be suspended for a while.
                 maxGraceTime: .seconds(10), keepalive: nil))
         _ = try channel.pipeline.syncOperations.configureHTTP2Pipeline(
             mode: .server, connectionConfiguration: connection, streamConfiguration: stream,
@@ -99,7 +99,7 @@ struct ConnectionPipeline: Sendable {
         try channel.pipeline.syncOperations.addHandler(ErrorCloser())
     }
 
-    /// Notes that TLS is done, and returns the client of all requests on the connection.
+    /// Records that the TLS handshake is complete, and returns the peer for the connection's requests.
     private func negotiatedPeer(_ channel: any Channel, _ state: ConnectionState) -> APIRequest.Peer
     {
         let leaf = try? channel.pipeline.syncOperations.nioSSL_peerCertificate()?.toDERBytes()

@@ -3,10 +3,10 @@ import NIOCore
 import NIOPosix
 import Platform
 
-/// Wakes an event loop from any thread, as one of its sockets.
+/// Wakes an event loop from any thread, by writing to a socket that the loop polls.
 ///
-/// SwiftNIO polls its sockets only when it has no task left. Work that schedules itself again with
-/// `execute` would keep clients waiting for ever; work that rings takes turns with them.
+/// SwiftNIO polls its sockets only when it has no task left. Work that reschedules itself with
+/// `execute` would starve the clients; work that uses the doorbell alternates with them.
 final class Doorbell: Sendable {
     private let button: FileHandle
     private let bell: FileHandle

@@ -1,6 +1,6 @@
 import API
 
-/// A cache of recently encoded events, because many watchers receive the same event in turn.
+/// A cache of recently encoded events, because many watchers receive the same event.
 ///
 /// A watcher that has paused or fallen behind reads hundreds of events before the next watcher reads
 /// the same ones, so the cache has a slot for each event that may wait. The object's resource version
@@ -14,7 +14,7 @@ struct FrameMemory {
         var bytes: [UInt8]
     }
     private var frames: [Frame?] = []
-    /// How many more bytes may be added before all frames are forgotten.
+    /// How many more bytes may be added before the cache is cleared.
     private var bytesLeft = 0
 
     mutating func frame(_ event: WatchEvent, contentType: String?) -> [UInt8] {

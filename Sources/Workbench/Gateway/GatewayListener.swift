@@ -16,8 +16,8 @@ package final class GatewayListener: Sendable {
     private let socket: LoopbackPort
     private let requests: RequestPipeline
 
-    /// Listens on `port`, 0 for any that is free, and shows `identity` to clients, for whom it
-    /// waits as `timeouts` says; `authorities` are those whose clients the API server takes.
+    /// Listens on `port` (0 for any free port), and presents `identity` to clients. `authorities`
+    /// are the CAs whose client certificates the API server accepts.
     ///
     /// - Throws: `GatewayError` if the port or the identity cannot be used.
     package init(
@@ -48,9 +48,9 @@ package final class GatewayListener: Sendable {
         }
     }
 
-    /// Ends every watch and log in order, so that clients see an end and no error, then calls `done`.
+    /// Ends every watch and log cleanly, so that clients see no error, then calls `done`.
     ///
-    /// From any thread; what `done` does is done in the simulation.
+    /// Call it from any thread. `done` runs in the simulation.
     package func endStreams(_ done: @escaping @Sendable () -> Void) {
         driver.inject { [requests] in
             await requests.endStreams()
@@ -66,8 +66,7 @@ package final class GatewayListener: Sendable {
 package struct ClientAuthorities: Sendable {
     /// DER; TLS names them when it asks for a certificate.
     package var named: [[UInt8]]
-    /// DER of certificates between a client's and the API server's authority; clients need not send
-    /// them.
+    /// DER intermediates between a client's certificate and the API server's CA. Clients may omit them.
     package var intermediates: [[UInt8]]
 
     package init(named: [[UInt8]] = [], intermediates: [[UInt8]] = []) {

@@ -13,7 +13,7 @@ package struct GatewayServer: Sendable {
 
     package init(cluster: Cluster) { self.cluster = cluster }
 
-    /// Looks for what would keep `run` from serving, before a cluster is started for it.
+    /// Checks that `run` will be able to serve. Call it before starting a cluster.
     ///
     /// - Throws: `GatewayError` if the port is busy or the file is not a kubeconfig.
     package static func check(port: Int, kubeconfigPath: String?) throws(GatewayError) {
@@ -21,11 +21,11 @@ package struct GatewayServer: Sendable {
         try kubeconfigPath.map(KubeconfigFile.init)?.check()
     }
 
-    /// Serves the booted cluster until SIGINT or SIGTERM, on this thread; gives the exit code. A
+    /// Serves the booted cluster until SIGINT or SIGTERM, on this thread; returns the exit code. A
     /// second signal ends the process at once.
     ///
-    /// `announce` is told, in one line without a newline, when clients can come, and when the clock slows. A kubeconfig for
-    /// an administrator is added to the file `kubeconfigPath`, readable by its owner only.
+    /// `announce` gets one line, without a newline, when the server is ready and when the clock falls behind.
+    /// An administrator's credentials are added to the file `kubeconfigPath`, readable by its owner only.
     ///
     /// - Throws: `GatewayError` if the port is busy or the file cannot be written.
     package func run(
@@ -46,7 +46,7 @@ package struct GatewayServer: Sendable {
         let server = "https://127.0.0.1:\(listener.port)"
         var line = "kubarium: serving \(server)"
         var added: (file: KubeconfigFile, context: String)?
-        // A kept cluster on the same port comes back, so its entries stay.
+        // Keep the entries, because a stored cluster can be served on the same port again.
         defer { added.map { $0.file.withdrawOrWarn($0.context, isDead: false) } }
         if let kubeconfigPath {
             let file = KubeconfigFile(path: kubeconfigPath)
@@ -63,7 +63,7 @@ package struct GatewayServer: Sendable {
             Signals.source(for: number) {
                 if isEnding.exchange(true, ordering: .relaxed) { _exit(128 + number) }
                 listener.endStreams(driver.stop)
-                // A cluster that is busy does not come to it.
+                // Stop after a timeout, in case the cluster is too busy to end the streams.
                 DispatchQueue.global().asyncAfter(
                     deadline: .now() + .milliseconds(Defaults.farewellMillis)
                 ) { driver.stop() }
@@ -71,7 +71,7 @@ package struct GatewayServer: Sendable {
         }
         defer {
             for interrupt in interrupts { interrupt.cancel() }
-            // Whatever is left to do, a signal ends it.
+            // A second signal ends the process immediately.
             for number in [SIGINT, SIGTERM] { signal(number, SIG_DFL) }
         }
         announce(line)

@@ -1,13 +1,13 @@
 import API
 
-/// The clusters, contexts and users of a kubeconfig, and how Kubarium's own come and go among the user's.
+/// The clusters, contexts and users of a kubeconfig. Adds and removes Kubarium's own entries.
 struct KubeconfigEntries {
     enum Kind: String, CaseIterable {
         case cluster, context, user
 
         var list: String { rawValue + "s" }
 
-        /// The fields that Kubarium writes, and those that cannot stand beside them.
+        /// The fields that Kubarium writes, and the fields that conflict with them.
         fileprivate var ownFields: Set<String> {
             switch self {
             case .cluster:
@@ -31,7 +31,7 @@ struct KubeconfigEntries {
 
     init(_ value: Value) { self.value = value }
 
-    /// Takes in the entries of `own`, a kubeconfig with one context, and makes that the current one.
+    /// Merges the entries of `own`, a kubeconfig with one context, and makes that context current.
     mutating func merge(_ own: Value) {
         let context = own.text("current-context")
         let current = value.text("current-context")
@@ -57,7 +57,7 @@ struct KubeconfigEntries {
         guard let fields = self[.context, context] else { return }
         let earlier = earlierContext(of: context)
         setEarlierContext("", of: context)
-        // A run that began later must not go back to this one.
+        // A run that started later must not restore this run's context when it exits.
         for other in value.list("contexts").map({ $0.text("name") })
         where earlierContext(of: other) == context {
             setEarlierContext(earlier, of: other)
@@ -91,7 +91,7 @@ struct KubeconfigEntries {
         }
     }
 
-    /// Empty if none is noted.
+    /// The context that was current before `context`; empty if none is recorded.
     private func earlierContext(of context: String) -> String {
         let note = self[.context, context]?.list("extensions").first {
             $0.text("name") == Self.note

@@ -15,16 +15,15 @@ import UserFiles
 ///   has them, for this address           the same: replaced
 ///   has them, for another cluster        kubarium-6443, with the port, for all three
 /// ```
-/// A cluster that takes any free port would find another address in the file each time: it also
-/// replaces the last entry of Kubarium, if nobody listens there any more. A session's bridge does so, too,
-/// under the name `kubarium`.
+/// A cluster on a random port has a new address at each start, so it also replaces Kubarium's last entry if
+/// nothing listens at that address. A session's bridge does the same, under the name `kubarium`.
 ///
-/// The context that was current before is noted in an extension of the new one, so that `withdraw` can put
-/// it back, even if that is called only by a later run.
+/// The previous current context is saved in an extension of the new context, so that `withdraw` can
+/// restore it, even in a later run.
 ///
 /// Upstream: kind merges in the same way; kubectl and kind both lock with `FILE.lock`.
 struct KubeconfigFile {
-    /// What stands in the file for a served cluster.
+    /// The kubeconfig data for a served cluster.
     struct Entry {
         var port: Int
         /// False if the system chose the port.
@@ -58,8 +57,8 @@ struct KubeconfigFile {
     /// The name of a served cluster's context, unless the file has another cluster under it.
     static let usualContext = Names().context
 
-    /// Adds or replaces the cluster and makes it the current one; gives the name of its context if
-    /// that is not `usualContext`. Fields that the user has set in an earlier entry stay.
+    /// Adds or replaces the cluster and makes its context current. Returns the context's name if it
+    /// is not `usualContext`. Fields that the user has set in an earlier entry are kept.
     ///
     /// - Throws: If the file is not a kubeconfig or cannot be written; the file stays unchanged.
     func add(_ entry: Entry) throws(GatewayError) -> String? {
@@ -80,7 +79,8 @@ struct KubeconfigFile {
 
     /// Makes the earlier context the current one again, unless the user has chosen another meanwhile.
     ///
-    /// With `isDead`, the entries of `context` go as well, unless the user has set a field in them or refers to them.
+    /// With `isDead`, the entries of `context` are also removed, unless the user has set a field in
+    /// them or refers to them.
     func withdraw(_ context: String, isDead: Bool) throws(GatewayError) {
         let lock = try FileLock(path)
         defer { lock.release() }
@@ -92,7 +92,7 @@ struct KubeconfigFile {
             YAMLWriter.write(file.value, sortedKeys: false), to: path, what: "the kubeconfig")
     }
 
-    /// `withdraw` for a process that is ending, and can only say that it has failed.
+    /// Calls `withdraw`, and prints a warning if it fails. Use it when the process is exiting.
     func withdrawOrWarn(_ context: String, isDead: Bool) {
         do { try withdraw(context, isDead: isDead) } catch {
             let text =

@@ -2,12 +2,12 @@ import Foundation
 import NIOCore
 import Platform
 
-/// A port of 127.0.0.1 that is taken, and on which clients wait until an event loop accepts them.
+/// A listening socket on 127.0.0.1. Clients wait in its backlog until an event loop accepts them.
 package struct LoopbackPort: Sendable {
     let handle: FileHandle
     let number: Int
 
-    /// Why nobody can listen on `port` now; nil if one can. 0 stands for any port.
+    /// The error that listening on `port` would give now; nil if the port is free. 0 means any port.
     package static func problem(_ port: Int) -> GatewayError? {
         do { try LoopbackPort(port).close() } catch { return error }
         return nil
@@ -15,7 +15,7 @@ package struct LoopbackPort: Sendable {
 
     /// Listens on `port`, or on any free one for 0.
     ///
-    /// - Throws: A sentence if the port cannot be used.
+    /// - Throws: If the port cannot be used.
     init(_ port: Int) throws(GatewayError) {
         guard (0...65_535).contains(port) else {
             throw GatewayError("\(port) is not a port; ports are 0 to 65535")

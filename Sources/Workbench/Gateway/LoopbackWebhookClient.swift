@@ -6,7 +6,7 @@ import NIOSSL
 
 /// Posts requests to webhooks that listen on this machine.
 ///
-/// Only loopback addresses are called: a cluster for lessons must not reach into a network.
+/// Only loopback addresses are called, because a teaching cluster must not access the real network.
 enum LoopbackWebhookClient {
     /// Returns the body of the webhook's answer, or the failure. The future itself never fails, and
     /// completes within the target's timeout.

@@ -2,7 +2,7 @@ package import APIServer
 import NIOCore
 package import Simulation
 
-/// Lets the API server of `serve` call webhooks on this machine. The cluster goes on while a call waits.
+/// Lets the API server of `serve` call webhooks on this machine. The cluster keeps running while a call waits.
 ///
 /// ```
 ///   task of the cluster ──post──▶ event loop ──TLS, HTTP/1.1──▶ 127.0.0.1:8443

@@ -1,16 +1,16 @@
 import NIOCore
 import NIOHTTP1
 
-/// Tells a client of HTTP/1.1 what is wrong with the bytes it sent, as Go's server does.
+/// Answers a malformed HTTP/1.1 request with an error, as Go's server does.
 ///
-/// After such bytes nobody knows where the next request begins, so the connection ends.
+/// The connection is then closed, because the start of the next request is unknown.
 ///
 /// Upstream: go net/http server.go, `conn.serve`
 final class MalformedRequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
     typealias InboundIn = HTTPServerRequestPart
     typealias OutboundIn = HTTPServerResponsePart
     typealias OutboundOut = HTTPServerResponsePart
-    /// An answer has begun: there is no room for another.
+    /// Whether a response has started. An error response cannot be sent then.
     private var isAnswering = false
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
@@ -44,6 +44,6 @@ final class MalformedRequestHandler: ChannelDuplexHandler, RemovableChannelHandl
 }
 
 extension HTTPResponseHead {
-    /// `100 Continue` and its like, which announce an answer without being one.
+    /// Whether this is a 1xx response, such as `100 Continue`, which precedes the final response.
     fileprivate var isInformational: Bool { (100..<200).contains(status.code) }
 }

@@ -1,14 +1,14 @@
 import Foundation
 import UserFiles
 
-/// A file that only its owner may read: it has a private key.
+/// Writes files that contain a private key, so that only their owner can read them.
 package enum PrivateFile {
     /// Writes `text` to `path`; `what` names it in errors.
     ///
-    /// A file that is there is replaced as a whole, so that nobody ever reads half of it; it keeps
-    /// its owner, and its content goes to the trash. A symbolic link keeps leading to its target.
+    /// An existing file is replaced atomically. It keeps its owner, and its old content goes to the
+    /// trash. For a symbolic link, the target is replaced and the link is kept.
     ///
-    /// - Throws: A sentence if the file cannot be written.
+    /// - Throws: If the file cannot be written.
     package static func write(_ text: String, to path: String, what: String) throws(GatewayError) {
         do throws(FileProblem) {
             guard !isRegular(path) || access(path, W_OK) == 0 else { throw .system(errno) }
@@ -41,7 +41,7 @@ struct FileLock {
         }
         for _ in 0..<50 {
             let descriptor = open(lock, O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
-            // Where no lock can be made nobody else has one.
+            // If the lock file cannot be created at all, no other program can hold the lock either.
             if descriptor >= 0 || errno != EEXIST {
                 if descriptor >= 0 { _ = close(descriptor) }
                 path = descriptor >= 0 ? lock : nil

@@ -11,21 +11,21 @@ import Synchronization
 ///          ▲                                                                        │
 ///          └──── sleep until a socket, the next timer or another thread has work ◀──┘
 /// ```
-/// The thread that calls `run` becomes that event loop, so a request never changes threads. When the
-/// simulation was moved otherwise (a prompt at another pace), `run` counts from there.
-/// After the machine has slept, the cluster catches up in steps, with requests in between. So does one that is too busy.
+/// The thread that calls `run` becomes that event loop, so a request never changes threads. If something
+/// else has advanced the simulation, `run` continues from that time. After the machine has slept, or when
+/// the cluster is too busy, the cluster catches up in steps and serves requests in between.
 package final class RealTimeDriver: Sendable {
     private let simulation: Simulation
     private let clock: @Sendable () -> ContinuousClock.Instant
     private let doorbell = Doorbell()
-    /// Whether a turn has been asked for and has not begun.
+    /// Whether a turn of the simulation has been requested and has not started yet.
     private let isWoken = Atomic<Bool>(false)
     private let isStopped = Atomic<Bool>(false)
     private let starts = Mutex<[@Sendable (any EventLoop) -> Void]>([])
-    /// Takes a turn of the present `run`. Used on its event loop only.
+    /// Runs one turn of the simulation in the current `run`. Use it only on the event loop.
     private let turn = Mutex<NIOLoopBound<() -> Void>?>(nil)
 
-    /// `clock` is the one on the wall; it goes on while the machine sleeps.
+    /// `clock` is the wall clock. It must keep counting while the machine sleeps.
     package init(
         _ simulation: Simulation,
         clock: @escaping @Sendable () -> ContinuousClock.Instant = { ContinuousClock().now }
@@ -34,8 +34,8 @@ package final class RealTimeDriver: Sendable {
         self.clock = clock
     }
 
-    /// The wall clock, as the instant at which a cluster for real clients starts: they judge
-    /// certificates by their own clock.
+    /// The current real time. A cluster for real clients starts at this time, because they verify
+    /// certificates against their own clock.
     package static var wallClock: SimulatedInstant {
         SimulatedInstant(
             nanosecondsSinceEpoch: Int64(Date().timeIntervalSince1970 * 1_000) * 1_000_000)
@@ -48,8 +48,8 @@ package final class RealTimeDriver: Sendable {
 
     /// Drives until `stop` is called, or until `isDone` says so, and then closes the connections.
     ///
-    /// `isDone` is asked on this thread, after every step of the simulation. `onSlow` is called when the cluster has
-    /// become too busy for the wall's pace.
+    /// `isDone` is called on this thread after every step of the simulation. `onSlow` is called
+    /// when the cluster is too busy to keep up with real time.
     package func run(
         until isDone: @escaping () -> Bool = { false }, onSlow: @escaping () -> Void = {}
     ) {
@@ -60,7 +60,7 @@ package final class RealTimeDriver: Sendable {
             let alarm = Alarm(on: loop, wake)
             let isOver = { self.isStopped.load(ordering: .acquiring) || isDone() }
             let takeTurn = { [self] in
-                // Acquires too: what a waker brought before it found the flag up must be seen from here on.
+                // Acquire as well, to see the work of a thread that found the flag already set.
                 _ = isWoken.exchange(false, ordering: .acquiringAndReleasing)
                 let pause = isOver() ? .zero : pace.takeTurn(until: isOver)
                 if isOver() { return end(loop) }
@@ -73,13 +73,13 @@ package final class RealTimeDriver: Sendable {
         }
     }
 
-    /// Starts a task of the cluster from any thread, and sees to it that it runs now.
+    /// Starts a task of the cluster from any thread, and wakes the event loop to run it.
     package func inject(_ operation: @escaping @Sendable () async -> Void) {
         simulation.inject(operation)
     }
 
-    /// Like `inject`, for what the event loop has just read from a socket. It needs no system call:
-    /// the turn follows as soon as the other sockets are read.
+    /// Like `inject`, for data that the event loop has just read from a socket. It needs no system
+    /// call, because the simulation runs as soon as the other sockets have been read.
     func admit(_ operation: @escaping @Sendable () async -> Void) {
         if let turn = turn.withLock({ $0 }),
             !isWoken.exchange(true, ordering: .acquiringAndReleasing)

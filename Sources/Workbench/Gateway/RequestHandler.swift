@@ -4,7 +4,7 @@ import NIOHTTP1
 import NIOWebSocket
 
 /// Collects the requests of one connection (HTTP/1.1) or of one stream (HTTP/2), one at a time,
-/// hands each to the simulation, and watches over the time that clients take.
+/// hands each to the simulation, and enforces the client timeouts.
 ///
 /// ```
 ///            head                end, or too much          end of the answer
@@ -23,7 +23,7 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
     private let pipeline: RequestPipeline
     private let peer: APIRequest.Peer
     private let isHTTP2: Bool
-    /// What speaks HTTP/1.1 before this handler, and leaves with it when the connection changes.
+    /// The HTTP/1.1 handlers in front of this one. An upgrade removes them together with this handler.
     private let codec: [any RemovableChannelHandler]
     private var state = State.idle
     private var answer: ResponseChannel?
@@ -47,7 +47,7 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
         let channel = context.channel
         answer = ResponseChannel(channel, pipeline.simulation)
         deadline = Alarm(on: context.eventLoop) { channel.close(promise: nil) }
-        // A stream begins with its head.
+        // An HTTP/2 stream is created by its headers, so it needs no timeout for them.
         if !isHTTP2 { deadline?.set(pipeline.timeouts.head) }
     }
 
@@ -63,7 +63,7 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
         }
     }
 
-    /// Most requests come whole, and need no deadline for their body.
+    /// Set the body's deadline only now, because most requests arrive in one read and need none.
     func channelReadComplete(context: ChannelHandlerContext) {
         if case .collecting = state, !hasBodyDeadline {
             hasBodyDeadline = true
@@ -73,7 +73,7 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
     }
 
     private func begin(_ head: HTTPRequestHead, _ context: ChannelHandlerContext) {
-        // Behind a request for an upgrade there is no other request.
+        // No other request can follow an upgrade request.
         keepsAlive =
             head.isKeepAlive && head.version != .http1_0 && !head.headers.contains(name: "upgrade")
         state = .collecting(head, [])
@@ -86,7 +86,7 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
 
     private func collect(_ buffer: ByteBuffer) {
         guard case .collecting(let head, var body) = state else { return }
-        state = .idle  // The body has one owner while it grows.
+        state = .idle  // Avoids a copy of the body when it grows.
         buffer.withUnsafeReadableBytes { body += $0.prefix(Defaults.bodyBytesMax - body.count) }
         if body.count >= Defaults.bodyBytesMax {
             isDiscarding = true
@@ -156,7 +156,7 @@ final class RequestHandler: ChannelDuplexHandler, RemovableChannelHandler {
             try operations.addHandlers(Self.handlers(for: order), position: .after(self))
         } catch { return context.close(promise: promise) }
         operations.removeHandler(self, promise: promise)
-        // The decoder last: what it has read too far goes to its successor.
+        // Remove the decoder last, so that its leftover bytes go to the new protocol's handler.
         for handler in codec { operations.removeHandler(handler, promise: nil) }
     }
 

@@ -49,7 +49,7 @@ extension RequestPipeline {
         let port = channel.upgrade(head(handshake.headers), isWebSocket: false)
         switch upgrade {
         case .command(let command):
-            // Every stream has an end of its own, as in the newest form of messages.
+            // SPDY closes each stream separately, which matches version 5 of the channel protocol.
             guard let form = ChannelForm(subprotocol: "v5.channel.k8s.io") else { return }
             let streams = SPDYCommandPort(simulation, port)
             let carrier = CommandStreams(
@@ -81,7 +81,7 @@ extension RequestPipeline {
         let port = channel.upgrade(head(handshake.headers), isText: isBase64)
         let task = simulation.spawn("gateway messages") {
             defer { source.closeReading() }
-            // Something comes at once, so that the client knows that it is connected.
+            // Send an empty message first, so that the client knows that it is connected.
             guard await port.send([]) else { return }
             while let bytes = try? await source.read(upTo: Defaults.streamReadBytes) {
                 let message = isBase64 ? Array(Base64.encode(bytes).utf8) : bytes
@@ -131,7 +131,6 @@ extension RequestPipeline {
             version: .http1_1, status: .switchingProtocols, headers: NIOHTTP1.HTTPHeaders(fields))
     }
 
-    /// Rejects a request that is not a valid WebSocket handshake.
     private func refuse(
         _ refusal: WebSocketHandshake.Refusal, _ request: APIRequest, _ channel: ResponseChannel
     ) {

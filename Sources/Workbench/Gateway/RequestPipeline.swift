@@ -10,7 +10,7 @@ struct RequestPipeline: Sendable {
     let simulation: Simulation
     let driver: RealTimeDriver
     let timeouts: ClientTimeouts
-    /// The server that answers now; nil while none runs.
+    /// Returns the handler of a running API server; nil if none is running.
     let handler: @Sendable () -> ComponentTransport.APIHandler?
     private let frames: Confined<FrameMemory>
     private let pause: WatchPause
@@ -43,7 +43,7 @@ struct RequestPipeline: Sendable {
     }
 
     private func answer(_ request: APIRequest, _ channel: ResponseChannel) async {
-        // A server that is down takes no connections.
+        // While the API server is down, connections are closed without a response.
         guard let handle = handler() else { return channel.abort() }
         let response = await handle(request)
         var head = RequestTranslation.head(response, date: date)
@@ -81,7 +81,7 @@ struct RequestPipeline: Sendable {
         return text
     }
 
-    /// `bytes` as a gzip file.
+    /// Compresses `bytes` with gzip, and sets the matching headers.
     private func packed(_ bytes: [UInt8], _ head: inout HTTPResponseHead) -> [UInt8] {
         guard let packed = Gzip.compress(bytes, level: Defaults.gzipLevel) else { return bytes }
         head.headers.replaceOrAdd(name: "Content-Encoding", value: "gzip")
@@ -101,7 +101,7 @@ struct RequestPipeline: Sendable {
 
     // MARK: - Answers of unknown length
 
-    /// Begins the answer and carries its body in a task that ends when the client leaves.
+    /// Sends the response's head, and streams its body in a task that ends when the client disconnects.
     private func pump(
         _ head: HTTPResponseHead, _ request: APIRequest, _ channel: ResponseChannel,
         then release: @escaping @Sendable () -> Void,
@@ -109,7 +109,7 @@ struct RequestPipeline: Sendable {
     ) {
         let isHead = request.method == "HEAD"
         var head = head
-        // Without a length the encoder would send chunks, and the client read them as another answer.
+        // Without a length the encoder would send chunks, which the client would read as another response.
         if isHead, !head.headers.contains(name: "Content-Length") {
             head.headers.add(name: "Content-Length", value: "0")
         }
@@ -126,7 +126,7 @@ struct RequestPipeline: Sendable {
         channel.whenGone { task.cancel() }
     }
 
-    /// Ends what is being carried; in the simulation. A client that does not read is not waited for.
+    /// Ends all watches and logs, without waiting for slow clients. Call it in the simulation.
     func endStreams() async {
         for (_, task) in carriers.value.tasks.sorted(by: { $0.key < $1.key }) { task.cancel() }
         try? await simulation.sleep(for: .milliseconds(1))

@@ -3,7 +3,7 @@ import Encoding
 import NIOCore
 import NIOHTTP1
 
-/// Turns what a socket received into the API server's request, and its answer's head back.
+/// Converts a SwiftNIO request to an `APIRequest`, and an `APIResponse` to a SwiftNIO response head.
 enum RequestTranslation {
     static func request(
         _ head: HTTPRequestHead, body: [UInt8], peer: APIRequest.Peer
@@ -29,7 +29,7 @@ enum RequestTranslation {
             headers: fields)
     }
 
-    /// `/api` of `https://127.0.0.1:6443/api`, which a client may send to a proxy.
+    /// Reduces an absolute target such as `https://127.0.0.1:6443/api` to its path, `/api`.
     private static func originForm(_ target: String) -> String {
         guard !target.hasPrefix("/") else { return target }
         for scheme in ["https://", "http://"] where target.lowercased().hasPrefix(scheme) {
@@ -39,7 +39,7 @@ enum RequestTranslation {
         return target
     }
 
-    /// Value trees do not leave the process: a clause that asks for them names nothing here.
+    /// Removes the media type of value trees from an `Accept` header, because that type is internal.
     private static func withoutValueTree(_ accept: String) -> String {
         guard accept.utf8.count >= MediaType.valueTree.utf8.count,
             accept.lowercased().contains(MediaType.valueTree)

@@ -5,13 +5,13 @@ import Simulation
 
 /// The simulation's end of one connection (HTTP/1.1) or stream (HTTP/2). Used on its event loop only.
 ///
-/// Rules for the caller: `write` does not wait; ask `waitUntilWritable` before each write, and what
-/// is under way stays bounded. Once the client is gone writes do nothing.
+/// `write` does not wait, so call `waitUntilWritable` before each write to keep the buffered data
+/// bounded. After the client has disconnected, writes do nothing.
 final class ResponseChannel: Sendable {
     private struct State {
-        /// Unit: bytes written since the writers last made way for other clients.
+        /// How much was written since the writers last yielded to other clients. Unit: bytes.
         var burstBytes = 0
-        /// Made by the first writer that must wait.
+        /// Created when the first writer has to wait.
         var writers: WaitQueue?
         var whenGone: (@Sendable () -> Void)?
     }
@@ -29,7 +29,6 @@ final class ResponseChannel: Sendable {
 
     // MARK: - Answers
 
-    /// Sends a whole answer.
     func send(_ head: HTTPResponseHead, body: [UInt8]) {
         guard let pipeline else { return }
         pipeline.write(NIOAny(HTTPServerResponsePart.head(head)), promise: nil)
@@ -46,7 +45,6 @@ final class ResponseChannel: Sendable {
         pipeline?.writeAndFlush(NIOAny(HTTPServerResponsePart.head(head)), promise: nil)
     }
 
-    /// Sends one part of the body.
     func write(_ bytes: [UInt8]) {
         write(bytes) { NIOAny(HTTPServerResponsePart.body(.byteBuffer($0))) }
     }
@@ -87,7 +85,7 @@ final class ResponseChannel: Sendable {
     func waitUntilWritable() async -> Bool {
         while !isGone {
             if state.value.burstBytes >= Defaults.burstBytesMax {
-                // Other requests wait until the instant ends, which a fast client must not prevent.
+                // Yield, or a fast client would keep this instant from ending and block other requests.
                 channel.eventLoop.execute { [self] in
                     state.value.burstBytes = 0
                     wakeWriters()
@@ -102,10 +100,10 @@ final class ResponseChannel: Sendable {
         return false
     }
 
-    /// Makes the tasks that wait for room look again.
+    /// Wakes the tasks that wait until the channel is writable.
     func wakeWriters() { state.value.writers?.wakeAll() }
 
-    /// Sets the task that starts when the client leaves before the answer's end; at once if it has.
+    /// Sets an action to run if the client disconnects before the response ends, or already has.
     func whenGone(_ action: @escaping @Sendable () -> Void) {
         if isGone { simulation.inject(action) } else { state.value.whenGone = action }
     }

@@ -1,7 +1,7 @@
 import Foundation
 import Platform
 
-/// Signals that are handled on a thread of the system's, where anything may be done.
+/// Handles signals on a dispatch thread, so that handlers need not be async-signal-safe.
 enum Signals {
     /// SIGTERM, and SIGHUP unless `nohup` has set it to be ignored.
     static var ending: [Int32] {

@@ -8,7 +8,7 @@ import Synchronization
 /// The gateway requests a client certificate and passes it to the API server unverified, so that
 /// authentication happens in one place and by the cluster's clock.
 enum TLSSettings {
-    /// The signatures that either side may make; BoringSSL offers Ed25519 only to those who ask.
+    /// The allowed signature algorithms. BoringSSL enables Ed25519 only if it is listed explicitly.
     static let signatures: [SignatureAlgorithm] = [
         .ecdsaSecp256R1Sha256, .ed25519, .ecdsaSecp384R1Sha384, .ecdsaSecp521R1Sha512,
         .rsaPssRsaeSha256, .rsaPssRsaeSha384, .rsaPssRsaeSha512, .rsaPkcs1Sha256,
@@ -58,15 +58,14 @@ final class ConnectionState: Sendable {
     }
     private let state = Mutex(State())
 
-    /// DER of what the client showed, leaf first.
+    /// The client's DER certificates, leaf first.
     var certificates: [[UInt8]] { state.withLock(\.certificates) }
 
-    /// Whether TLS is done and the protocol is known.
     var isNegotiated: Bool { state.withLock(\.isNegotiated) }
 
     func noteCertificates(_ chain: [[UInt8]]) { state.withLock { $0.certificates = chain } }
 
-    /// `leaf` counts if no chain was seen: a resumed session does not show it again.
+    /// Uses `leaf` if no chain was seen, because a resumed session does not send the chain again.
     func noteNegotiated(leaf: [UInt8]?) {
         state.withLock {
             $0.isNegotiated = true

@@ -1,6 +1,6 @@
 import Simulation
 
-/// Moves a simulation after the wall clock, in turns that are short enough to serve sockets between them.
+/// Makes a simulation follow the wall clock, in turns that are short enough to serve sockets between them.
 ///
 /// ```
 ///   wall     ──┬───────────┬──────────────┬──▶     the clocks run alike from the anchor on
@@ -13,10 +13,11 @@ struct WallPace {
     private let onSlow: () -> Void
     private let anchor: (wall: ContinuousClock.Instant, cluster: SimulatedInstant)
     private var lag = LagWatch()
-    /// Whether the clock waits for requests to begin. It does after a turn that has moved it and run out of time.
+    /// Whether the clock is held until the waiting requests have started. Set after a turn that
+    /// advanced the clock and used up its time.
     private let awaitsRequests = Locked(false)
 
-    /// `onSlow` is called when the cluster has become too busy for the wall's pace.
+    /// `onSlow` is called when the cluster is too busy to keep up with real time.
     init(
         _ simulation: Simulation, clock: @escaping () -> ContinuousClock.Instant,
         onSlow: @escaping () -> Void

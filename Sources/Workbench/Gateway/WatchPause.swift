@@ -1,11 +1,10 @@
 import NIOCore
 import Simulation
 
-/// The pause in which busy watches gather events: a write to a socket costs many times as much as
-/// the event in it.
+/// A pause in which busy watches collect events, because a socket write costs much more than an event.
 ///
-/// The more watches wait, the longer it lasts, which limits the writes of all together. It is in
-/// real time, because the cluster's clock may stand still.
+/// The pause grows with the number of waiting watches, which limits their total writes. It is
+/// measured in real time, because the cluster's clock may be stopped.
 final class WatchPause: Sendable {
     private let watches: WaitQueue
     /// How many watches have joined the present pause.

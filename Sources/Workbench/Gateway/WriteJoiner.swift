@@ -12,7 +12,7 @@ final class WriteJoiner: ChannelOutboundHandler {
     static let recordBytes = 16_384
 
     private var held: ByteBuffer?
-    /// Whether bytes were passed on since the last flush. They gain nothing by waiting.
+    /// Whether bytes were passed on since the last flush. Delaying their flush would gain nothing.
     private var hasPassedOn = false
     private var isFlushDue = false
 

@@ -3,16 +3,16 @@ import Cluster
 import Encoding
 import Foundation
 
-/// What a client shows to a real server.
+/// The credentials that a client presents to a real server.
 struct Credentials: Sendable {
     /// PEM.
     var certificate: [UInt8]?
     var key: [UInt8]?
     var token: String?
-    /// When they must be fetched again.
+    /// When the credentials must be fetched again.
     var expiry = Date.distantFuture
 
-    /// What a kubeconfig's user says.
+    /// The credential fields of a kubeconfig's user entry.
     struct Source: Sendable {
         let certificate: [UInt8]?
         let key: [UInt8]?
@@ -47,7 +47,7 @@ struct ExecPlugin: Sendable {
     /// Long enough for a login in a browser. Unit: seconds.
     private static let limit = 180.0
 
-    /// A command with a slash is taken from the kubeconfig's `folder`.
+    /// A relative command with a slash is resolved against the kubeconfig's `folder`.
     init(_ exec: Value, cluster: Value, in folder: URL) throws(ClusterError) {
         guard exec["interactiveMode"] != "Always" else {
             throw ClusterError(

@@ -2,7 +2,8 @@ import NIOCore
 import NIOHTTP1
 import NIOWebSocket
 
-/// Sends one request and passes its answer on as `RealServer.Event`s. After 101 it gives way to a WebSocket.
+/// Sends one request and passes on its response as `RealServer.Event`s. After a 101, WebSocket
+/// handlers replace it.
 final class ExchangeHandler: ChannelInboundHandler, RemovableChannelHandler {
     typealias InboundIn = HTTPClientResponsePart
     typealias InboundOut = RealServer.Event
@@ -28,7 +29,7 @@ final class ExchangeHandler: ChannelInboundHandler, RemovableChannelHandler {
         }
     }
 
-    /// Adds itself and what speaks HTTP/1.1 to a pipeline.
+    /// Adds the HTTP/1.1 codec and this handler to a pipeline.
     func join(_ operations: ChannelPipeline.SynchronousOperations) throws {
         try operations.addHandlers(codec + [self])
     }
@@ -68,7 +69,7 @@ final class ExchangeHandler: ChannelInboundHandler, RemovableChannelHandler {
         do { try operations.addHandlers(handlers, position: .after(self)) } catch {
             return context.fireErrorCaught(error)
         }
-        // The decoder last: what it has read too far goes to its successor.
+        // Remove the decoder last, so that its leftover bytes go to the WebSocket handler.
         for handler in [self, codec[2], codec[0], codec[1]] {
             operations.removeHandler(handler, promise: nil)
         }
@@ -92,8 +93,8 @@ private final class MessageHandler: ChannelDuplexHandler {
         case .connectionClose: context.fireChannelRead(wrapInboundOut(.end))
         default: break
         }
-        // `NIOAsyncChannel` keeps events until a read completes. Frames that came together with the 101 get
-        // here after their read, and the next one may never come.
+        // `NIOAsyncChannel` holds events until a read completes. Frames that arrived with the 101
+        // get here after that read, and there may be no further read.
         context.fireChannelReadComplete()
     }
 

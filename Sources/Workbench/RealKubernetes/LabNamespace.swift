@@ -8,7 +8,7 @@ import Synchronization
 /// The one namespace that a run creates in a real cluster, and the only thing that it deletes there.
 package final class LabNamespace: Sendable {
     private let real: RealServer
-    /// Held during the requests, so that a signal cannot end the process between them and this record.
+    /// Locked during the requests, so that a signal handler always sees a namespace that was created.
     private let created = Mutex<(cluster: RealCluster, uid: String)?>(nil)
 
     private static let label = (key: "app.kubernetes.io/managed-by", value: "kubarium")
@@ -19,9 +19,9 @@ package final class LabNamespace: Sendable {
     package var server: String { real.config.server }
     package var context: String { real.config.context }
 
-    /// Creates it, and waits until pods can be made there. `others` are those of other runs.
+    /// Creates the namespace, and waits until it can admit pods. `others` are the namespaces of other runs.
     ///
-    /// - Throws: A sentence if the server cannot be reached, or refuses.
+    /// - Throws: If the server cannot be reached, or refuses the request.
     package func enter(for lab: String) throws(ClusterError) -> (
         cluster: RealCluster, others: [String]
     ) {
@@ -46,7 +46,7 @@ package final class LabNamespace: Sendable {
                 created = (cluster, metadata.text("uid"))
                 return cluster
             }
-            // A controller makes the account, and no pod is admitted before.
+            // Pods are rejected until a controller has created the default service account.
             for _ in 0..<50 {
                 do {
                     _ = try ask("GET", "\(Self.path)/\(cluster.namespace)/serviceaccounts/default")
@@ -70,7 +70,8 @@ package final class LabNamespace: Sendable {
         }
     }
 
-    /// Deletes it, once; returns it, and why that has failed. Another namespace of its name is safe.
+    /// Deletes the namespace, at most once, and returns it with any error. A UID precondition
+    /// protects another namespace of the same name.
     package func leave() -> (cluster: RealCluster, problem: String?)? {
         created.withLock { created in
             guard let (cluster, uid) = created.take() else { return nil }

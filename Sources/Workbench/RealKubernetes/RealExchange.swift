@@ -16,7 +16,7 @@ final class RealExchange: ByteSource {
     private let socket: Task<Void, Never>
     private let state: Confined<(failure: String?, unread: ArraySlice<UInt8>)>
 
-    /// Begins the exchange. The server has `limit` for the head of its answer; a plugin's time does not count.
+    /// Starts the request. The response's head must arrive within `limit`, not counting an exec plugin's time.
     init(
         _ request: APIRequest, subprotocols: [String] = [], to server: RealServer, limit: Duration,
         _ simulation: Simulation
@@ -53,7 +53,6 @@ final class RealExchange: ByteSource {
     /// Why the exchange has ended early; nil if it has not.
     var failure: String? { state.value.failure }
 
-    /// The head of the answer.
     func head() async throws(TransportError) -> HTTPResponseHead {
         if case .head(let head)? = await next() { return head }
         throw failure.map(TransportError.unreachable) ?? .cancelled
@@ -91,7 +90,6 @@ final class RealExchange: ByteSource {
         return Array(state.value.unread.prefix(limit))
     }
 
-    /// Closes the connection.
     func closeReading() {
         arrivals.finish()
         while let arrival = arrivals.nextNow() {

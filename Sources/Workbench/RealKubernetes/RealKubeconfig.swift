@@ -12,7 +12,7 @@ package struct RealKubeconfig: Sendable {
     let isSecure: Bool
     let host: String
     let port: Int
-    /// What stands before `/api` in each path; a proxy such as Rancher's has one.
+    /// The path prefix before `/api`, as used by a proxy such as Rancher's.
     let prefix: String
     /// PEM; nil for the system's authorities.
     let authority: [UInt8]?
@@ -20,15 +20,15 @@ package struct RealKubeconfig: Sendable {
     let serverName: String?
     let source: Credentials.Source
 
-    /// They change who is asked, or as whom, so they must not be passed over.
+    /// Fields that change the server or the identity. They are refused, because ignoring them is unsafe.
     private static let unsupported = [
         "proxy-url", "auth-provider", "username", "password", "as", "as-uid", "as-groups",
         "as-user-extra",
     ]
 
-    /// Reads the context called `context`, or else the file's current one. The environment has no say.
+    /// Reads the context `wanted`, or else the file's current context. Environment variables are ignored.
     ///
-    /// - Throws: A sentence that names what is missing or not supported.
+    /// - Throws: If an entry is missing or not supported. The message names it.
     package init(path: String, context wanted: String?) throws(ClusterError) {
         let file = try Self.document(at: path)
         func entry(_ kind: String, _ name: String) throws(ClusterError) -> Value {
@@ -51,7 +51,7 @@ package struct RealKubeconfig: Sendable {
                 "\(path): `\(field)` is not supported by Kubarium; use a context with a certificate, a token "
                     + "or an exec plugin, or one whose server is the address of `kubectl proxy`")
         }
-        // As for kubectl, an address alone means plain HTTP.
+        // As in kubectl, an address without a scheme means plain HTTP.
         let written = cluster.text("server")
         server = written.contains("://") ? written : "http://" + written
         guard let url = URLComponents(string: server), ["https", "http"].contains(url.scheme),

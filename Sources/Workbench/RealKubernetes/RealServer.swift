@@ -8,7 +8,7 @@ import NIOPosix
 import NIOSSL
 import Synchronization
 
-/// A real API server. Each request has a connection of its own, so none meets one that has gone stale.
+/// A real API server. Each request opens a new connection, so no request can hit a stale one.
 final class RealServer: Sendable {
     /// What comes from the server.
     enum Event: Sendable {
@@ -25,17 +25,17 @@ final class RealServer: Sendable {
 
     let config: RealKubeconfig
     private let login = Mutex<Login?>(nil)
-    /// A plugin blocks its thread, and runs once for all who wait.
+    /// A serial queue, because an exec plugin blocks its thread and should run once for all waiting requests.
     private let logins = DispatchQueue(label: "credentials")
 
     private static let connectLimit = TimeAmount.seconds(5)
 
     init(_ config: RealKubeconfig) { self.config = config }
 
-    /// Sends `request`, and gives `take` all that comes. With `subprotocols` it asks for a WebSocket, which then
-    /// carries `messages`. `onLogin` is called once the credentials are at hand.
+    /// Sends `request`, and passes each event of the response to `take`. With `subprotocols` it opens a
+    /// WebSocket and sends `messages`. `onLogin` is called when the credentials are available.
     ///
-    /// - Throws: Go's words for why the server did not answer, or stopped.
+    /// - Throws: Go's error message if the server did not answer, or stopped answering.
     func exchange(
         _ request: APIRequest, subprotocols: [String], messages: AsyncStream<[UInt8]>,
         onLogin: @Sendable () -> Void, take: @Sendable (Event) async -> Void
@@ -156,13 +156,13 @@ final class RealServer: Sendable {
     ) {
         var settings = TLSConfiguration.makeClientConfiguration()
         settings.minimumTLSVersion = .tlsv12
-        // A server that is away sends no goodbye.
+        // Do not wait long for the TLS shutdown of a server that is unreachable.
         settings.shutdownTimeout = .milliseconds(100)
         // `RealTrust` checks the chain and the name.
         settings.certificateVerification =
             config.skipsVerification ? .none : .noHostnameVerification
         settings.trustRoots = .certificates([])
-        // Those of Go's client.
+        // The curves and signature algorithms of Go's client.
         settings.curves = [.x25519, .secp256r1, .secp384r1, .secp521r1]
         settings.verifySignatureAlgorithms = [
             .rsaPssRsaeSha256, .ecdsaSecp256R1Sha256, .ed25519, .rsaPssRsaeSha384,

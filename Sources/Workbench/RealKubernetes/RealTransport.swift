@@ -4,7 +4,7 @@ import Encoding
 import NIOHTTP1
 import Simulation
 
-/// Sends a simulation's requests to a real server, and gives the answers the forms that the simulated one has.
+/// Sends a simulation's requests to a real server, and converts the responses to the simulated server's types.
 struct RealTransport: APITransport {
     let server: RealServer
     let simulation: Simulation
@@ -55,7 +55,7 @@ struct RealTransport: APITransport {
         return APIResponse(status: status, headers: headers, body: body)
     }
 
-    /// Sends `request`, and again after each answer that asks for that. Upstream: client-go rest/with_retry.go.
+    /// Sends `request`, and retries if the response asks for that. Upstream: client-go rest/with_retry.go.
     private func answer(to request: APIRequest, subprotocols: [String]) async throws(TransportError)
         -> (RealExchange, HTTPResponseHead)
     {

@@ -5,10 +5,10 @@ import NIOSSL
 import SwiftASN1
 import X509
 
-/// Decides by kubectl's rules whether a real server's certificate is believed.
+/// Verifies a real server's certificate by the same rules as kubectl.
 ///
-/// 1. Each certificate of `certificate-authority` is an anchor, also an intermediate or the server's own.
-/// 2. Only `name` counts, not the address that was dialled, and only the alternative names can have it.
+/// 1. Each certificate in `certificate-authority` is trusted, even an intermediate or a leaf.
+/// 2. A subject alternative name must match `name`. The address that was dialled is ignored.
 ///
 /// Upstream: Go's crypto/x509, `Certificate.Verify` and `VerifyHostname`.
 struct RealTrust: Sendable {
@@ -17,7 +17,7 @@ struct RealTrust: Sendable {
     /// `tls-server-name`, or else the host of the server's URL.
     let name: String
 
-    /// - Throws: If `authority` holds no certificate. Without it, the system's authorities count.
+    /// - Throws: If `authority` holds no certificate. If it is nil, the system's CAs are used.
     init(authority: [UInt8]?, name: String) throws {
         self.name = name
         anchors = try authority.map {
@@ -33,7 +33,7 @@ struct RealTrust: Sendable {
         return inet_pton(AF_INET6, bare, &bytes) == 1 ? bytes : nil
     }
 
-    /// Why the chain that a server has presented is refused, in Go's words; nil if it is believed.
+    /// Go's error message if the server's chain is rejected; nil if it is trusted.
     func refusal(of presented: [NIOSSLCertificate]) async -> ClusterError? {
         await reason(presented).map {
             ClusterError("tls: failed to verify certificate: x509: " + $0)
@@ -46,7 +46,7 @@ struct RealTrust: Sendable {
         }
         if !Self.isCurrent(leaf) { return Self.expired }
         if let mismatch = mismatch(with: leaf) { return mismatch }
-        // The library's policy would want such an anchor to be an authority.
+        // Handle a trusted leaf here, because the library requires every trust anchor to be a CA.
         if anchors?.contains(leaf) == true {
             return ServerPolicy.mayServe(leaf) ? nil : Self.wrongUse
         }
@@ -116,7 +116,7 @@ struct RealTrust: Sendable {
     }
 }
 
-/// Demands that no certificate of a chain is limited to other uses than a server's.
+/// Requires that the extended key usage of every certificate in a chain allows server authentication.
 private struct ServerPolicy: VerifierPolicy {
     let verifyingCriticalExtensions: [ASN1ObjectIdentifier] = [
         .X509ExtensionID.extendedKeyUsage, .X509ExtensionID.subjectAlternativeName,

@@ -33,8 +33,8 @@ final class EditorCopy {
         }
     }
 
-    /// Passes on each changed file once it has been stable for one call, because the editor may be in the middle of a
-    /// write.
+    /// Passes each changed file to the session. A file must be unchanged since the previous call,
+    /// because the editor may be in the middle of a write.
     func takeWrites() {
         let before = seen
         seen = [:]
@@ -77,7 +77,7 @@ final class EditorCopy {
             request.save(request.path, saved)
             return true
         }
-        // The editor has not seen the machine's other files, so it could not ask before replacing one.
+        // Never overwrite another file on the machine, because the editor could not warn about it.
         guard request.canWrite(target(file)), request.read(target(file)) == nil else {
             return false
         }

@@ -88,7 +88,7 @@ package struct LearnerEditor: Sendable {
         return old
     }
 
-    /// Puts saved text that the session does not get into the trash, or else on the screen.
+    /// Puts text that was saved but not applied into the trash. If that fails, prints the text.
     private func setAside(_ saved: [UInt8], of path: String, cause: String, saying reason: String) {
         var keeper = FileKeeper(cause: cause, trash: trash)
         guard (try? keeper.keep(saved, ofSimulated: path)) == nil else {

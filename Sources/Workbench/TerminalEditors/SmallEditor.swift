@@ -23,7 +23,7 @@ struct SmallEditor {
     var write: (_ name: String, [UInt8]) -> Bool = { _, _ in true }
     private let texts: Texts
     private var buffer: TextBuffer
-    /// What the file is to hold; nil until it was saved.
+    /// The content that was saved last; nil until the learner saves.
     private(set) var saved: [UInt8]?
     private var question: Question?
     private var answer = ""
@@ -38,7 +38,7 @@ struct SmallEditor {
     /// Whether the last character followed the previous one at once, which means that text is being pasted.
     var isPasting = false
 
-    /// What is asked on the line above the keys.
+    /// The question on the status line, above the list of keys.
     private enum Question: Equatable {
         case save, find, leave, findToReplace, replacement
         /// Whether to replace the text at the cursor.
@@ -173,7 +173,7 @@ struct SmallEditor {
         return true
     }
 
-    /// Where the pattern stands.
+    /// The positions of all matches of the search pattern.
     private var places: [Position] {
         let wanted = Array(pattern)
         return wanted.isEmpty
@@ -183,7 +183,7 @@ struct SmallEditor {
             }
     }
 
-    /// Goes to the first place that is behind the cursor, or else to the first of all.
+    /// Moves to the first match after the cursor, or wraps around. Returns false if there is no match.
     private mutating func find(isBehind: (Position, _ cursor: Position) -> Bool) -> Bool {
         let places = places
         guard let place = places.first(where: { isBehind($0, cursor) }) ?? places.first else {
@@ -198,7 +198,7 @@ struct SmallEditor {
         question = find { $0 >= $1 } && count > 0 ? .replace(placesLeft: count) : nil
     }
 
-    /// Takes `y`, `n`, or `a` for all that are left.
+    /// Handles the answer `y` (replace), `n` (skip) or `a` (replace all remaining matches).
     private mutating func replace(_ count: Int, _ choice: String) {
         guard ["y", "n", "a"].contains(choice) else { return }
         let around = places.filter { $0 >= cursor } + places.filter { $0 < cursor }
@@ -231,7 +231,7 @@ struct SmallEditor {
         if cursor.row >= top + height { top = cursor.row - height + 1 }
         let before = buffer.line.prefix(cursor.column).shown()
         let column = TextWidth.columns(before)
-        // A long line is moved as a whole, by half a screen.
+        // Scroll sideways by half a screen if the cursor is outside the visible columns.
         let half = max(1, size.columns / 2)
         if column < left || column >= left + size.columns {
             left = max(0, column / half - 1) * half

@@ -27,7 +27,7 @@ extension EtcdctlSubcommand {
                 try await Self.connect(to: endpoint, simulation)
             }
         }
-        // Ctrl-C lets a lock go, and ends a watch.
+        // Ctrl-C releases a lock, or ends a watch.
         let interrupts = [SIGINT, SIGTERM].map { number in
             signal(number, SIG_IGN)
             let source = DispatchSource.makeSignalSource(signal: number, queue: .global())
@@ -76,7 +76,7 @@ private struct StandardInput: ByteSource {
         let limit = min(limit, Self.pieceBytes)
         let bytes = await simulation.outside { () async -> [UInt8] in
             await withCheckedContinuation { continuation in
-                // A thread of its own: this may take as long as a person does.
+                // Read on a separate thread, because the call blocks until the user types.
                 Thread.detachNewThread {
                     var buffer = [UInt8](repeating: 0, count: limit)
                     let count = Foundation.read(STDIN_FILENO, &buffer, limit)
@@ -119,7 +119,7 @@ private struct RealMachine: EtcdctlMachine {
 
     func remove(_ path: String) throws(EtcdctlFileError) { try files.remove(path) }
 
-    /// Time goes on meanwhile, so that a lease is renewed as long as the program takes.
+    /// Runs a program. The clock keeps running meanwhile, so that leases are still renewed.
     func execute(
         _ words: [String], variables: [(name: String, value: String)]
     ) async throws(EtcdctlFileError) -> Int32 {

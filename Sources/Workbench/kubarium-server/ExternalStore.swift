@@ -5,9 +5,9 @@ import EtcdGRPC
 import Simulation
 
 extension StoreOptions {
-    /// The etcd that was asked for; nil for one of the cluster's own.
+    /// Returns the etcd that `--store` names, or nil if the cluster uses its own etcd.
     ///
-    /// - Throws: A sentence for files and addresses that cannot be used.
+    /// - Throws: If a file or an address in the options cannot be used.
     func external() throws(Failure) -> ExternalStore? {
         guard let store else { return nil }
         do {

@@ -17,14 +17,14 @@ extension ServeCommand {
         if session.workspace != nil {
             Self.warn("--workspace has no effect on serve; your own kubectl reads your files")
         }
-        // Clients judge certificates and ages by their own clock. The cluster is started some
-        // minutes ago, since coming up takes more of its own time than of ours.
+        // Start the cluster's clock a few minutes in the past, because booting takes more simulated
+        // time than real time, and clients check certificates and ages against the real clock.
         let cluster: Cluster
         var topology = try chosen.applied(to: session.topology)
         topology.etcdQuotaBytes = etcd.quotaBackendBytes
         topology.tokenFile = try tokens()
         if let problem = topology.tokenFileProblem { throw Failure(problem, code: 1) }
-        // What is wrong outside is found before anything is written to a kept cluster.
+        // Check the etcd ports before anything is written to a persistent cluster.
         try etcd.check(members: topology.etcdMembers)
         do {
             try GatewayServer.check(port: port, kubeconfigPath: kubeconfig)
@@ -88,7 +88,7 @@ extension ServeCommand {
         }
     }
 
-    /// As named, else where the kubeconfig is, else here.
+    /// The folder from `--etcd-files`, or else the kubeconfig's folder, or else the current folder.
     private var etcdFolder: URL {
         if let folder = etcd.etcdFiles { return URL(fileURLWithPath: folder, isDirectory: true) }
         guard let kubeconfig else { return URL(fileURLWithPath: ".", isDirectory: true) }

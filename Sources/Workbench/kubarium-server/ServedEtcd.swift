@@ -42,7 +42,7 @@ struct ServedEtcd {
         }
     }
 
-    /// A command line that reaches it.
+    /// An example command line that connects to this etcd.
     var announcement: String {
         func path(_ name: String) -> String { folder.appendingPathComponent(name).path }
         let addresses = servers.map { "https://127.0.0.1:\($0.port)" }.joined(separator: ",")
@@ -55,7 +55,7 @@ struct ServedEtcd {
 }
 
 extension ServedEtcdOptions {
-    /// Looks for what would keep `members` members from being served, before there is a cluster.
+    /// Throws if a port for one of the `members` is unavailable. Call it before creating the cluster.
     func check(members: Int) throws(Failure) {
         guard let etcdPort, etcdPort > 0 else { return }
         for port in etcdPort..<etcdPort + members where LoopbackPort.problem(port) != nil {

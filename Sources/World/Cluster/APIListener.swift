@@ -6,11 +6,11 @@ import Simulation
 /// The HTTPS port of the API server, a kubelet or another component on the simulated network, for
 /// clients in pods and on hosts.
 ///
-/// It carries bytes between connections and the server's pipeline, as the gateway does for real
-/// sockets. Components of the cluster come by `ComponentTransport` or `KubeletDirectory` instead.
+/// The listener carries bytes between connections and the server's pipeline, as the gateway does for
+/// real sockets. Components of the cluster use `ComponentTransport` or `KubeletDirectory` instead.
 struct APIListener: Sendable {
     private let simulation: Simulation
-    /// DER, leaf first; asked for at each handshake.
+    /// Returns the DER certificates, leaf first. It is called at each handshake.
     private let certificateChain: @Sendable () -> [[UInt8]]
 
     init(_ simulation: Simulation, certificateChain: @escaping @Sendable () -> [[UInt8]]) {

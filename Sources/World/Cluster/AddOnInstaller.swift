@@ -7,12 +7,12 @@ import Kubeadm
 import PKI
 import Simulation
 
-/// Makes a cluster out of nodes: what `kubeadm init` and Calico's manifest do once the API answers.
+/// Does what `kubeadm init` and Calico's manifest do after the API server has started to answer.
 struct AddOnInstaller: Sendable {
     let cluster: Cluster
     let onProgress: Cluster.BootProgress
 
-    /// Creates the add-ons' objects; those that are there (a kept data directory) stay.
+    /// Creates the add-ons' objects. Objects that exist already, as in a restored cluster, are kept.
     func install() async throws {
         let client = cluster.client("owner", userAgent: "kubeadm/v1.36.2")
         try await waitForServer()
@@ -46,15 +46,16 @@ struct AddOnInstaller: Sendable {
         }
     }
 
-    /// The add-ons that the cluster starts with, and then those that they need.
+    /// The add-ons that the cluster starts with, followed by their dependencies.
     private func addOnNames() throws -> [String] {
         let named = cluster.topology.addOns + (cluster.topology.profile?.addOns ?? [])
         return try named
             + named.compactMap { try AddOns.named($0).needs }.filter { !named.contains($0) }
     }
 
-    /// Creates a profile's objects, and lets them reach its age. Order: once the cluster is up.
-    func furnish(as profile: Profile) async throws {
+    /// Creates a profile's objects, then advances the clock by the profile's age. Call it after the
+    /// cluster is up.
+    func createObjects(of profile: Profile) async throws {
         let client = cluster.client("owner", userAgent: "kubectl/v1.36.4")
         for object in profile.objects {
             do { try await client.createIfMissing(object) } catch let status as Status {
@@ -79,7 +80,7 @@ struct AddOnInstaller: Sendable {
         } catch { throw ClusterError("the profile's defaultStorageClass: \(error.message)") }
     }
 
-    /// Like `install`, for a kept cluster; then waits for its pods. Both get a limited time.
+    /// Runs `install` for a restored cluster, then waits for its pods. Each step has a time limit.
     ///
     /// A learner may have left the control plane broken, and needs a prompt to repair it. So this
     /// throws only if etcd cannot write; any other failure becomes a note for the user.
@@ -98,7 +99,7 @@ struct AddOnInstaller: Sendable {
         try checkStore()
     }
 
-    /// Why `work` has not succeeded within `limit`; nil if it has.
+    /// Runs `work`. Returns nil if it succeeds within `limit`, and otherwise the reason.
     private func failure(
         within limit: Duration, of work: @escaping @Sendable () async throws -> Void
     ) async -> String? {
@@ -116,7 +117,7 @@ struct AddOnInstaller: Sendable {
         }
     }
 
-    /// A node of a kept cluster that has its role keeps the taints that it has.
+    /// Labels and taints the control-plane nodes. A node that already has the label keeps its taints.
     private func markControlPlane(_ client: KubeClient) async throws {
         let taints = KubeadmConfiguration(cluster.topology).taints
         for name in cluster.topology.controlPlanes.map(\.name) {
@@ -145,7 +146,7 @@ struct AddOnInstaller: Sendable {
         }
     }
 
-    /// - Throws: Why nothing can be written, if so: a cluster does not come up then.
+    /// - Throws: If etcd cannot write its data directory. The cluster cannot start in that case.
     private func checkStore() throws {
         guard let refusal = cluster.store.refusal else { return }
         throw ClusterError("etcd cannot write its data directory: \(refusal)")
@@ -157,7 +158,7 @@ struct AddOnInstaller: Sendable {
 
     /// Waits until every node is Ready and every pod of kube-system Running and ready.
     ///
-    /// - Throws: What is still missing when the time is over.
+    /// - Throws: After `Defaults.bootLimit`, with a message that names what is not ready.
     func waitUntilUp() async throws {
         let client = cluster.client("owner", userAgent: "kubeadm/v1.36.2")
         let end = cluster.simulation.now.advanced(by: Defaults.bootLimit)
@@ -180,7 +181,9 @@ struct AddOnInstaller: Sendable {
             try checkStore()
             let pods = try await client.list(Pod.self)
             let areRecalled = pods.items.allSatisfy { $0.runsOnlyContainers(startedSince: boot) }
-            if areRecalled, try await missing(client) == nil, try await isLed(client, since: boot) {
+            if areRecalled, try await missing(client) == nil,
+                try await hasLeaders(client, since: boot)
+            {
                 return
             }
             try await cluster.simulation.sleep(for: Defaults.bootPoll)
@@ -188,7 +191,8 @@ struct AddOnInstaller: Sendable {
     }
 
     /// Whether the control plane has leaders again; the previous run's leases must expire first.
-    private func isLed(_ client: KubeClient, since boot: SimulatedInstant) async throws -> Bool {
+    private func hasLeaders(_ client: KubeClient, since boot: SimulatedInstant) async throws -> Bool
+    {
         let components =
             ["kube-controller-manager"] + (cluster.topology.hasNodes ? ["kube-scheduler"] : [])
         let leases = try await client.list(Lease.self, namespace: "kube-system").items
@@ -199,21 +203,21 @@ struct AddOnInstaller: Sendable {
         }
     }
 
-    /// A control plane without nodes is up when its controllers have made what pods need.
+    /// Without nodes, the cluster counts as up when the `default` namespace has a service account.
     private func missingAccount(_ client: KubeClient) async throws -> String? {
         let accounts = try await client.list(ServiceAccount.self, namespace: "default")
         return accounts.items.isEmpty ? "the namespace default has no service account" : nil
     }
 
-    /// The first thing that is not as it should be; nil when all is.
+    /// Describes the first thing that is not ready yet; nil if the cluster is up.
     private func missing(_ client: KubeClient) async throws -> String? {
         guard cluster.topology.hasNodes else { return try await missingAccount(client) }
-        // A kept cluster may have had more nodes; nobody waits for those.
+        // A restored cluster may have had more nodes than it has now. Those nodes are ignored.
         let names = Set(cluster.topology.nodes.map(\.name))
         let nodes = try await client.list(Node.self).items.filter {
             names.contains($0.metadata.name)
         }
-        // Static pods, two of DNS, Calico's controllers, and two daemons for each node.
+        // The static pods, two CoreDNS pods, Calico's controller, and two DaemonSet pods on each node.
         let staticPods =
             (cluster.topology.etcdHosts.isEmpty ? 4 : 3) * cluster.topology.controlPlanes.count
         let expected = staticPods + 2 + 1 + 2 * cluster.nodes.count

@@ -15,7 +15,7 @@ import Userland
 
 /// The add-ons that a learner can install.
 package enum AddOns {
-    /// Order: as `addons` lists them.
+    /// In the order in which `addons` lists them.
     package static let all: [AddOn] =
         [
             .ingressNginx, .metalLB, .nfsServer, .csiHostPath, .defaultStorageClass, .metricsServer,
@@ -30,7 +30,7 @@ package enum AddOns {
 
     /// The add-on of this name.
     ///
-    /// - Throws: A sentence that lists the names.
+    /// - Throws: If the name is unknown. The message lists the valid names.
     package static func named(_ name: String) throws(ClusterError) -> AddOn {
         guard let addOn = all.first(where: { $0.name == name }) else {
             throw ClusterError(
@@ -40,7 +40,7 @@ package enum AddOns {
         return addOn
     }
 
-    /// Where hosts with repositories get the keys for them.
+    /// The site from which hosts download the signing keys of package repositories.
     static let packageSite = OutsideWorld.Site(
         name: "pkgs.k8s.io", aliases: ["download.docker.com"],
         address: IPv4Address(34, 107, 204, 206),
@@ -59,7 +59,7 @@ package enum AddOns {
 }
 
 extension AddOn {
-    /// The add-on with the manifest that a cluster of `topology` gets.
+    /// Returns this add-on with its manifest adapted to `topology`.
     package func fitting(_ topology: Topology) -> AddOn {
         // A ready cluster has Calico's roles from the start.
         guard name == "calico", topology.isStacked else { return self }

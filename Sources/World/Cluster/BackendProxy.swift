@@ -9,11 +9,11 @@ import Simulation
 /// Upstream: kubernetes apimachinery/pkg/util/proxy/upgradeaware.go.
 struct BackendProxy: Sendable {
     let simulation: Simulation
-    /// Where the API server stands.
+    /// The network namespace of the API server.
     let network: NetworkNamespace
-    /// What the API server shows to kubelets, and to nobody else.
+    /// The client certificate that the API server presents only to kubelets.
     let kubeletClient: [[UInt8]]
-    /// What it shows to extension API servers.
+    /// The client certificate that the API server presents to extension API servers.
     let frontProxyClient: [[UInt8]]
 
     func send(
@@ -89,7 +89,7 @@ struct BackendProxy: Sendable {
     }
 }
 
-/// The body of an answer, read as it comes.
+/// The body of a response, read as it arrives.
 private final class ResponseBody: ByteSource, Sendable {
     private let connection: Connection
     private let body: Confined<HTTP1.BodyReader>

@@ -3,20 +3,20 @@ package import APIServer
 package import Encoding
 import Simulation
 
-/// The way by which clients on the learner's own machine reach a session's cluster.
+/// Connects clients on the learner's own machine to a session's cluster.
 ///
 /// ```
 ///   sockets ── ClientInput: call 7, CallInput ──▶ session: records it, carries it out
 ///           ◀─────────── CallOutput ─────────────
 /// ```
-/// A *call* is one request with all that follows on its connection. The session never waits for a
-/// client. The cluster's behavior depends only on the inputs, their instants and the webhooks' replies.
+/// A *call* is one request and the data that follows it on the same connection. The session never waits for
+/// a client. The cluster's behavior depends only on the inputs, their times and the webhooks' replies.
 package protocol ClientBridge: Sendable {
-    /// The next thing that a client has sent; nil if nothing waits.
+    /// The next input from a client; nil if no input is waiting.
     func nextInput() -> ClientInput?
-    /// Never waits. Output for a call that is over is dropped.
+    /// Never blocks. Output for a call that has ended is dropped.
     func send(_ output: CallOutput, to call: Int)
-    /// Ends the calls up to `last`, because their cluster is gone. A watch gets `status` first.
+    /// Ends the calls up to `last` after their cluster has shut down. A watch receives `status` first.
     func endCalls(upTo last: Int, with status: Status)
     /// Posts `body` to a webhook on the learner's machine, and blocks until the answer or the target's timeout.
     func askWebhook(_ body: [UInt8], at target: WebhookTarget) -> Result<[UInt8], WebhookFailure>
@@ -44,7 +44,7 @@ package enum CallInput: Sendable, Hashable, Codable {
     case bytes([UInt8])
     case endOfBytes
     case resize(columns: Int, rows: Int)
-    /// The client has gone.
+    /// The client has disconnected.
     case leave
 }
 
@@ -56,18 +56,18 @@ package enum CallOutput: Sendable {
     case begun
     case bytes([UInt8])
     case errorBytes([UInt8])
-    /// How a command has ended, or why it or a connection could not begin.
+    /// The result of a command, or the reason why a command or connection could not start.
     case outcome(RemoteSession.Outcome)
     case end
 
-    /// `APIResponse.Body`, without what lives in the simulation.
+    /// The form of `APIResponse.Body` without the references to objects inside the simulation.
     package enum Body: Sendable {
         case bytes([UInt8])
         case watch, stream, ports
         case command(stdin: Bool, stdout: Bool, stderr: Bool, tty: Bool)
     }
 
-    /// The answer to a request that the API server does not get.
+    /// The error response for a request that is rejected before it reaches the API server.
     package static func refusal(_ status: Status) -> CallOutput {
         .answer(
             status: status.code, headers: HTTPHeaders([("Content-Type", MediaType.json)]),
@@ -77,16 +77,16 @@ package enum CallOutput: Sendable {
 
 /// A request as a session records it: without credentials.
 package struct OutsideRequest: Sendable, Hashable, Codable {
-    /// Tells the client's connection from the others that are open.
+    /// Identifies the client's connection among the open connections.
     package let connection: Int
     package let method: String
     /// Path and query.
     package let target: String
-    /// `Name:value` each.
+    /// Each element has the form `Name:value`.
     package let headers: [String]
     package let body: [UInt8]
 
-    /// Secrets, and what only the socket's side reads.
+    /// Headers that are not recorded: secrets, and headers that only the gateway reads.
     private static let unrecorded = [
         "authorization", "proxy-authorization", "cookie", "host", "content-length",
         "accept-encoding", "kubectl-", "sec-websocket-",
@@ -111,7 +111,7 @@ package struct OutsideRequest: Sendable, Hashable, Codable {
         body = request.body.encoded
     }
 
-    /// The request as the API server takes it.
+    /// The same request as an `APIRequest`.
     package var request: APIRequest {
         let (path, query) = URLQuery.split(target)
         return APIRequest(

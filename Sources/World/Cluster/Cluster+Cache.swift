@@ -1,7 +1,7 @@
 package import API
 import APIServer
 
-/// The API server's cache. Reading it sends no request, so a session replays the same whoever looks.
+/// Reads the API server's cache. No request is sent, so reading does not affect a session's replay.
 extension Cluster {
     /// An object as the cache has it.
     package func cachedObject(_ resource: APIResource, namespace: String, name: String) -> Value? {

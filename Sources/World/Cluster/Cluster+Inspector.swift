@@ -4,12 +4,13 @@ import PKI
 import Simulation
 
 extension Cluster {
-    /// Where goals and hidden scripts have their own files.
+    /// The folder with the programs and credentials that goals and hidden scripts use.
     package static let administratorFolder = "/.inspector"
 
     private static let notesFolder = administratorFolder + "/notes"
 
-    /// Keeps the texts that a hidden script has in `$NOTES`. Later scripts and goals find them there, and the learner does not.
+    /// Saves the files that a hidden script has written to `$NOTES`. Later scripts and goals can
+    /// read them, but the learner cannot.
     package func keepNotes(from files: FileSystem) {
         hiddenNotes.value = files.descendants(of: Self.notesFolder).reduce(into: [:]) {
             notes, name in
@@ -18,11 +19,11 @@ extension Cluster {
         }
     }
 
-    /// `master` with a private copy of its files, in which kubectl and etcdctl are as installed and
-    /// have the administrator's credentials; and the variables that lead to them.
+    /// Returns `master` with a private copy of its files, and the environment variables to use on it.
+    /// The copy has unmodified kubectl and etcdctl programs and the administrator's credentials.
     ///
-    /// Nothing that a user has done to `~/.kube/config`, PATH or those programs changes what a
-    /// command finds there, and the command changes no file of the user's.
+    /// A user's changes to `~/.kube/config`, PATH or those programs do not affect a command that
+    /// runs on the copy, and the command does not change the user's files.
     package func inspector(on master: SimulatedMachine) throws(FileError) -> (
         machine: SimulatedMachine, variables: Environment
     ) {
@@ -35,8 +36,8 @@ extension Cluster {
         return (master.with(files: files), try layOutAdministrator(in: files))
     }
 
-    /// Puts kubectl, etcdctl and the administrator's credentials into `administratorFolder`; returns the
-    /// variables that lead to them.
+    /// Puts kubectl, etcdctl and the administrator's credentials into `administratorFolder`;
+    /// returns the environment variables that point to them.
     package func layOutAdministrator(in files: FileSystem) throws(FileError) -> Environment {
         let folder = Self.administratorFolder
         try files.install(["kubectl", "etcdctl"], in: folder)

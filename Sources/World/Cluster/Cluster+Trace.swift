@@ -13,7 +13,7 @@ extension Cluster {
 }
 
 extension Topology {
-    /// What is wrong with the lists of admission plugins, in upstream's words; nil if nothing is.
+    /// Upstream's error message if the lists of admission plugins are invalid; otherwise nil.
     package var admissionProblem: String? {
         AdmissionRegistry.problem(enable: enableAdmissionPlugins, disable: disableAdmissionPlugins)
     }

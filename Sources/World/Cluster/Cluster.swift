@@ -24,47 +24,47 @@ import Userland
 ///                                                       │ Deployments, DaemonSets
 ///                            kube-proxy, calico-node, coredns
 /// ```
-/// Every arrow is the real one: the kubelet of the control plane reads manifests and starts
-/// containers, and those containers' programs (`SystemPrograms`) are the components.
+/// The start works as in a real cluster: the control plane's kubelet reads manifests and starts
+/// containers, and the programs of those containers (`SystemPrograms`) are the components.
 package final class Cluster: Sendable {
     package let simulation: Simulation
     package let topology: Topology
     package let pki: ClusterPKI
-    /// Set for a stored cluster that has a secret.
+    /// Set if the cluster is stored and has a `ClusterSecret`.
     let keyReplacement: KeyReplacement?
     package let network: SimulatedNetwork
-    /// The control plane's etcd, with the data that outlive its container; never started where
-    /// etcd has several members.
+    /// The control plane's etcd, whose data outlives its container. It is never started if etcd has
+    /// several members.
     package let store: EtcdMember
     /// The etcd of several members; nil if there is one.
     package let etcdGroup: EtcdGroup?
     /// The members of `etcdGroup` that are pods.
     let stackedEtcd: StackedEtcd?
-    /// Calico's addresses.
+    /// Calico's allocator of pod addresses.
     let ipam: IPAM
-    /// The real etcd that is used instead of it.
+    /// The real etcd, if the cluster uses one instead of `store`.
     private let external: (etcd: any EtcdService, record: WorldRecord)?
     /// How the API server reaches the members of `etcdGroup`.
     private let balancer: EtcdBalancer?
-    /// Set if requests go to real Kubernetes. No machine is switched on then.
+    /// Set if requests go to a real Kubernetes cluster. In that case no simulated machine is started.
     package let real: RealLink?
     package let images: ImageRegistry
     /// In the order of `Topology.machines`.
     private let hosts: Confined<[ClusterNode]>
     private let positions: [String: Int]
-    /// The API servers that answer, with the names of their machines. Order: as they became ready.
+    /// The running API servers and their machines' names, in the order in which they became ready.
     let servers: Confined<[(host: String, server: APIServerProcess)]>
-    /// The controller managers that lead now, for `draw loop`.
+    /// The controller managers that are currently leaders, for `draw loop`.
     let controllerManagers: Confined<[ControllerManagerProcess]>
-    /// The components that can be actors of a race, and the instances that work in their place.
+    /// The components that can be actors in a race, and the instances that replace them.
     package let actors: ActorRegistry
-    /// Where several API servers keep their traces together.
+    /// The trace recorder that the API servers share, if there are several.
     let sharedTraces: TraceRecorder?
-    /// What its programs and objects set, but Kubarium does not simulate.
+    /// Settings that the cluster's programs and objects use, but that Kubarium does not simulate.
     package let settingNotes: SettingNotes
     let serverTrust: ServerTrust
     let kubectlMemory: KubectlMemory
-    /// The Internet, as far as there is one.
+    /// The simulated Internet.
     let outside: OutsideWorld
     /// Woken when the control plane's etcd has started.
     let etcdStarts: WaitQueue
@@ -77,11 +77,9 @@ package final class Cluster: Sendable {
     /// The files that hidden scripts have left in `$NOTES`, by name.
     let hiddenNotes: Confined<[String: String]>
 
-    /// Builds everything and starts nothing.
+    /// Creates the cluster's parts without starting any of them.
     ///
-    /// `programs` are what containers can run besides the system's own.
-    ///
-    /// - Throws: If the storage cannot be used, with a sentence that says why.
+    /// - Throws: If the storage cannot be used. The message says why.
     package init(
         simulation: Simulation, topology: Topology = .document, storage: ClusterStorage = .memory
     ) throws(ClusterError) {
@@ -109,7 +107,7 @@ package final class Cluster: Sendable {
         diskSlot = Confined(simulation, nil)
         notes = Confined(simulation, [])
         do {
-            // Beside a group it is only a place holder.
+            // With an `etcdGroup`, `store` is only a placeholder.
             store = try EtcdMember(
                 simulation: simulation,
                 dataDirectory: topology.etcdMembers > 1 ? nil : storage.directory,
@@ -129,7 +127,7 @@ package final class Cluster: Sendable {
         do {
             pki = try ClusterPKI(
                 topology: topology, simulation: simulation,
-                birth: Self.birthplace(origin, simulation), secret: secret)
+                birth: Self.originalSimulation(origin, simulation), secret: secret)
             keyReplacement =
                 secret == nil || secrets == nil
                 ? nil : try KeyReplacement(from: origin, to: pki, simulation)
@@ -193,7 +191,7 @@ package final class Cluster: Sendable {
         return etcdGroup?.members.first(where: \.isRunning) ?? store
     }
 
-    /// Each member of etcd, for those who ask it by itself; a real etcd has no members here.
+    /// The etcd members, for callers that query each one separately. A real etcd is one entry without an ID.
     package var etcdEndpoints: [(memberID: UInt64?, service: any EtcdService)] {
         if let external { return [(nil, external.etcd)] }
         let members = etcdGroup?.members ?? [store]
@@ -217,10 +215,10 @@ package final class Cluster: Sendable {
     /// The nodes, and the machine that has not joined at the start.
     package var machines: [ClusterNode] { hosts.value }
 
-    /// The machine that the learner sits at.
+    /// The machine on which the learner's terminal runs.
     package var terminalMachine: ClusterNode { node(topology.terminalMachine.name) ?? controlPlane }
 
-    /// The machines that have a control plane now; if none has, the first one that should.
+    /// The machines that currently host a control plane. If none does, the result is `[controlPlane]`.
     package var controlPlanes: [ClusterNode] {
         let found = topology.isStacked ? machines.filter(\.hostsControlPlane) : []
         return found.isEmpty ? [controlPlane] : found
@@ -234,7 +232,7 @@ package final class Cluster: Sendable {
     /// The machine with this host name.
     package func node(_ name: String) -> ClusterNode? { positions[name].map { machines[$0] } }
 
-    /// The server that answers now; nil while no container of one runs. Of several, one whose etcd has a leader.
+    /// A running API server, preferably one whose etcd has a leader; nil if none is running.
     package var apiServer: APIServerProcess? {
         let all = servers.value
         return (all.count > 1 ? all.first(where: \.server.followsStore) ?? all[0] : all.first)?
@@ -266,7 +264,7 @@ package final class Cluster: Sendable {
         PodNetwork.Endpoint(topology.controlPlane.address, topology.apiPort)
     }
 
-    /// Where the programs of a node's network find the API server, before any Service works.
+    /// The API server's address for programs in a node's network. It does not depend on any Service.
     ///
     /// Differs: where control-plane nodes can come and go, kube-proxy and the pod network take the address of the
     /// API from the kubelet's kubeconfig.
@@ -277,7 +275,7 @@ package final class Cluster: Sendable {
         return ServerAddress(String(url))?.endpoint(in: files) ?? apiEndpoint
     }
 
-    /// A way to the API server from `namespace`, with the client certificate `chain`.
+    /// A transport from `namespace` to the API server that presents the client certificate `chain`.
     package func transport(
         from namespace: NetworkNamespace, to endpoint: PodNetwork.Endpoint? = nil,
         certificateChain chain: [[UInt8]] = []
@@ -296,7 +294,7 @@ package final class Cluster: Sendable {
             simulation: simulation, userAgent: userAgent)
     }
 
-    /// An administrator's kubectl that no user can lock out.
+    /// An administrator's client that keeps its access whatever a user changes.
     package var admin: KubeClient {
         let userAgent = "kubectl/v1.36.4"
         return real.map { KubeClient(transport: $0, simulation: simulation, userAgent: userAgent) }
@@ -309,15 +307,14 @@ package final class Cluster: Sendable {
     /// pods of kube-system.
     package typealias BootProgress = @Sendable (_ done: Int, _ total: Int) -> Void
 
-    /// Starts all nodes and drives the simulation until the cluster is up: every node Ready and
-    /// everything in kube-system Running. A kept cluster only gets a minute for that, and starts
-    /// even if its control plane does not (`startNotes`).
+    /// Starts all nodes and runs the simulation until every node is Ready and every pod in
+    /// kube-system is Running. A restored cluster waits at most a minute for that, and starts even
+    /// if its control plane does not (see `startNotes`).
     ///
-    /// Order: The files that the machines have now count as those of a fresh cluster; a data folder
-    /// adds its own to them.
+    /// The machines' files at the time of this call are the baseline. The changes stored in a data
+    /// folder are applied on top of them.
     ///
-    /// - Throws: If a new cluster is not up after ten minutes of its time, or if the storage cannot
-    ///   be used.
+    /// - Throws: If a new cluster is not up after ten simulated minutes, or if the storage cannot be used.
     package func boot(onProgress: @escaping BootProgress = { _, _ in }) throws(ClusterError) {
         onProgress(0, 1)
         defer { onProgress(1, 1) }
@@ -333,7 +330,7 @@ package final class Cluster: Sendable {
         let boot = simulation.now
         let hasPods = reboot.recallPods(try reboot.keptPods())
         try disks?.restorePods()
-        // Kept files may stop the control plane, even if no pod of it is recorded any more.
+        // Restored files can break the control plane, so they count as a reboot even without stored pods.
         let isReboot = hasPods || disks?.hasChangedFiles == true
         try outside.start()
         if let external {
@@ -350,14 +347,14 @@ package final class Cluster: Sendable {
                 guard !isReboot else { return try await installer.resume(since: boot) }
                 try await installer.install()
                 try await installer.waitUntilUp()
-                if let profile = topology.profile { try await installer.furnish(as: profile) }
+                if let profile = topology.profile { try await installer.createObjects(of: profile) }
             }
         } catch {
             throw ClusterError("the cluster did not come up: \(error)" + topology.bootAdvice)
         }
     }
 
-    /// Leaves the master a machine with a kubeconfig, and without the files of a control plane.
+    /// Removes the master's control plane files, and gives it a kubeconfig for the real cluster.
     private func leadMaster(to real: RealCluster) throws(ClusterError) {
         do {
             try controlPlane.files.removeAll("/etc/kubernetes")
@@ -365,17 +362,17 @@ package final class Cluster: Sendable {
         } catch { throw ClusterError("cannot lay out the kubeconfig: \(error.text)") }
     }
 
-    /// Sentences that the user should read after `boot`: what is not kept, or has not come up.
+    /// Warnings to show after `boot`: what is not saved, and what has not started.
     package var startNotes: [String] { notes.value }
 
     func addStartNote(_ note: String) { notes.value.append(note) }
 
     /// Saves the disks, releases the data folder, and ends the simulation so that all can be freed.
     ///
-    /// What the ending programs do reaches no data folder and no journal.
+    /// Nothing that programs do while they exit is written to the data folder or a journal.
     ///
-    /// Order: The owner calls it, never a task of the cluster, also after `boot` has failed.
-    /// Afterwards nothing of the cluster may be used.
+    /// The cluster's owner must call this, even if `boot` has failed. Never call it from a task of
+    /// the cluster, and do not use the cluster afterwards.
     package func shutDown() {
         guard !simulation.isShutDown else { return }
         _ = saveDisks()

@@ -1,4 +1,4 @@
-/// What `--addons` and the options for admission plugins change in a cluster. A recording keeps them.
+/// The values of `--addons` and of the options for admission plugins. A recording stores them.
 package struct ClusterOptions: Hashable, Sendable {
     /// One of the options. The raw value is its name, on the command line and in a recording.
     package enum Name: String, CaseIterable, Sendable {
@@ -24,7 +24,7 @@ package struct ClusterOptions: Hashable, Sendable {
         Name.allCases.compactMap { name in lists[name].map { (name, $0.joined(separator: ",")) } }
     }
 
-    /// As they are typed: `--addons metrics-server`.
+    /// The options as command-line text, such as `--addons metrics-server`.
     package var asTyped: String {
         values.map { "--\($0.name.rawValue) \($0.list)" }.joined(separator: " ")
     }
@@ -38,7 +38,7 @@ package struct ClusterOptions: Hashable, Sendable {
         return topology
     }
 
-    /// Why no cluster can have them; nil if one can.
+    /// An error message if the options are invalid; otherwise nil.
     package var problem: String? {
         let topology = applied(to: .document)
         if let problem = topology.admissionProblem { return problem }
@@ -50,7 +50,7 @@ package struct ClusterOptions: Hashable, Sendable {
 }
 
 extension Topology {
-    /// What to add to the message that the cluster did not come up; empty if no option can be the cause.
+    /// Advice for the error message of a failed boot; empty if no option can be the cause.
     var bootAdvice: String {
         var options = ClusterOptions()
         let added = enableAdmissionPlugins.filter {

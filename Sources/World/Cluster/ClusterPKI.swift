@@ -15,16 +15,16 @@ package struct ClusterPKI: Sendable {
     package let etcdAuthority: CertificateAuthority
     package let frontProxyAuthority: CertificateAuthority
     package let serviceAccountKey: SignedTokenKey
-    /// Signs Kubarium's own identities. Where kubeadm can make a new `authority` (`Topology.isStacked`), this is
-    /// another one, which every API server trusts.
+    /// Signs Kubarium's own identities. If kubeadm can replace `authority` (`Topology.isStacked`),
+    /// this is a separate CA that every API server trusts.
     let ownAuthority: CertificateAuthority
-    /// What Kubarium itself shows to etcd; it lasts as long as the authority.
+    /// Kubarium's own client certificate for etcd. It is valid as long as its CA.
     let etcdOwner: Identity
     private let owner: Identity
     /// The certificates of the first control-plane node, and of all kubelets.
     private let ready: [Place: Identity]
     private let firstNode: String
-    /// By the names of the machines; empty if etcd runs in pods.
+    /// Keyed by machine name; empty if etcd runs in pods.
     private let etcdMembers: [String: Identity]
 
     /// `birth` is the simulation of the cluster's first run: the CAs and the service account key
@@ -43,7 +43,7 @@ package struct ClusterPKI: Sendable {
         frontProxyAuthority = try makeAuthority("front-proxy-ca")
         serviceAccountKey = try SignedTokenKey(simulation: birth, secret: secret)
         ownAuthority = topology.isStacked ? try makeAuthority("kubarium") : authority
-        // An authority draws each key from its stream, so another order would give a seed other keys.
+        // A CA takes its keys from a random stream, so changing this order changes a seed's keys.
         let first = KubeadmConfiguration(topology)
         var ready: [Place: Identity] = [:]
         func issue(
@@ -91,7 +91,7 @@ package struct ClusterPKI: Sendable {
         ready[Place(file: file, node: node)]
     }
 
-    /// What the member on the machine `host` shows to its clients and to the other members.
+    /// The certificate that the etcd member on `host` presents to clients and to other members.
     package func etcdMember(_ host: String) -> Identity? { etcdMembers[host] }
 
     /// `name` is that of a kubeconfig, such as `admin`, or `owner`, which is Kubarium's own.

@@ -3,16 +3,16 @@ package import Simulation
 
 /// Where a cluster's etcd stores its data.
 package enum ClusterStorage: Sendable {
-    /// Gone with the process.
+    /// The data is lost when the process exits.
     case memory
-    /// A folder of the machine, for the cluster's own etcd.
+    /// A folder on the real machine, used by the simulated etcd.
     case directory(String)
     /// A real etcd, which the cluster's API server uses instead of its own.
     case external(ExternalStore)
     /// Nothing is simulated but the master's shell, whose kubectl talks to real Kubernetes.
     case real(RealCluster)
 
-    /// Whether the cluster outlives the session, so that a replay cannot make it again.
+    /// Whether the cluster's data outlives the session. A replay cannot rebuild such a cluster.
     package var isKept: Bool {
         if case .memory = self { false } else { true }
     }
@@ -30,12 +30,12 @@ package enum ClusterStorage: Sendable {
 package struct ExternalStore: Sendable {
     /// The address as the user wrote it.
     package var description: String
-    /// Sees to it that no other process has a cluster there.
+    /// Locks the etcd, so that no other process runs a cluster on it.
     let claim: @Sendable (Simulation) async throws(ClusterError) -> Void
-    /// A client of it in a simulation.
+    /// Creates a client of the etcd for use in a simulation.
     let connect: @Sendable (Simulation) throws(ClusterError) -> any EtcdService
 
-    /// Both throw a sentence if they cannot do it; `claim` may be called more than once.
+    /// Both closures throw a message for the user on failure. `claim` may be called more than once.
     package init(
         description: String,
         connect: @escaping @Sendable (Simulation) throws(ClusterError) -> any EtcdService,

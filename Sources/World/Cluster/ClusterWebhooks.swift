@@ -24,7 +24,7 @@ package final class ClusterWebhooks: WebhookTransport {
         self.outside = outside ?? Confined(cluster.simulation, nil)
     }
 
-    /// The same for the API server on another machine.
+    /// A copy of this transport for an API server that runs on `host`.
     func calling(from host: NetworkNamespace) -> ClusterWebhooks {
         ClusterWebhooks(cluster: cluster, host: host, outside: outside)
     }
@@ -113,7 +113,7 @@ package final class ClusterWebhooks: WebhookTransport {
 
     private struct UnexpectedStatus: Error { var status: Int }
 
-    /// What follows scheme and host.
+    /// The part of `url` after the scheme and the host.
     private static func path(of url: String) -> String {
         let parts = url.split(separator: "/", maxSplits: 3, omittingEmptySubsequences: false)
         return "/" + (parts.count > 3 ? parts[3] : "")

@@ -8,28 +8,28 @@ import Simulation
 /// How a component inside the cluster reaches the API server: over the simulated network, but with
 /// whole messages instead of bytes.
 ///
-/// The route, its faults and its latency are the network's, and the server's pipeline is the one
-/// that a real socket reaches; only the encoding is left out.
+/// The network still decides the route, the faults and the latency, and the request passes through
+/// the same server pipeline as one from a real socket. Only the encoding is skipped.
 package struct ComponentTransport: APITransport {
     private let namespace: NetworkNamespace
     private let server: PodNetwork.Endpoint
     private let simulation: Simulation
-    /// Why the server's certificate is refused; nil for a client that takes any.
+    /// Returns the reason for rejecting a server's certificate. If nil, any certificate is accepted.
     var verification: (@Sendable (_ chain: [[UInt8]]) -> String?)?
     private let state: Confined<State>
 
     private struct State {
         var certificateChain: [[UInt8]]
-        /// The server with which a handshake was made; a connection outlasts its certificates.
+        /// The server that passed the TLS handshake. An open connection is not verified again.
         weak var verified: APIPort?
-        /// The server behind a load balancer to which its connection leads.
+        /// The API server that a load balancer has chosen for this connection.
         var backend: PodNetwork.Endpoint?
     }
 
-    /// Takes one request through the server.
+    /// Passes one request through the API server and returns the response.
     package typealias APIHandler = @Sendable (APIRequest) async -> APIResponse
 
-    /// A caller in `namespace` that shows `certificateChain` to the server at `server`.
+    /// A client in `namespace` that presents `certificateChain` to `server`.
     init(
         from namespace: NetworkNamespace, to server: PodNetwork.Endpoint,
         certificateChain: [[UInt8]]
@@ -40,7 +40,7 @@ package struct ComponentTransport: APITransport {
         state = Confined(simulation, State(certificateChain: certificateChain))
     }
 
-    /// Shows another certificate from now on.
+    /// Replaces the client certificate.
     func show(_ chain: [[UInt8]]) { state.value.certificateChain = chain }
 
     package func send(_ request: APIRequest) async throws(TransportError) -> APIResponse {
@@ -61,7 +61,7 @@ package struct ComponentTransport: APITransport {
             throw .unreachable("dial tcp \(server): \(Self.goText(error))")
         }
         try await pause(route.latency)
-        // A cast that fails is slow, so the usual one comes first.
+        // A failing cast is slow, so the most common type is tried first.
         let direct = route.offer as? APIPort
         let relay = direct == nil ? route.offer as? Frontend : nil
         let onward = try await relay?.route(keeping: state.value.backend)
@@ -95,7 +95,6 @@ package struct ComponentTransport: APITransport {
         do { try await simulation.sleep(for: duration) } catch { throw .cancelled }
     }
 
-    /// Go's wording of a socket's error.
     private static func goText(_ error: SocketError) -> String {
         switch error {
         case .timedOut: "i/o timeout"

@@ -3,10 +3,10 @@ import API
 import APIServer
 import Simulation
 
-/// Kubarium's own way to a cluster whose control-plane nodes come and go: to whichever API server works, past all
-/// faults of the network. Goals use it, so that they judge the cluster and not the way to it.
+/// Sends Kubarium's own requests to any working API server of a stacked control plane, and bypasses
+/// all network faults. Goals use it, so that a broken route does not affect their result.
 struct DirectTransport: APITransport {
-    /// The server's address in a kubeconfig that takes this way.
+    /// The server URL that selects this transport in a kubeconfig.
     static let url = "https://api.kubarium.invalid"
 
     let cluster: Cluster
@@ -14,7 +14,7 @@ struct DirectTransport: APITransport {
     var token: String?
 
     func send(_ request: APIRequest) async throws(TransportError) -> APIResponse {
-        // Like any request it takes time, so that a loop of them lets the cluster go on.
+        // The request must take time, or a loop of requests would stop the simulation's clock.
         do { try await cluster.simulation.sleep(for: .microseconds(100)) } catch {
             throw .cancelled
         }

@@ -7,14 +7,14 @@ import Simulation
 struct HTTPConversation: Sendable {
     let simulation: Simulation
 
-    /// Answers the requests of `connection`, one after another, until one side has had enough.
+    /// Answers the requests on `connection` in order, until one side closes the connection.
     func run(
         _ connection: Connection, from peer: APIRequest.Peer,
         _ handle: ComponentTransport.APIHandler
     ) async {
         let reader = HTTP1.Reader(simulation, connection)
         while let request = try? await HTTP1.readRequest(from: reader) {
-            // The control plane answers from stored state.
+            // The response depends only on stored state, so it is repeatable.
             let response = await connection.answer(
                 request, status: \.status, isRepeatable: { _ in true },
                 { await handle(Self.apiRequest(request, peer)) })
@@ -29,7 +29,7 @@ struct HTTPConversation: Sendable {
         var result = APIRequest(
             method: request.method, path: path, query: query, peer: peer)
         for (name, value) in request.headers.fields {
-            // Value trees do not leave the process; a client cannot ask for them.
+            // The media type for value trees is internal. Clients cannot request it.
             if name.lowercased() == "accept", value.contains(MediaType.valueTree) { continue }
             result.headers.append(name, value)
         }

@@ -17,7 +17,7 @@ package struct KubectlProgram: Program {
 
     package func run(_ process: Process) async -> Int32 {
         var environment = Self.environment(cluster, process, variables: process.variables)
-        // kubectl cannot wait for a file, so `-f /dev/stdin` is read before it starts.
+        // kubectl reads files synchronously, so the input for `-f /dev/stdin` is read in advance.
         let values = process.arguments.prefix { $0 != "--" }.flatMap { $0.parts(between: "=") }
         if let path = values.first(where: Process.inputPaths.contains),
             let bytes = try? await process.readFileOrInput(path)
@@ -28,7 +28,7 @@ package struct KubectlProgram: Program {
         return await KubectlCommand.run(Array(process.arguments.dropFirst()), in: environment)
     }
 
-    /// Reads the kubeconfig at `path` for another program than kubectl.
+    /// Reads the kubeconfig at `path` for a program other than kubectl.
     static func config(at path: String, _ cluster: Cluster, _ process: Process) throws(KubectlError)
         -> KubectlConfig
     {
@@ -139,7 +139,7 @@ private struct BearerTransport: APITransport {
     }
 }
 
-/// A machine's files as kubectl wants them.
+/// Gives kubectl access to a machine's files.
 private struct MachineFiles: KubectlFiles {
     let files: FileSystem
     /// Standard input, if an argument names it as a file.
@@ -191,7 +191,7 @@ private struct MachineFiles: KubectlFiles {
     }
 }
 
-/// A machine's network and its other programs as kubectl wants them.
+/// Gives kubectl access to a machine's network and programs.
 private struct MachineHost: KubectlHost {
     let process: Process
 
@@ -220,7 +220,7 @@ private struct MachineHost: KubectlHost {
         return response.body
     }
 
-    /// Follows up to ten redirects to whole URLs, as many as Go's `net/http` does.
+    /// Follows redirects to absolute URLs, at most ten, like Go's `net/http`.
     private func getFollowingRedirects(_ url: String) async throws -> HTTPResponse {
         let client = WebClient(process: process, limit: .seconds(30))
         var response = try await client.get(url)
@@ -296,7 +296,7 @@ private struct MachineListener: KubectlListener {
 }
 
 extension Process {
-    /// The environment by name, for programs that know nothing of its order.
+    /// The environment as a dictionary. If a name occurs twice, the last value wins.
     package var variables: [String: String] {
         Dictionary(environment.map { ($0.name, $0.value) }) { _, last in last }
     }

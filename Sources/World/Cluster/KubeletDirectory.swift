@@ -8,10 +8,10 @@ import Simulation
 /// Connects the API server to kubelets, over the network to port 10250 of each node.
 struct KubeletDirectory: KubeletConnection {
     let cluster: Cluster
-    /// The API server's machine.
+    /// The network of the API server's machine.
     let origin: NetworkNamespace
     let simulation: Simulation
-    /// What the API server shows to kubelets, and to extension API servers.
+    /// The client certificates that the API server presents to kubelets and extension API servers.
     let kubeletClient: [[UInt8]]
     let frontProxyClient: [[UInt8]]
 
@@ -52,7 +52,7 @@ struct KubeletDirectory: KubeletConnection {
         return session
     }
 
-    /// Fails `session` when a cut or a packet rule blocks `route`. The container keeps running.
+    /// Fails `session` when a partition or a packet rule blocks `route`. The container keeps running.
     private func end(_ session: RemoteSession, whenBlocked route: SimulatedNetwork.Route) {
         let watcher = simulation.spawn("attach route") {
             guard (try? await route.waitUntilBlocked()) != nil else { return }
@@ -78,7 +78,7 @@ struct KubeletDirectory: KubeletConnection {
         ).send(request, to: backend)
     }
 
-    /// A kubelet and the streams to give it.
+    /// Connects to the kubelet of `node`, and creates the streams for `request`.
     private func connect(
         _ verb: String, _ node: String, _ request: ContainerExecRequest
     ) async throws(Status) -> (ReachedKubelet, RemoteSession) {
@@ -139,7 +139,7 @@ private struct ReachedKubelet {
     let route: SimulatedNetwork.Route
 }
 
-/// The ports of one pod, each connection by way of its node's kubelet.
+/// Connects to the ports of one pod through the kubelet of its node.
 private struct KubeletPorts: PodPorts {
     let directory: KubeletDirectory
     let node: String

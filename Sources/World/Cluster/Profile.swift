@@ -32,7 +32,7 @@ import Simulation
 package struct Profile: Hashable, Sendable {
     /// The file's text. A recording keeps it, so that a replay needs no file.
     ///
-    /// It lacks the line of `firstCommand`: stored work stays valid when only the greeting changes.
+    /// The `firstCommand` line is removed, so that a change of the greeting does not invalidate saved work.
     package let text: String
     private var ownFirstCommand: String?
     private var machines = Topology.document.nodes.map(\.name)
@@ -52,15 +52,15 @@ package struct Profile: Hashable, Sendable {
     private(set) var defaultStorageClass: String?
     private(set) var addOns: [String] = []
     private(set) var age = Duration.zero
-    /// Each has its namespace, if its kind has one.
+    /// Each object of a namespaced kind has its namespace set.
     private(set) var objects: [Value] = []
 
-    /// The cluster runs for a profile's age before the first prompt.
+    /// The upper limit for `age`. The cluster has to run that long before the first prompt.
     private static let greatestAge = Duration.hours(48)
-    /// Unit: bytes.
+    /// The maximum size of a profile. Unit: bytes.
     private static let greatestSize = 1 << 20
 
-    /// - Throws: A sentence that names what is wrong.
+    /// - Throws: If the profile is invalid. The message names the mistake.
     package init(parsing text: String) throws(ClusterError) {
         guard text.utf8.count <= Self.greatestSize else {
             throw ClusterError("a profile may have 1 MiB")
@@ -191,7 +191,7 @@ package struct Profile: Hashable, Sendable {
         }
     }
 
-    /// Why the fields of `head` do not go together; nil if they do.
+    /// An error message if fields of `head` contradict each other; otherwise nil.
     private func conflict(in head: Value, hasObjects: Bool) -> String? {
         if controlPlanes > machines.count { return "controlPlanes is more than there are machines" }
         if controlPlanes > 1, loadBalancer == nil { return "controlPlanes needs a loadBalancer" }
@@ -240,12 +240,12 @@ package struct Profile: Hashable, Sendable {
     /// A command that works at the first prompt.
     package var firstCommand: String { ownFirstCommand ?? (isBare ? "power" : "kubectl get nodes") }
 
-    /// Profiles are equal if they describe their cluster in the same words.
+    /// Two profiles are equal if their texts are equal.
     package static func == (first: Profile, second: Profile) -> Bool { first.text == second.text }
 
     package func hash(into hasher: inout Hasher) { hasher.combine(text) }
 
-    /// The cluster that it describes.
+    /// The cluster that this profile describes.
     package var topology: Topology {
         var topology = Topology(nodeCount: machines.count, etcdMembers: etcdMembers)
         for (index, name) in machines.enumerated() { topology.nodes[index].name = name }

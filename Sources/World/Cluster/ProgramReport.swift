@@ -13,6 +13,6 @@ package struct ProgramReport: History.Report {
         self.writeError = writeError
     }
 
-    /// None: the history has the program's error output and its failure as findings.
+    /// Empty, because the history already has the program's error output and failure as findings.
     package func lines() -> [String] { [] }
 }

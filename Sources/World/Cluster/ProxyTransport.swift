@@ -14,7 +14,7 @@ struct ProxyPort: Sendable {
 struct ProxyTransport: APITransport {
     let network: NetworkNamespace
     let endpoint: PodNetwork.Endpoint
-    /// As the URL has it. The proxy accepts only some names.
+    /// The host name in the URL. The proxy accepts only certain names.
     let host: String
 
     func send(_ request: APIRequest) async throws(TransportError) -> APIResponse {

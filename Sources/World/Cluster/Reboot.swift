@@ -19,9 +19,9 @@ import UserFiles
 struct Reboot {
     let cluster: Cluster
 
-    /// Tells the runtimes of all nodes; returns whether there was anything to tell.
+    /// Tells each node's runtime which containers it had. Returns whether any pod was stored.
     ///
-    /// Order: Before any kubelet runs.
+    /// Call it before any kubelet runs.
     func recallPods(_ payloads: [any StoredPayload]) -> Bool {
         let objects = payloads.compactMap { APIServerProcess.object(storedAs: $0) }
         for pod in objects.map({ Pod($0) }) {
@@ -31,7 +31,7 @@ struct Reboot {
         return !objects.isEmpty
     }
 
-    /// What the store knows of pods before anything runs.
+    /// The pods in etcd, read before any component starts.
     func keptPods() throws(ClusterError) -> [any StoredPayload] {
         let prefix = "/registry/pods/"
         let isGroup = cluster.simulation.life > 0 && cluster.etcdGroup != nil
@@ -53,7 +53,7 @@ struct Reboot {
             containers.filter { $0.name == entry.name }.flatMap { Self.lives(of: entry, $0) }
         }
         guard !recalled.isEmpty else { return }
-        // A static pod's own uid is its hash; the mirror's is the API server's.
+        // A static pod's UID is its hash. The mirror pod has a different UID from the API server.
         let uid = pod.metadata.annotations["kubernetes.io/config.mirror"] ?? pod.metadata.uid
         var config = CRI.PodSandboxConfig(
             name: pod.metadata.name, namespace: pod.metadata.namespace, uid: uid,
@@ -63,11 +63,11 @@ struct Reboot {
         node.podDirectories.recall(pod, uid: uid)
     }
 
-    /// The runs of one container that its status still knows: the last, and the one before.
+    /// The runs of one container that its status records: the latest run and the one before.
     private static func lives(
         of entry: ContainerStatus, _ container: Container
-    ) -> [RecalledContainer] {
-        var lives: [RecalledContainer] = []
+    ) -> [PersistedContainer] {
+        var lives: [PersistedContainer] = []
         // A container that waits for its next start has its last run in `lastState`.
         let waits = entry.state.running == nil && entry.state.terminated == nil
         // A run that `RestartAllContainers` has removed has no ID, and is not on the disk.
@@ -79,7 +79,7 @@ struct Reboot {
             lives.append(ended(now, container, attempt: entry.restartCount))
         } else if let running = entry.state.running {
             lives.append(
-                RecalledContainer(
+                PersistedContainer(
                     id: identifier(entry.value["containerID"].string), name: container.name,
                     attempt: entry.restartCount, image: container.image,
                     startedAt: instant(running.startedAt), end: nil))
@@ -89,9 +89,9 @@ struct Reboot {
 
     private static func ended(
         _ end: ContainerStateTerminated, _ container: Container, attempt: Int
-    ) -> RecalledContainer {
+    ) -> PersistedContainer {
         let finished = instant(end.finishedAt) ?? SimulatedInstant(secondsSinceEpoch: 0)
-        return RecalledContainer(
+        return PersistedContainer(
             id: identifier(end.value["containerID"].string), name: container.name,
             attempt: max(0, attempt), image: container.image, startedAt: instant(end.startedAt),
             end: .init(
@@ -99,7 +99,7 @@ struct Reboot {
                 message: end.message ?? ""))
     }
 
-    /// The runtime's part of `containerd://0123...`.
+    /// The container ID without the prefix `containerd://`.
     private static func identifier(_ text: String?) -> String {
         let text = text ?? ""
         let scheme = "containerd://"
@@ -117,8 +117,8 @@ extension Cluster {
     /// Its clock never starts before the latest time in the storage, or objects would be from the
     /// future. Its random values differ from those of earlier runs.
     ///
-    /// With `needsRealSecrets`, the cluster's keys and tokens do not follow from `seed`. A stored cluster
-    /// that has had such keys once keeps them.
+    /// With `needsRealSecrets`, the cluster's keys and tokens are not derived from `seed`. A stored
+    /// cluster that already has such keys keeps them.
     ///
     /// - Throws: If the storage cannot be used, with a message that says why.
     package static func world(
@@ -184,8 +184,8 @@ extension Cluster {
 
     /// The simulation in which the cluster's CAs were created, so that all runs have the same CAs.
     ///
-    /// A folder that was restored from a snapshot has an origin before its first run.
-    static func birthplace(_ origin: DiskOrigin, _ simulation: Simulation) -> Simulation {
+    /// A folder that was restored from a snapshot already has an origin at its first run.
+    static func originalSimulation(_ origin: DiskOrigin, _ simulation: Simulation) -> Simulation {
         let isNow = origin.seed == simulation.seed && origin.start == simulation.now
         return isNow ? simulation : Simulation(seed: origin.seed, start: origin.start)
     }

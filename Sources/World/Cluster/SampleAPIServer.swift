@@ -29,9 +29,9 @@ struct SampleAPIServer: Sendable {
     private static let authentication =
         "/api/v1/namespaces/kube-system/configmaps/extension-apiserver-authentication"
 
-    /// Runs until the container is ended.
+    /// Runs until the container is stopped.
     ///
-    /// - Throws: What keeps it from starting, as upstream logs it.
+    /// - Throws: If the server cannot start, with the message that upstream logs.
     func run() async throws {
         let chain = try certificate()
         var configuration = APIServerProcess.Configuration(

@@ -1,8 +1,8 @@
 import PKI
 import Simulation
 
-/// Verifies the API server's certificate for clients in the cluster, and remembers what passed:
-/// every kubectl command asks the same question.
+/// Verifies the API server's certificate for clients in the cluster. Successful results are cached,
+/// because every kubectl command verifies the same certificate.
 final class ServerTrust: Sendable {
     private struct Question: Hashable {
         var chain: [[UInt8]]

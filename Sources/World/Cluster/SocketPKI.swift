@@ -6,8 +6,7 @@ package import Simulation
 
 /// The server and client certificates used on real sockets.
 ///
-/// The cluster inside does not know these certificates: its pods, hosts and labs have those of
-/// `ClusterPKI`.
+/// Pods, hosts and labs do not use these certificates. They use those of `ClusterPKI`.
 package struct SocketPKI: Sendable {
     package let authority: SocketAuthority
     package let etcdAuthority: SocketAuthority
@@ -16,12 +15,12 @@ package struct SocketPKI: Sendable {
     package let admin: Identity
     package let etcdServer: Identity
     package let etcdClient: Identity
-    /// DER of those whose clients the API server takes, its own authorities among them.
+    /// The DER CAs whose client certificates the API server accepts, including the cluster's own CAs.
     package let clientAuthorities: [[UInt8]]
-    /// The same for etcd.
+    /// The DER CAs whose client certificates etcd accepts.
     package let etcdClientAuthorities: [[UInt8]]
 
-    /// `clientsNow` is the time on the clients' clock, from which the cluster's may differ.
+    /// `clientsNow` is the time on the clients' clock, which may differ from the cluster's clock.
     package init(
         _ pki: ClusterPKI, _ topology: Topology, clientsNow: SimulatedInstant
     ) throws(PKIError) {

@@ -2,13 +2,13 @@ import Etcd
 
 /// Checks that the client of a real etcd with authentication has the permissions a cluster needs.
 ///
-/// Asked before anything is written: later, a missing permission would only show as a cluster that
-/// does not come up.
+/// The check runs before the first write. Without it, a missing permission would only show as a
+/// cluster that does not start.
 struct StoreAccess {
     let etcd: any EtcdService
     let store: ExternalStore
 
-    /// What a role has to allow.
+    /// A permission that the client's role must have.
     private enum Need: CaseIterable {
         case registry, record, compaction
 
@@ -20,7 +20,7 @@ struct StoreAccess {
             }
         }
 
-        /// A key within `range` that is nobody's; nil if nothing is written there.
+        /// An unused key in `range`, to test write access; nil if the cluster only reads the range.
         var freeKey: Key? {
             switch self {
             case .registry: Key("/registry/kubarium.access")
@@ -29,7 +29,7 @@ struct StoreAccess {
             }
         }
 
-        /// The end of an `etcdctl role grant-permission ROLE`.
+        /// The arguments that follow `etcdctl role grant-permission ROLE`.
         var words: String {
             switch self {
             case .registry: "readwrite --prefix /registry/"
@@ -39,10 +39,10 @@ struct StoreAccess {
         }
     }
 
-    /// - Throws: A sentence that names what is missing.
+    /// - Throws: If a permission is missing. The message names it.
     func check() async throws(ClusterError) {
         for need in Need.allCases {
-            // etcd judges both branches of a transaction; this one never puts anything.
+            // etcd checks permissions for both branches of a transaction. This one never writes.
             var read = RangeRequest(need.range)
             read.countOnly = true
             var probe = TransactionRequest(success: [.range(read)])

@@ -10,13 +10,13 @@ struct SystemImages {
 
     private struct Entry {
         var image: String
-        /// The first is the entrypoint.
+        /// The image's programs. The first is the entrypoint.
         var programs: [String]
         /// Unit: bytes.
         var size: Int
-        /// Other releases that pods name; they are the same program.
+        /// Other tags that pods use. They all run the same program.
         var otherTags: [String] = []
-        /// That of Kubernetes, if the programs belong to it.
+        /// The Kubernetes version, if the programs are part of Kubernetes.
         var version: String?
     }
 
@@ -46,7 +46,7 @@ struct SystemImages {
             programs: ["calico-kube-controllers"], size: 31_271_800),
     ]
 
-    /// What every node has before the cluster starts, as kubeadm pulls it first.
+    /// The images that every node has before the cluster starts, because kubeadm pulls them first.
     static func names(_ topology: Topology) -> [String] {
         (components(topology.kubernetesVersion) + others).map(\.image) + [KubeadmImages.pause]
     }

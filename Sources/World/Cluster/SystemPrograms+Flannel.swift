@@ -7,7 +7,7 @@ import PodNetwork
 import Simulation
 import Userland
 
-/// Flannel: each node's pods lie on a bridge, in the range that the controller manager has given to the node.
+/// Flannel: the pods of each node are attached to a bridge, with addresses from the node's pod CIDR.
 ///
 /// Upstream: flannel-io/flannel main.go, pkg/subnet/kube/kube.go.
 /// Differs: Flannel has no tunnel; it routes to the other nodes directly, as its backend `host-gw` does. Its one

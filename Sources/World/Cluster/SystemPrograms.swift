@@ -62,7 +62,8 @@ enum SystemPrograms {
                     let container = AddOnContainer(process, client: client) {
                         cluster.settingNotes.announce($0, of: addOn.name)
                     }
-                    // A tool that somebody runs in the container checks its flags itself.
+                    // Check only the container's main process. A tool that a user runs there checks
+                    // its own flags.
                     if process.id == 1, let flags = addOn.flags {
                         container.announceFlags(besides: flags)
                     }
@@ -87,7 +88,7 @@ enum SystemPrograms {
 
     // MARK: - Add-ons
 
-    /// Runs an add-on's controller, which gives its place to the actor `name` during a race.
+    /// Runs an add-on's controller. During a race, the actor `name` replaces the controller.
     private static func offer(
         _ name: String, in cluster: Cluster, _ client: KubeClient,
         _ controller: @escaping @Sendable () async throws -> Void
@@ -131,8 +132,8 @@ enum SystemPrograms {
 
     /// A client with the pod's own service account, as client libraries make it in a pod.
     ///
-    /// kube-proxy goes to the server's own address (`direct`), since it is what makes the
-    /// Service's address work.
+    /// kube-proxy connects to the server's own address (`direct`), because the Service address
+    /// works only after kube-proxy has started.
     static func inClusterClient(
         _ cluster: Cluster, _ process: Process, direct: Bool
     ) -> KubeClient {
@@ -153,7 +154,7 @@ private struct AddOnProgram: Program {
     let cluster: Cluster
     let body: Body
 
-    /// - Throws: What keeps the component from starting.
+    /// - Throws: If the component cannot start.
     typealias Body = @Sendable (Cluster, Process) async throws -> Void
 
     func run(_ process: Process) async -> Int32 {
@@ -169,7 +170,7 @@ private struct AddOnProgram: Program {
     }
 }
 
-/// Adds the token that the kubelet keeps fresh in a pod's files.
+/// Adds the pod's service account token, which the kubelet renews, to each request.
 struct ServiceAccountTransport: APITransport {
     static let tokenFile = AddOnContainer.accountDirectory + "/token"
     let base: ComponentTransport

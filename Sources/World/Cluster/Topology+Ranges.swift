@@ -3,14 +3,14 @@ import PodNetwork
 
 /// Address ranges and rules that differ from the default cluster's, for clients' test setups.
 extension Topology {
-    /// The addresses of the machines, which no range may have.
+    /// The machines' network. The pod and Service ranges must not overlap it.
     private var machineNetwork: IPv4Block {
         IPv4Block(nameServer, prefixLength: isLarge ? 21 : 24)
     }
 
-    /// Puts the services into `block`: the API server at its first address, DNS at its tenth.
+    /// Sets the Service range. The API server gets the first address of `block`, and DNS the tenth.
     ///
-    /// - Throws: A sentence if the block cannot be used.
+    /// - Throws: If the block cannot be used.
     package mutating func useServiceNetwork(_ block: IPv4Block) throws(ClusterError) {
         guard (12...28).contains(block.prefixLength) else {
             throw ClusterError("a range of services has 12 to 28 bits in front, as 10.96.0.0/12")
@@ -20,9 +20,9 @@ extension Topology {
         dnsService = block[10]
     }
 
-    /// Puts the pods into `block`, in which every node gets 64 addresses.
+    /// Sets the pod range. Every node gets 64 addresses of `block`.
     ///
-    /// - Throws: A sentence if the block cannot be used.
+    /// - Throws: If the block cannot be used.
     package mutating func usePodNetwork(_ block: IPv4Block) throws(ClusterError) {
         guard (8...24).contains(block.prefixLength), block.count / 64 >= nodes.count else {
             throw ClusterError(
@@ -36,7 +36,7 @@ extension Topology {
         }
     }
 
-    /// Why the ranges do not go together; nil if they do.
+    /// An error message if the address ranges overlap; otherwise nil.
     package var rangeProblem: String? {
         if podNetwork.overlaps(serviceNetwork) {
             return "pods (\(podNetwork)) and services (\(serviceNetwork)) have addresses in common"
@@ -47,7 +47,7 @@ extension Topology {
         return nil
     }
 
-    /// Why the API server cannot decide as `authorizationModes` say; nil if it can.
+    /// An error message if `authorizationModes` is not supported; otherwise nil.
     package var authorizationProblem: String? {
         let known = ["Node", "RBAC", "AlwaysAllow"]
         if let other = authorizationModes.first(where: { !known.contains($0) }) {

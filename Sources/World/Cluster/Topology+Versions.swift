@@ -2,14 +2,14 @@ import API
 import Kubeadm
 
 extension Topology {
-    /// The versions whose images and packages exist: the previous minor version only where hosts have repositories.
-    /// Order: ascending.
+    /// The versions that have images and packages, in ascending order. The previous minor version
+    /// is included only if hosts have package repositories.
     var versions: [KubernetesVersion] {
         let newest = KubernetesVersion.usual.minor
         return (newest - (hasRepositories ? 1 : 0)...newest).flatMap(KubernetesVersion.releases)
     }
 
-    /// - Throws: A refusal unless `text` names one of `versions`.
+    /// - Throws: If `text` is not one of `versions`.
     func version(_ text: String) throws(ClusterError) -> KubernetesVersion {
         if let version = KubernetesVersion(text), versions.contains(version) { return version }
         let ranges = versions.filter { $0.patch == 0 }.map { "\($0) to \($0.newest)" }
@@ -22,7 +22,7 @@ extension Topology {
         )
     }
 
-    /// What program catalogs call `version` of a program: `kubelet-v1.36.4`, or `kubelet` for the usual one.
+    /// The catalog name of a program: `kubelet-v1.36.4`, or just `kubelet` for the default version.
     static func program(_ name: String, _ version: String) -> String {
         version == Schema.kubernetesVersion ? name : "\(name)-\(version)"
     }

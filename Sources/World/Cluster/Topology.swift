@@ -26,7 +26,7 @@ package struct Topology: Sendable {
     }
 
     package var nodes: [Node]
-    /// The machine for `kubeadm join`; nil for the next one of the default cluster.
+    /// The machine for `kubeadm join`. If nil, the next machine of the default cluster is used.
     var spare: Node?
     /// The machine for a load balancer in front of the API servers.
     package internal(set) var balancer: Node?
@@ -35,11 +35,10 @@ package struct Topology: Sendable {
     /// False for a control plane without nodes: its machine is not a node, no scheduler runs, and
     /// pods stay as they were written. Kubernetes' integration tests run this way.
     package var hasNodes = true
-    /// The processors and the memory of each machine.
     var hardware = SimulatedMachine.Hardware()
     /// How many members etcd has: one, in a pod of the master, or several, on machines beside it.
     package var etcdMembers = 1
-    /// Unit: bytes that etcd's data may take; nil for etcd's default.
+    /// etcd's storage quota; nil for etcd's default. Unit: bytes.
     package var etcdQuotaBytes: Int64?
     package var podNetwork = IPv4Block(IPv4Address(10, 244, 0, 0), prefixLength: 16)
     package var serviceNetwork = IPv4Block(IPv4Address(10, 96, 0, 0), prefixLength: 12)
@@ -52,7 +51,7 @@ package struct Topology: Sendable {
     package var kubernetesVersion = Schema.kubernetesVersion
     /// Whether hosts install Kubernetes' packages from a repository for each minor version.
     var hasRepositories = false
-    /// Admission plugins of the API server that are on besides the usual ones.
+    /// Admission plugins to enable in addition to the default ones.
     package var enableAdmissionPlugins = ["NodeRestriction"]
     /// Default admission plugins to disable.
     package var disableAdmissionPlugins: [String] = []
@@ -60,11 +59,11 @@ package struct Topology: Sendable {
     package var addOns: [String] = []
     /// The profile whose add-ons and objects the cluster starts with.
     package var profile: Profile?
-    /// How the API server decides who may do what, as its flag `--authorization-mode` says.
+    /// The value of the API server's `--authorization-mode`.
     package var authorizationModes = ["Node", "RBAC"]
-    /// Tokens that the API server takes, as `--token-auth-file` reads them; nil for none.
+    /// The content of the API server's `--token-auth-file`; nil if there is no such file.
     package var tokenFile: String?
-    /// Unit: seconds east of UTC on the hosts: Asia/Shanghai.
+    /// The hosts' time zone, Asia/Shanghai. Unit: seconds east of UTC.
     package var hostSecondsFromUTC = 8 * 3600
 
     /// The default cluster: one master, two workers.
@@ -99,12 +98,12 @@ package struct Topology: Sendable {
 
     private static func worker(_ index: Int) -> Node {
         guard index >= document.nodes.count else { return document.nodes[index] }
-        // From the 51st on, machines stand in further networks behind the router, 200 in each.
+        // Machines after the 50th are in additional networks behind the router, 200 in each.
         let address =
             index < 50
             ? IPv4Address(192, 168, 2, UInt8(204 + index))
             : IPv4Address(192, 168, UInt8(clamping: 3 + index / 200), UInt8(10 + index % 200))
-        // Blocks of the first 50 begin a /24 each; the others fill a second /16.
+        // Each of the first 50 pod blocks starts its own /24. The other blocks fill a second /16.
         let block =
             index < 50
             ? IPv4Address(10, 244, UInt8(index), 0)
@@ -129,13 +128,13 @@ package struct Topology: Sendable {
     /// Whether the cluster needs wider address ranges and higher limits than kubeadm's defaults.
     package var isLarge: Bool { nodes.count > 50 }
 
-    /// The CPU request of one of Kubernetes' own pods, for which kubeadm or Calico asks `millicores`.
-    /// Machines with fewer than four CPUs would have no room left, so there it is a fifth.
+    /// The CPU request of a system pod for which kubeadm or Calico requests `millicores`. On
+    /// machines with fewer than four CPUs it is divided by five, to leave room for other pods.
     package func systemRequest(_ millicores: Int) -> String {
         "\(hardware.cpus < 4 ? millicores / 5 : millicores)m"
     }
 
-    /// Whether the workers have room for a thousand pods, whose heap is worth huge pages.
+    /// Whether the workers can hold a thousand pods. The process then uses huge pages for its heap.
     package var holdsManyPods: Bool { nodes.count > 10 }
 
     /// How many nodes `kubectl get nodes` shows.
@@ -162,9 +161,9 @@ package struct Topology: Sendable {
             ? controlPlanes.map { "https://\($0.address):\(ComponentPorts.etcd)" } : etcdURLs
     }
 
-    /// Why there can be no such cluster; nil if there can.
+    /// An error message if these numbers are not supported; otherwise nil.
     ///
-    /// From the eighth on, nodes have the addresses of etcd's machines.
+    /// The eighth and later nodes use the same addresses as the external etcd machines.
     package static func refusal(nodeCount: Int, etcdMembers: Int) -> String? {
         guard (0...1000).contains(nodeCount) else { return "nodes is a number from 0 to 1000" }
         guard (1...7).contains(etcdMembers) else { return "etcd-members is a number from 1 to 7" }
@@ -189,10 +188,11 @@ package struct Topology: Sendable {
 
     var controlPlanes: [Node] { nodes.filter(\.isControlPlane) }
 
-    /// The machine that the learner sits at. Behind a load balancer, each node can then be switched off.
+    /// The machine of the learner's terminal. This is the load balancer if there is one, so that
+    /// every node can be powered off.
     package var terminalMachine: Node { (isBare ? nil : balancer) ?? controlPlane }
 
-    /// Whether control-plane nodes can come and go, each with a member of etcd. Otherwise the cluster has one
-    /// control plane for all its life, which is much cheaper to simulate.
+    /// Whether control-plane nodes, each with an etcd member, can join and leave. Otherwise the
+    /// cluster has one fixed control plane, which is much cheaper to simulate.
     package var isStacked: Bool { isBare || balancer != nil }
 }

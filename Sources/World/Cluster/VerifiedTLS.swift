@@ -4,10 +4,10 @@ import PodNetwork
 import Simulation
 
 extension Connection {
-    /// Agrees on TLS with a server that must be `serverName`, by a certificate of `authorities`
-    /// (PEM text). `identity` is the client's own chain, if it shows one.
+    /// Performs a TLS handshake. The server's certificate must be for `serverName` and signed by one of
+    /// `authorities` (PEM text). `identity` is the client's certificate chain, if it has one.
     ///
-    /// - Throws: What is wrong, in Go's words.
+    /// - Throws: Go's error message.
     func startTLS(
         with serverName: String, of authorities: String, identity: [[UInt8]] = [],
         now: SimulatedInstant

@@ -4,7 +4,7 @@ import Simulation
 /// The record that a cluster stores in a real etcd so that it can restart: the seed and time of
 /// its first start, and the latest time on its clock.
 ///
-/// It is stored outside `/registry`, where only Kubarium reads:
+/// The record is stored outside `/registry`, under keys that only Kubarium reads:
 /// ```
 /// /kubarium/world    seed=7 born=1678918200000000000 lives=2 newest=1678921800000000000
 /// /kubarium/key      see `SecretStorage`
@@ -15,9 +15,9 @@ struct WorldRecord: Hashable {
     static let key = Key("/kubarium/world")
 
     var origin: DiskOrigin
-    /// How often a cluster was started on it.
+    /// How many times a cluster has been started on this etcd.
     var lives: Int
-    /// The newest instant that is known; the registry may hold some minute more.
+    /// The latest time that was saved. Objects in the registry may be about a minute newer.
     var newest: SimulatedInstant
 
     init(origin: DiskOrigin, lives: Int, newest: SimulatedInstant) {
@@ -53,17 +53,17 @@ struct WorldRecord: Hashable {
 
     // MARK: - In etcd
 
-    /// The record in `etcd`; nil where no cluster was yet.
+    /// Reads the record from `etcd`; nil if no cluster has used this etcd yet.
     ///
-    /// From then on the etcd is this process's, until it ends.
+    /// Also locks the etcd for this process until the process exits.
     ///
-    /// - Throws: If somebody else's registry is there, or another process has the etcd, or the
-    ///   client is not allowed what a cluster needs.
+    /// - Throws: If the etcd holds the registry of another cluster, another process has locked it,
+    ///   or the client lacks a required permission.
     static func read(
         from etcd: any EtcdService, _ store: ExternalStore, _ simulation: Simulation
     ) async throws(ClusterError) -> WorldRecord? {
         try await StoreAccess(etcd: etcd, store: store).check()
-        // A look before the claim, which writes; and one after it, for what was written meanwhile.
+        // Read before the claim, because the claim writes. Read again to see concurrent changes.
         _ = try await find(in: etcd, store)
         try await store.claim(simulation)
         return try await find(in: etcd, store)
@@ -92,14 +92,14 @@ struct WorldRecord: Hashable {
         try await etcd.put(PutRequest(Self.key, BytesPayload(Array(text.utf8))))
     }
 
-    /// Notes the time every minute, until the task is cancelled.
+    /// Saves the current time every minute, until the task is cancelled.
     func keepUp(in etcd: any EtcdService, _ simulation: Simulation) async {
         var record = self
         await Routine(simulation, .renewal, every: Defaults.worldRecordInterval).run(
             startingNow: true
         ) {
             record.newest = simulation.now
-            // An etcd that does not answer now may do so in a minute.
+            // Ignore a failure, since the write is repeated in a minute.
             await Routine.repeating(.commit) { try? await record.write(to: etcd) }
             return .repeats
         }

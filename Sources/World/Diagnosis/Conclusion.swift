@@ -19,9 +19,9 @@ package struct Conclusion: Sendable {
     /// Whether the cause is only that a component has not finished yet.
     var isUnderWay = false
 
-    /// The most lines of a conclusion.
+    /// The maximum number of lines.
     private static let height = 5
-    /// The most columns of a line, including `indent`.
+    /// The maximum width of a line in columns, including `indent`.
     private static let width = 80
     /// The columns in front of a line's text.
     private static let indent = 7
@@ -33,28 +33,28 @@ package struct Conclusion: Sendable {
         self.command = command
     }
 
-    /// Nothing is wrong, and `state` says what is so.
+    /// Nothing is wrong, and `state` describes the object.
     init(fine state: Phrase) {
         symptoms = [state]
         cause = nil
         command = nil
     }
 
-    /// The same conclusion as the reason for `symptom`.
+    /// Returns this conclusion with `symptom` added as its first symptom.
     func explaining(_ symptom: Phrase) -> Conclusion {
         var conclusion = self
         conclusion.symptoms.insert(symptom, at: 0)
         return conclusion
     }
 
-    /// Whether it names something that is wrong.
+    /// Whether the conclusion names a fault, as opposed to work in progress.
     package var namesCause: Bool { cause != nil && !isUnderWay }
 
-    /// The conclusion if something is wrong.
+    /// This conclusion if it has a cause; otherwise nil.
     var fault: Conclusion? { cause == nil ? nil : self }
 
-    /// At most five lines. The cause gets its room first, then the first symptom, the command, and the
-    /// symptoms that are nearest to the cause.
+    /// At most five lines. Space is given first to the cause, then to the first symptom, the
+    /// command, and the symptoms that are nearest to the cause.
     package func lines(in language: Language) -> [String] {
         var left = Self.height - min(1, symptoms.count)
         func take(_ phrase: Phrase, cutting: Bool) -> [String] {

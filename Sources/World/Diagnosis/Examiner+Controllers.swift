@@ -25,7 +25,7 @@ extension Examiner {
             ?? controller(of: item).flatMap(switchedOff)
     }
 
-    /// Nil if any controller manager starts the controller `name`.
+    /// Reports that the controller `name` is disabled; nil if any controller manager starts it.
     func switchedOff(_ name: ControllerName) -> Conclusion? {
         let commands = reader.items(.pod, in: "kube-system").flatMap { $0.spec.list("containers") }
             .map { $0.texts("command") + $0.texts("args") }
@@ -51,9 +51,9 @@ extension Examiner {
         return values.isEmpty ? ["*"] : values.flatMap { $0.split(separator: ",") }.map(String.init)
     }
 
-    /// What a learner's program has last done about `item`, which has not reached its goal.
+    /// Explains an unfinished `item` by the result of the last sync of a learner's program.
     ///
-    /// Nil unless a program has the place of the component that is in charge of `item`.
+    /// Nil unless a program replaces the component that is responsible for `item`.
     func programFault(of item: Item) -> Conclusion? {
         let component = item.kind == .pod ? "scheduler" : controller(of: item)?.rawValue
         guard let component, let name = cluster.actors.title(of: component) else { return nil }

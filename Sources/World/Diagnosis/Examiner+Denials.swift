@@ -7,13 +7,13 @@ import Phrases
 
 /// Security settings that keep a container's server from starting.
 extension Examiner {
-    /// What was refused to the latest run of the container `name` that is in `state`.
+    /// The operation that was denied in the latest run of the container `name` that is in `state`.
     func denialFault(of name: String, in pod: Item, _ state: CRI.ContainerState) -> Conclusion? {
         let runs = reader.containers(of: pod).filter { $0.name == name && $0.state == state }
         guard let run = runs.max(by: { $0.createdAt < $1.createdAt }),
             let denial = cluster.node(pod.spec.text("nodeName"))?.runtime.denial(of: run.id)
         else { return nil }
-        // A container that still runs may have met the other denials in a command of `kubectl exec`.
+        // In a running container, other denials may come from a `kubectl exec` command. Ignore them.
         if state == .running { guard case .capabilities = denial else { return nil } }
         let spec = pod.containers.first { $0.text("name") == name } ?? [:]
         return Conclusion(

@@ -43,7 +43,7 @@ extension Examiner {
         return quorumFault(of: sides.sides.max { $0.count < $1.count } ?? [], sides)
     }
 
-    /// Why a request can fail although etcd has a quorum.
+    /// Reports etcd members that are cut off from the quorum, since requests to them time out.
     var minority: Conclusion? {
         guard let sides = EtcdSides(cluster),
             let side = sides.sides.first(where: { $0.count < sides.quorum })
@@ -117,7 +117,7 @@ extension Examiner {
                 see: ssh + "ls \(Self.manifests)")
         }
         if let fault = machineFault(master) { return fault }
-        guard let words = reader.lastWords(of: containers, on: master) else {
+        guard let words = reader.lastLogLine(of: containers, on: master) else {
             var cause = Phrase(
                 "\(name) is stopped: the kubelet has not started it from its manifest.",
                 "\(name) 已停止：kubelet 没有按清单启动它。")
@@ -151,7 +151,7 @@ extension Examiner {
                     "ssh \(name) grep -i cgroup /etc/containerd/config.toml /var/lib/kubelet/config.yaml"
             )
         }
-        // A kubelet that starts without a runtime ends at once.
+        // Check the runtime first, because a kubelet without a runtime exits immediately.
         let service =
             !machine.runtime.isServing ? "containerd" : machine.isKubeletRunning ? nil : "kubelet"
         return service.map { service in
@@ -163,7 +163,7 @@ extension Examiner {
         }
     }
 
-    /// Nil if `machine` reaches an API server that works, or the load balancer in front of one.
+    /// Reports a network partition; nil if `machine` reaches a working API server or its load balancer.
     private func cutFault(_ machine: ClusterNode) -> Conclusion? {
         let balancer =
             machine.hostsControlPlane
@@ -190,7 +190,7 @@ extension Examiner {
                     "\(pod.title) names the node \(name), which does not exist.",
                     "\(pod.title) 指定的节点 \(name) 不存在。"), see: "kubectl get nodes")
         }
-        // A node that lacks a pod network still runs the pods of its own network.
+        // A node without a pod network still runs pods that use `hostNetwork`.
         return readinessFault(of: node, prefersReport: pod.spec["hostNetwork"] != true)
     }
 
@@ -206,14 +206,14 @@ extension Examiner {
         return cause.explaining(Phrase("\(node.title) is not ready.", "\(node.title) 未就绪。"))
     }
 
-    /// Whether the condition Ready of `node` comes from a kubelet that works, and so names the cause itself.
+    /// Whether a working kubelet has set `Ready` to False. Its message then names the cause.
     private func isReporting(_ node: Item) -> Bool {
         guard let machine = cluster.node(node.name) else { return false }
         return node.condition("Ready")?.text("status") == "False" && machine.isKubeletRunning
             && machine.runtime.isServing && cutFault(machine) == nil
     }
 
-    /// What is wrong with one of several control-plane nodes, although its machine works.
+    /// A fault in the control plane of `node`, if the cluster has several and the machine itself works.
     private func controlPlaneFault(of node: Item) -> Conclusion? {
         guard cluster.topology.isStacked, let machine = cluster.node(node.name),
             machine.hostsControlPlane, machineFault(machine) == nil, cutFault(machine) == nil

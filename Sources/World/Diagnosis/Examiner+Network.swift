@@ -8,7 +8,7 @@ import Simulation
 
 /// Connections and look-ups that have failed.
 extension Examiner {
-    /// The verdict on what a program has sent; nil if it succeeded.
+    /// Explains why a program's request or connection failed; nil if it succeeded.
     package func conclusion(about exchange: Exchange) -> Conclusion? {
         let program = exchange.program
         switch exchange.failure {
@@ -86,7 +86,7 @@ extension Examiner {
     }
 
     private func lookupFault(of exchange: Exchange) -> Conclusion {
-        // The resolver tries the name with each ending of its search path, too.
+        // The resolver also tries each suffix of its search path, so take the shortest name.
         let tried = exchange.lookups.map(\.name)
         let name = tried.min { $0.count < $1.count } ?? ""
         let symptom = Phrase(
@@ -151,7 +151,7 @@ extension Examiner {
             || service.spec.list("ports").contains { $0["nodePort"].int == journey.dialled.port }
     }
 
-    /// Why the packet of `journey` has not arrived.
+    /// Why the packet of `journey` did not arrive.
     func examine(_ journey: Journey) -> Conclusion {
         let target = journey.target
         let host = journey.end.host

@@ -6,7 +6,7 @@ import Kinds
 import Phrases
 import Scheduler
 
-/// A pod, from the scheduler to its probes.
+/// Faults of a pod, from scheduling to probes.
 extension Examiner {
     func examine(pod: Item) -> Conclusion {
         let printed = Pod(pod.value).printedStatus
@@ -39,7 +39,7 @@ extension Examiner {
                         "\(pod.title) was ready at its last report.", "\(pod.title) 上次报告时是就绪的。")
                     : unready)
         }
-        // Such a server keeps running, and answers nothing.
+        // A server that was denied a capability can keep running without answering requests.
         if let fault = statuses.lazy.compactMap({
             denialFault(of: $0.text("name"), in: pod, .running)
         }).first {
@@ -100,7 +100,8 @@ extension Examiner {
             see: "draw scheduler \(pod.argument)")
     }
 
-    /// Each reason with the nodes that have it. The control plane's own taint counts only if it is all.
+    /// Each reason for rejection, with its nodes. The control-plane taint is listed only if there
+    /// is no other reason.
     private func rejections(of pod: Item) -> [Phrase] {
         var groups: [(reason: String, detail: String, nodes: [String])] = []
         for case (let node, .rejected(let rejection)) in reader.schedulingReport(of: pod)?.outcomes
@@ -108,7 +109,7 @@ extension Examiner {
         {
             let reason = rejection.reasons.joined(separator: ", ")
             let detail = rejection.details.first ?? ""
-            // Nodes that lack one resource have different amounts of it; the first stands for all.
+            // Nodes that lack the same resource form one group, which shows the first node's amounts.
             let same = groups.firstIndex {
                 $0.reason == reason && (rejection.isResolvable || $0.detail == detail)
             }
@@ -140,7 +141,7 @@ extension Examiner {
                 "NetworkNotReady", "Pulling", "Pulled"),
             event.text("type") == "Warning"
         {
-            // A mount that waits for an attachment does not say why there is none.
+            // The mount event does not say why the volume is not attached, but the attach event does.
             let attachment =
                 event.text("message").contains("to attach volume")
                 ? reader.event(about: pod, "FailedAttachVolume") : nil
@@ -164,7 +165,8 @@ extension Examiner {
         }
     }
 
-    /// Whether a container would fail on any node. One that has ended on a signal may have been stopped by its node.
+    /// Whether a container would fail on any node. An exit by signal does not count, because the
+    /// node may have stopped the container.
     private static func hasFailedByItself(_ status: Value) -> Bool {
         let reason = status["state"]["waiting"]?.text("reason") ?? ""
         let end =
@@ -205,7 +207,7 @@ extension Examiner {
                         "init 容器 \(name) 仍在运行；它结束后其他容器才会启动。"),
                     see: "kubectl logs \(pod.argument) -c \(name)")
             }
-            // A container that has just been restarted is unready because it has ended before.
+            // A container that has just restarted is not ready yet, so report why its last run ended.
             let lastEnd = status["lastState"]["terminated"]
             return probeFault(status["started"] == true ? .readiness : .startup, of: spec, in: pod)
                 ?? lastEnd.map { self.end($0, of: name, in: pod) }
@@ -213,7 +215,7 @@ extension Examiner {
         switch waiting.text("reason") {
         case "ContainerCreating", "PodInitializing": return nil
         case "ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull":
-            // The registry's own words stand among those of the kubelet and the runtime.
+            // Extract the registry's message, which the kubelet and the runtime have wrapped in their own.
             let parts = waiting.text("message").parts(between: ": ")
             let answer = parts.first { $0.contains("does not exist") } ?? parts.last ?? ""
             return Conclusion(
@@ -234,7 +236,7 @@ extension Examiner {
         }
     }
 
-    /// Why the container `name` has ended as its state `end` says.
+    /// Explains the terminated state `end` of the container `name`.
     private func end(_ end: Value, of name: String, in pod: Item) -> Conclusion {
         let spec = pod.containers.first { $0.text("name") == name } ?? [:]
         let code = end["exitCode"].int ?? 0
@@ -265,7 +267,7 @@ extension Examiner {
         where killing.contains("\(name) failed \(probe.rawValue) probe") {
             if let fault = probeFault(probe, of: spec, in: pod) { return fault }
         }
-        let words = reader.lastWords(
+        let words = reader.lastLogLine(
             of: reader.containers(of: pod).filter { $0.name == name },
             on: cluster.node(pod.spec.text("nodeName")))
         let logs = "kubectl logs \(pod.argument)" + (pod.containers.count > 1 ? " -c \(name)" : "")
@@ -282,7 +284,7 @@ extension Examiner {
 
     private enum Probe: String { case readiness, liveness, startup }
 
-    /// Nil if the container has no such probe.
+    /// Explains a failing probe; nil if the container has no such probe.
     private func probeFault(_ probe: Probe, of container: Value, in pod: Item) -> Conclusion? {
         guard let spec = container[probe.rawValue + "Probe"] else { return nil }
         let name = container.text("name")

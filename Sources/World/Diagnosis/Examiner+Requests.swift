@@ -50,7 +50,7 @@ extension Examiner {
         return reason.explaining(symptom)
     }
 
-    /// The verdict on a budget of the pod that `eviction` is about, if that allows no disruption.
+    /// Explains a PodDisruptionBudget that blocks `eviction`; nil if there is none.
     private func budget(keeping eviction: Effect.Request) -> Conclusion? {
         guard let pod = reader.item(.pod, eviction.name, in: eviction.namespace) else { return nil }
         return reader.items(.budget, in: pod.namespace).lazy.filter { Self.selects($0, pod) }
@@ -79,7 +79,7 @@ extension Examiner {
             name: reference.text("name"))
     }
 
-    /// For a user whom no binding names: a subject with the same name, of another kind or namespace.
+    /// For a user without bindings, finds a subject with the same name but another kind or namespace.
     private func namesake(of user: String) -> Phrase? {
         let short = user.parts(between: ":").last ?? user
         for binding in reader.items(.roleBinding) + reader.items(.clusterRoleBinding)
@@ -178,7 +178,7 @@ extension Examiner {
             see: "draw versions")
     }
 
-    /// For an object that was not found where the request looked.
+    /// Explains a request that failed with 404 because the object was not found.
     private func absence(of request: Effect.Request) -> Conclusion? {
         guard request.status == 404, !request.name.isEmpty,
             let resource = ResourceCatalog.shared.resource(

@@ -104,7 +104,7 @@ extension Examiner {
                         "它所选的 Pod 属于 \(owner.title)，而后者的副本数为 0。"),
                     see: "kubectl get \(owner.argument)")
         }
-        // The pod that comes nearest: most equal labels, then a name like the Service's.
+        // Ranks pods by the number of matching labels, then by whether the name starts with the Service's.
         func likeness(_ pod: Item) -> (Int, Int) {
             (
                 selector.count { pod.metadata.label($0.key) == $0.value },
@@ -145,7 +145,7 @@ extension Examiner {
             let transport = PacketRules.Transport(rawValue: port.text("protocol"))
         else { return nodeFault(of: pod)?.explaining(symptom) }
         let listening = network.listening(transport)
-        // A headless Service only names its pods; its ports need not be open.
+        // A headless Service only provides DNS records, so its ports need not be open.
         if Service(service.value).spec.isHeadless
             || listening.contains(where: { $0.port == number && !$0.address.isLoopback })
         {
@@ -168,7 +168,7 @@ extension Examiner {
         ).explaining(symptom)
     }
 
-    /// What `owner` listens on in place of the port `wanted`.
+    /// Describes the addresses that `owner` listens on instead of the port `wanted`.
     static func listeners(_ listening: [PodNetwork.Endpoint], of owner: String, wanted: Int)
         -> Phrase
     {

@@ -145,7 +145,7 @@ extension Examiner {
                     + Phrase(".", "。"))
     }
 
-    /// The other volumes as they were when `volume` got its claim; none if the history has lost that.
+    /// The other volumes at the time when `volume` was bound; empty if the history no longer has that.
     private func volumes(beforeBindingOf volume: Item) -> [PersistentVolume] {
         let writes = reader.history.entries.compactMap(\.write).filter {
             $0.subject.kind == volume.kindName
@@ -169,7 +169,7 @@ extension Examiner {
         }
     }
 
-    /// Why `claim` cannot have `volume`; nil if it can.
+    /// Why `claim` cannot be bound to `volume`; nil if it can.
     private static func objection(to volume: PersistentVolume, by claim: PersistentVolumeClaim)
         -> Phrase?
     {

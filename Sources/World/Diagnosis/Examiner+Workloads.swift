@@ -144,12 +144,12 @@ extension Examiner {
         item.count("observedGeneration") >= item.metadata.value["generation"].int ?? 0
     }
 
-    /// For an object whose controller has work left.
+    /// Explains why the controller of `item` has not finished its work.
     func lagging(_ item: Item) -> Conclusion {
         stoppedController(of: item) ?? programFault(of: item) ?? underWay(item)
     }
 
-    /// The fault of one of `pods`. A pod that is only starting is taken last.
+    /// The fault of one of `pods`. A pod that is only starting is reported if no other has a fault.
     func fault(among pods: [Item]) -> Conclusion? {
         var starting: Conclusion?
         for pod in pods {

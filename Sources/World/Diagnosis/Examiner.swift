@@ -21,7 +21,7 @@ package struct Examiner: Sendable {
 
     var cluster: Cluster { reader.cluster }
 
-    /// The verdict on an object, which may be gone.
+    /// Explains the state of an object, which may have been deleted.
     package func conclusion(about subject: History.Subject) -> Conclusion {
         if let outage { return outage }
         return reader.item(subject).map { examine($0) } ?? examine(gone: subject)
@@ -46,7 +46,7 @@ package struct Examiner: Sendable {
         }
     }
 
-    /// Conditions of these types say that all is well while they are true.
+    /// The condition types for which the status True means healthy.
     private static let goodConditions = [
         "AbleToScale", "Available", "Established", "Ready", "ScalingActive",
     ]
@@ -66,7 +66,7 @@ package struct Examiner: Sendable {
                     "\(item.title) 的状况为 \(failed.text("type"))=False。"))
     }
 
-    /// For an object that has not reached its goal and shows no fault.
+    /// The conclusion for an object that has no fault but has not reached its desired state yet.
     func underWay(_ item: Item) -> Conclusion {
         let waits = CausalChain(reader.history).waiting(on: item.subject).compactMap(\.reconcile)
             .last
@@ -128,7 +128,7 @@ package struct Examiner: Sendable {
             ).explaining(symptom)
         }
         if item.kind == .namespace || finalizers.contains("foregroundDeletion") {
-            // Owners may form a circle, so only an object that waits for no other is followed.
+            // Owner references can form a cycle, so follow only objects that do not wait for dependents.
             let remaining = contents(of: item).first {
                 !$0.metadata.value.texts("finalizers").contains("foregroundDeletion")
             }
@@ -148,7 +148,7 @@ package struct Examiner: Sendable {
         ).explaining(symptom)
     }
 
-    /// For a namespace that stays because an API group does not answer; nil otherwise.
+    /// Explains a namespace whose deletion is blocked by an unavailable API group; otherwise nil.
     private func unansweredAPI(blocking item: Item) -> Conclusion? {
         guard let condition = item.condition("NamespaceDeletionDiscoveryFailure"),
             condition.text("status") == "True"
@@ -162,7 +162,7 @@ package struct Examiner: Sendable {
             see: "kubectl get apiservices")
     }
 
-    /// What a namespace has, or what descends from an owner.
+    /// The objects in a namespace, or the dependents of an owner.
     private func contents(of item: Item) -> [Item] {
         let namespace = item.kind == .namespace ? item.name : item.namespace
         var all = ResourceCatalog.shared.resources.filter(\.isNamespaced).flatMap {

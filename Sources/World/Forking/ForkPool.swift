@@ -35,7 +35,7 @@ package struct ForkPool {
         case crashed(Int32)
     }
 
-    /// A job that runs beside the caller. It ends with the caller's process at the latest.
+    /// A job that runs concurrently with the caller. The job ends if the caller's process ends.
     package struct BackgroundJob {
         fileprivate let child: Child
     }

@@ -70,7 +70,7 @@ package struct Phrase: Hashable, Sendable, Codable, ExpressibleByStringInterpola
             parts.map(\.chinese).joined(separator: "；"))
     }
 
-    /// What stands for the items that a list leaves out.
+    /// The phrase "and N more", for the items that a list leaves out.
     package static func more(_ count: Int) -> Phrase {
         Phrase("and \(count) more", "另有 \(count) 个")
     }

@@ -20,12 +20,13 @@ package enum TextWidth {
         return widths
     }
 
-    /// `text`, or as much of it as fits `width` with `...` behind it.
+    /// `text`, truncated with `...` if it is wider than `width`.
     package static func shortened(_ text: String, to width: Int) -> String {
         columns(text) <= width ? text : wrap(text, to: width - 3)[0] + "..."
     }
 
-    /// A table's row whose last cell is wrapped to `width`; if little room is left, it goes below.
+    /// Formats a table row, and wraps its last cell to `width`. If little room is left, that cell
+    /// starts on the next line.
     package static func row(_ head: String, _ cell: String, width: Int) -> String {
         let room = width - columns(head)
         if columns(cell) <= room { return head + cell }
@@ -48,7 +49,7 @@ package enum TextWidth {
             || ["  ", "- ", "* ", "|", "#", "```"].contains { line.hasPrefix($0) }
     }
 
-    /// The paragraphs of prose as one line each; lines that are indented or begin a list stay.
+    /// Joins the lines of each paragraph into one line. Indented lines and list items stay unchanged.
     package static func paragraphs(_ text: String) -> [String] {
         var lines: [String] = []
         var isOpen = false
@@ -97,8 +98,8 @@ package enum TextWidth {
         return lines + [current.trimmingEnd]
     }
 
-    /// The pieces between which a line may be broken: words with the blanks behind them, Chinese
-    /// characters with the signs that must not begin a line.
+    /// Splits `line` where it may be wrapped. A piece is a word with its trailing spaces, or a
+    /// Chinese character with the punctuation that must not begin a line.
     private static func pieces(of line: String, keepsCode: Bool) -> [String] {
         var pieces: [String] = []
         var mayBreak = true
@@ -137,7 +138,6 @@ package enum TextWidth {
 }
 
 extension String {
-    /// Without blanks at its end.
     fileprivate var trimmingEnd: String {
         var text = self[...]
         while text.last == " " { text = text.dropLast() }

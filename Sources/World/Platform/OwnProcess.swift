@@ -5,7 +5,7 @@ import Foundation
 package enum OwnProcess {
     /// Copies this process. Returns 0 in the copy, the copy's id in the caller, and -1 on failure.
     ///
-    /// Order: only from a process with one thread.
+    /// - Precondition: The process has a single thread.
     package static func makeCopy() -> Int32 { fork() }
 
     /// Has the system send SIGHUP to this process when its parent ends.

@@ -30,7 +30,7 @@ struct ProcessGroup {
 }
 
 extension Pipe {
-    /// Keeps both ends from the programs that this process starts, unless they get one as a stream.
+    /// Sets close-on-exec on both ends, so that a started program inherits an end only as a standard stream.
     func closeOnExec() {
         for end in [fileHandleForReading, fileHandleForWriting] {
             _ = fcntl(end.fileDescriptor, F_SETFD, FD_CLOEXEC)

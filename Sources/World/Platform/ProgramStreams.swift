@@ -31,7 +31,7 @@ struct ProgramStreams {
         .map(\.fileDescriptor)
     }
 
-    /// Call this when the program has started, or else its output never ends.
+    /// Closes this process's write ends after the program has started. Otherwise the output never ends.
     func closeOutputOfProgram() {
         for pipe in pipes.dropFirst() { try? pipe.fileHandleForWriting.close() }
     }

@@ -1,7 +1,7 @@
 package import API
 package import Phrases
 
-/// One moment of a race: what is true, which events are on their way, and what each actor believes.
+/// The state of a race: the stored objects, the undelivered events, and each actor's cached view.
 package struct Board: Sendable {
     /// An object of the race, as the API server or a cache has it.
     package struct Item: Sendable {
@@ -15,13 +15,13 @@ package struct Board: Sendable {
         }
     }
 
-    /// A watch event that an actor has not heard yet.
+    /// A watch event that has not been delivered to an actor yet.
     package struct Event: Sendable {
         package var type: WatchEvent.Kind
         package var item: Item
     }
 
-    /// What one actor believes, and what it is about to do.
+    /// One actor's view of the cluster, and its next action.
     package struct Belief: Sendable {
         /// The actor's name in moves.
         package var name: String
@@ -40,7 +40,7 @@ package struct Board: Sendable {
         package var removedSafeguards: [String]
         /// The names of the safeguards that the puzzle removes, if they are back in place.
         package var restoredSafeguards: [String] = []
-        /// The learner's program that has the actor's place, such as `replicaset.py`.
+        /// The learner's program that replaces this actor, such as `replicaset.py`.
         package var program: String?
 
         /// The actor's name in a drawing.
@@ -53,7 +53,7 @@ package struct Board: Sendable {
         package var isBroken: Bool
         /// The facts that the rule compares, such as "web wants 1 pod, and has 2".
         package var finding: Phrase
-        /// False while a rule about the end does not hold, but the actors still have work.
+        /// False if a rule for the end does not hold yet, but the actors still have work to do.
         package var isJudged = true
     }
 

@@ -1,6 +1,6 @@
 import Phrases
 
-/// A kind of move in which something goes wrong. The raw value is the word after the actor's name in `step`.
+/// A kind of move that simulates a failure. The raw value is its word in `step ACTOR WORD`.
 enum Fault: String, CaseIterable, Sendable, Codable {
     case crash, refuse, lose, drop, expire
 

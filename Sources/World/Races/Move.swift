@@ -5,23 +5,22 @@ import Client
 package struct Move: Hashable, Sendable, CustomStringConvertible {
     /// What the actor does.
     package enum Action: Hashable, Sendable {
-        /// Sends the ready write, or else takes the next key. The actor stops before its next
-        /// write.
+        /// Sends the pending write, or else takes the next key. The actor stops before its next write.
         case proceed
-        /// Sends the ready write, but the actor gets a timeout instead of the API server's answer.
+        /// Sends the pending write, but the actor gets a timeout instead of the API server's answer.
         case loseAnswer
-        /// Loses the ready write on its way to the API server. The actor gets the same timeout.
+        /// Drops the pending write before it reaches the API server. The actor gets a timeout.
         case loseRequest
-        /// Makes the API server refuse the ready write.
+        /// Makes the API server reject the pending write.
         case refuse
-        /// Ends the watch of a resource. The actor hears only how a new list differs from its cache.
+        /// Ends the watch of a resource. The actor relists, and sees only the differences from its cache.
         case expire(resource: String)
         /// Delivers the oldest event of a resource, such as `pods`, to the actor's cache.
         case hear(resource: String)
         /// Ends the actor at once, and starts a new instance, which lists the objects again.
         case crash
 
-        /// The actions that a ready write allows besides `proceed`.
+        /// The actions besides `proceed` that are possible while a write is pending.
         static let writeFaults: [Action] = [.loseAnswer, .loseRequest, .refuse]
 
         /// Nil if nothing goes wrong in this action.
@@ -36,7 +35,7 @@ package struct Move: Hashable, Sendable, CustomStringConvertible {
             }
         }
 
-        /// What happens to the ready write; nil unless this is one of ``writeFaults``.
+        /// What happens to the pending write; nil unless this is one of ``writeFaults``.
         var writeFault: WriteFault? {
             switch self {
             case .loseAnswer: .lostAnswer

@@ -40,7 +40,7 @@ extension Race {
             .map { Board.Item(resource: resource.resource, object: $0) }
     }
 
-    /// `present` has the resources of which the API server has objects.
+    /// - Parameter present: The resources that have objects in the API server.
     private func belief(of role: RaceActor.Role, present: Set<String>) -> Board.Belief {
         var belief = Board.Belief(
             name: role.name, resources: [], cache: [], events: [], queue: [], notes: [],
@@ -79,7 +79,7 @@ extension Race {
     }
 }
 
-/// An event that is on its way to an actor.
+/// An event that has not been delivered to an actor yet.
 struct PendingEvent {
     var watch: RaceWatch
     var event: WatchEvent
@@ -89,13 +89,13 @@ struct PendingEvent {
 }
 
 extension RaceActor {
-    /// The held watches, with pods after the objects that own them.
+    /// The watches whose events are held back, with the watches of pods last.
     var orderedWatches: [RaceWatch] {
         watches.filter { $0.resource != Pod.resource }
             + watches.filter { $0.resource == Pod.resource }
     }
 
-    /// The events that the actor has not heard, the oldest first. Each watch keeps its own order.
+    /// The undelivered events, oldest first. The order within each watch is preserved.
     var pendingEvents: [PendingEvent] {
         var lanes = orderedWatches.map { watch in
             watch.lane.events.map { PendingEvent(watch: watch, event: $0) }[...]

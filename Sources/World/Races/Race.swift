@@ -6,7 +6,7 @@ import ControllerManager
 package import Phrases
 package import Simulation
 
-/// The race of one cluster: some components are actors, and do something only on a move.
+/// A race on one cluster: some components are actors, which do nothing until a move is made.
 ///
 /// ```swift
 /// try await race.begin(Race.Setup(actors: ["replicaset"], removedSafeguards: [.expectations]))
@@ -28,7 +28,7 @@ package final class Race: Sendable {
         /// Whether the instances of a component contend for a Lease, and only its holder works.
         package var electsLeaders: Bool
         package var namespace: String
-        /// The plural names of the resources that are held and shown. Empty means all.
+        /// The plural names of the resources that the race controls and shows. Empty means all.
         package var resources: [String]
         /// Whether the components that are not actors run freely, even at the pace `step`.
         package var freesOthers = true
@@ -57,7 +57,7 @@ package final class Race: Sendable {
         var opener: Task<Void, Never>?
     }
 
-    /// The cluster has settled when nothing has been written or synced for this long. No move is shorter.
+    /// The cluster has settled after this time without a write or a sync. A move takes at least this long.
     package static let quietTime = Duration.milliseconds(10)
     /// How long a move waits for a cluster that does not become quiet.
     private static let settleLimit = Duration.milliseconds(200)
@@ -218,7 +218,7 @@ package final class Race: Sendable {
         let namespace = cluster.apiServer?.registry.cached(
             Namespace.resource, namespace: "", name: setup.namespace)
         guard namespace != nil else { throw .unknownNamespace(setup.namespace) }
-        // A race there would hold the Leases and tokens of the control plane.
+        // A race in a system namespace would block the Leases and tokens of the control plane.
         if setup.namespace.hasPrefix("kube-") { throw .systemNamespace(setup.namespace) }
         var scope = RaceScope(
             namespace: setup.namespace, resources: resources, includesNamespace: includesNamespace)
@@ -233,7 +233,7 @@ package final class Race: Sendable {
 
     // MARK: - Moves
 
-    /// The actors whose components run.
+    /// The actors whose components are running.
     var actors: [RaceActor] { registry.roles.compactMap { registry.actor(named: $0.name) } }
 
     /// The moves that are possible now.
@@ -254,8 +254,7 @@ package final class Race: Sendable {
         } ?? ""
     }
 
-    /// The components that are not actors and wait for `step`, each with its first key in
-    /// `default`.
+    /// The components that are not actors and wait for `step`, each with its next key in `default`.
     package var dueComponents: [(name: String, key: History.Subject)] {
         let scope = RaceScope(namespace: "default", resources: [], includesNamespace: false)
         return registry.components.filter { setup?.actors.contains($0) != true }.compactMap {
@@ -314,10 +313,10 @@ package final class Race: Sendable {
             let fault = action.writeFault
             if fault != nil, narrator.nextWrite == nil { throw .hasNoWrite(name) }
             guard let step = actor.nextStep else { throw .hasNothingToDo(name, moves: moves) }
-            _ = actor.takeDeeds()
+            _ = actor.takeActivities()
             actor.proceed(with: fault)
             await settle(waitingFor: [actor])
-            return narrator.account(of: step, actor.takeDeeds(), fault: fault)
+            return narrator.account(of: step, actor.takeActivities(), fault: fault)
         case .hear(let resource), .expire(let resource):
             let pending = actor.pendingEvents.first { $0.watch.resource.resource == resource }
             guard let pending else { throw .hasNoEvent(name, resource: resource, moves: moves) }

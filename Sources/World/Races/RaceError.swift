@@ -5,7 +5,7 @@ package import Phrases
 package enum RaceError: Error, Sendable {
     /// No component has this name.
     case unknownComponent(String)
-    /// The controller works on objects that no race holds.
+    /// The controller works on objects that a race cannot control.
     case cannotAct(String)
     /// The component's process is down, or the component is turned off.
     case isNotRunning(String)
@@ -13,7 +13,7 @@ package enum RaceError: Error, Sendable {
     case hasOneInstance(String)
     /// A leader election was asked for, and a kubelet is among the actors.
     case hasNoElection(String)
-    /// Only the second instance is a candidate, so the component's own would work without the Lease.
+    /// Only the second instance is an actor, so the first one would work without holding the Lease.
     case lacksFirstCandidate(String)
     case namedTwice(String)
     /// None of the actors has the safeguard that is to be removed.
@@ -22,15 +22,15 @@ package enum RaceError: Error, Sendable {
     case unknownNamespace(String)
     case systemNamespace(String)
     case noRace
-    /// The running race has other actors.
+    /// The named component is not an actor in the running race.
     case isNoActor(String, actors: [String])
     /// Another terminal's move has not ended yet.
     case moveInProgress
     /// The actor has no key and no write. `moves` are the possible moves of all actors.
     case hasNothingToDo(String, moves: [Move])
-    /// The actor has no write to which a fault could happen.
+    /// A write fault was requested, but the actor has no pending write.
     case hasNoWrite(String)
-    /// The actor has heard all events of the resource.
+    /// The actor has no undelivered event for the resource.
     case hasNoEvent(String, resource: String, moves: [Move])
 
     /// What is wrong, and what to do next.

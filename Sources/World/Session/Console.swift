@@ -4,27 +4,27 @@ package import Transcript
 
 /// Queries about the state of the learner's cluster.
 package protocol ClusterView {
-    /// Whether the cluster is in this state now, or what is so instead.
+    /// Checks whether the cluster is in this state now. If not, the outcome describes the actual state.
     func holds(_ condition: StateCondition) -> ConditionOutcome
 
-    /// What an object has now; nil if there is no such object, or nothing at the path.
+    /// The current value that `reference` points to; nil if the object or the field does not exist.
     func value(of reference: FieldReference) -> String?
 
-    /// The same from the API server's cache, one text for each value at the path; nil without the object.
-    /// It takes none of the cluster's time. The name `*` stands for the list of all objects.
+    /// Like `value(of:)`, but reads the API server's cache, takes no simulated time, and returns one text
+    /// for each match. Nil if the object does not exist. The name `*` selects the list of all objects.
     func cachedValues(of reference: FieldReference) -> [String]?
 
-    /// The write to an object that has this id in the cluster's `History`; nil once it is forgotten.
+    /// The write with this ID in the cluster's `History`; nil if the history no longer has it.
     func write(withID id: Int) -> History.Write?
 
-    /// The cluster as it was just before that write, for references and for states that are `isInHistory`.
-    /// Nil if this view cannot tell.
+    /// A view of the cluster just before the write `id`, for references and for states that are
+    /// `isInHistory`. Nil if this view has no history.
     func before(write id: Int) -> (any ClusterView)?
 
-    /// Runs a lab's script where the learner does not see it; returns why it has failed, if it has.
+    /// Runs a lab's script without showing it to the learner. Returns an error message if it fails.
     func runHidden(_ script: String) -> String?
 
-    /// The same while clients outside are served, at the wall's pace if the session has a bridge.
+    /// Like `runHidden`, but also serves outside clients, in real time if the session has a bridge.
     func runHiddenWithClients(_ script: String) -> String?
 
     /// Runs the scripts of a scenario's page.
@@ -34,23 +34,23 @@ package protocol ClusterView {
     func run(checker: HostScript) -> HostScript.Outcome?
 }
 
-/// Where commands can be typed: a session, or in tests something that plays one.
+/// Something that accepts typed commands: a session, or a test double.
 ///
-/// Labs are replayed and judged against this, so that their rules need no cluster.
+/// Labs are replayed and judged through this protocol, so that their rules need no cluster.
 package protocol Console: AnyObject, ClusterView {
     /// Types a command at the terminal and waits for the next prompt.
     func run(_ command: ConsoleCommand) -> ConsoleResult
 
-    /// The prompt that stands in the terminal now.
+    /// The terminal's current prompt.
     func prompt(of terminal: String) -> String
 
-    /// Plays the puzzle with the text `source` against the learner's program, apart from the learner's cluster.
+    /// Tests the learner's program with the puzzle `source`. The learner's cluster is not used.
     func hunt(_ source: String) -> HuntVerdict
 
     /// Presses Ctrl-D, which leaves a nested shell.
     func leaveShell(of terminal: String)
 
-    /// Lets the cluster go on until it is in this state, at most for `limit` of its time.
+    /// Runs the cluster until `condition` holds, for at most `limit` of simulated time.
     func wait(until condition: StateCondition, within limit: Duration) -> ConditionOutcome
 }
 
@@ -76,8 +76,8 @@ extension ClusterView {
     package func cachedValues(of reference: FieldReference) -> [String]? {
         value(of: reference).map { [$0] }
     }
-    /// Binds the references in expected lines to what the cluster has now. A value that is gone
-    /// keeps what was bound before.
+    /// Binds the references in expected lines to their current values. A reference whose value no
+    /// longer exists keeps its earlier binding.
     package func bindReferences(in lines: [String], _ bindings: inout [String: String]) {
         for reference in FieldReference.references(in: lines) {
             if let value = value(of: reference) { bindings[reference.source] = value }
@@ -88,13 +88,13 @@ extension ClusterView {
 /// A command as it is typed.
 package struct ConsoleCommand: Sendable, Hashable {
     package var terminal: String
-    /// The line, and those that go on after a `> ` prompt.
+    /// The command line, and its continuation lines after `> ` prompts.
     package var input: [String]
-    /// What is typed into an editor, if this starts one.
+    /// The text to type if the command starts an editor.
     package var editorText: [String]?
-    /// For a command that does not end: Ctrl-C is pressed once it has shown so many lines.
+    /// For a command that does not end by itself, the number of output lines after which to press Ctrl-C.
     package var linesBeforeInterrupt: Int?
-    /// How long the cluster goes on before the command is typed.
+    /// How long the cluster runs before the command is typed.
     package var pause = Defaults.typingPause
 
     package init(
@@ -108,21 +108,21 @@ package struct ConsoleCommand: Sendable, Hashable {
     }
 }
 
-/// What came of a command.
+/// The result of a command.
 package struct ConsoleResult: Sendable, Hashable {
     /// What was shown, without the prompt and what was typed.
     package var output: [String]
-    /// Nil where only a nested shell knows it.
+    /// Nil if the command ran in a nested shell, which does not report its exit codes.
     package var exitCode: Int?
-    /// The prompt that stands there now.
+    /// The prompt after the command.
     package var prompt: String
-    /// Why the command was not let run to its end; nil if it was.
+    /// The limit that stopped the command; nil if the command ended by itself.
     package var limit: CommandLimit?
-    /// When it was typed.
+    /// When the command was typed.
     package var start: SimulatedInstant
-    /// What it has done.
+    /// The effects of the command.
     package var record: CommandRecord
-    /// What jobs in the background have shown at its terminal since the command before it.
+    /// The output of background jobs at this terminal since the previous command.
     package var outputOfJobs: [CommandRecord.OutputPart] = []
 
     package init(
@@ -144,11 +144,11 @@ package struct ConsoleResult: Sendable, Hashable {
 
 /// The limit that stopped a command.
 package enum CommandLimit: String, Sendable, CaseIterable {
-    /// It took too much of the cluster's time.
+    /// The command took too much simulated time.
     case time
-    /// It computed on and on.
+    /// The command used too much processor time or too many simulation steps.
     case work
-    /// It showed too much.
+    /// The command printed too much output.
     case output
 }
 
@@ -168,13 +168,13 @@ package struct SessionOrigin: Sendable, Hashable {
 /// Whether a state holds.
 package enum ConditionOutcome: Sendable, Hashable {
     case holds
-    /// It does not; the text says what is so instead.
+    /// The state does not hold. The text describes the actual state.
     case differs(Phrase)
 
     static func differs(_ english: String, _ chinese: String) -> Self {
         .differs(Phrase(english, chinese))
     }
 
-    /// The state holds unless there is a `reason` against it.
+    /// Returns `.differs(reason)`, or `.holds` if `reason` is nil.
     static func unless(_ reason: Phrase?) -> Self { reason.map { .differs($0) } ?? .holds }
 }

@@ -3,7 +3,7 @@ import Userland
 
 /// Lets a learner use the session's own programs from a shell in a container, whose image lacks them.
 ///
-/// Only a line of plain words is taken, since the rest of a longer line would run on the master, too.
+/// Only a simple command is accepted, since the rest of a compound line would also run on the master.
 package struct ContainerWords: Sendable {
     package static let names: Set<String> = [
         "clock", "crash", "draw", "heal", "partition", "power", "race", "restart", "step",
@@ -15,8 +15,7 @@ package struct ContainerWords: Sendable {
     let login: Process
     let control: SessionControl
 
-    /// Runs `line` on the master if it is meant for one of the programs. Returns false if it is left
-    /// to `shell`.
+    /// Runs `line` on the master if it calls one of these programs. Returns false if `shell` should run it.
     func run(_ line: String, typedIn shell: ShellSession, at terminal: SessionTerminal) async
         -> Bool
     {

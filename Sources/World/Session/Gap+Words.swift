@@ -2,7 +2,7 @@ package import Phrases
 package import Simulation
 
 extension GapLog.Entry {
-    /// One sentence that says what Kubarium lacks, and who has met that.
+    /// One sentence that names the missing feature, and where it was needed.
     package var phrase: Phrase {
         guard let place else {
             return host.isEmpty ? what : Phrase("on {0}: {1}", "在 {0} 上：{1}", Phrase(host), what)
@@ -37,7 +37,7 @@ extension GapLog.Entry {
         }
     }
 
-    /// Whether the prompt and `why` have words of their own for it.
+    /// Whether the prompt and `why` report this gap with a separate message.
     package var isToldElsewhere: Bool {
         switch gap {
         case .image, .setting, .standIn: true
@@ -45,10 +45,10 @@ extension GapLog.Entry {
         }
     }
 
-    /// Whether it is too slight to be named unless something has failed.
+    /// Whether this gap is so minor that it is reported only after a failure.
     package var isSlight: Bool { if case .standIn = gap { true } else { false } }
 
-    /// Whether `output` has the message about it, so that its reader knows.
+    /// Whether `output` already contains the message about this gap.
     package func isShown(in output: [String]) -> Bool {
         switch gap {
         case .refusal(let text): output.contains { $0.contains(text) }
@@ -60,7 +60,7 @@ extension GapLog.Entry {
 }
 
 extension [GapLog.Entry] {
-    /// Without the programs whose refusal is among them, too.
+    /// The entries without those for a missing package that another entry reports as a refusal.
     package var withoutRepeats: Self {
         filter { entry in
             guard case .package(let name) = entry.gap else { return true }

@@ -8,8 +8,8 @@ package import Simulation
 
 /// A learner's session on a cluster: one seed, the master host, its terminals.
 ///
-/// A session is its seed and its input: the same lines typed at the same instants of the cluster's
-/// time give the same screens.
+/// A session is determined by its seed and its input: the same lines typed at the same simulated
+/// times give the same screens.
 package final class LearnerSession {
     package let cluster: Cluster
     package let master: SimulatedMachine
@@ -20,26 +20,26 @@ package final class LearnerSession {
     package let answers: RecordedAnswers
     /// The learner's own controllers.
     package let programs: LearnerPrograms
-    /// Where the cluster stood when the learner sat down.
+    /// The cluster's time and revision at the start of the session.
     package let origin: SessionOrigin
-    /// What programs did in the master's home.
+    /// The file operations of programs in the master's home.
     package let home: HomeRecord
     /// Called for each new terminal before its shell starts.
     package var onTerminal: ((SessionTerminal) -> Void)?
     /// Called before each hidden script.
     package var onHiddenScript: (() -> Void)?
-    /// What clients outside do in the cluster.
+    /// The requests of outside clients.
     package let calls: OutsideCalls
-    /// Set while they come in live.
+    /// Set while outside clients are served live.
     weak var dispatcher: ClientDispatcher?
-    /// What a replay has still to give.
+    /// The entries that a replay has not fed yet.
     var upcoming: ArraySlice<InputLogEntry> = []
     /// Whether Ctrl-C ends hidden scripts. It does in a course's lab, whose scripts may never end.
     package var mayInterruptScripts = false
     /// Says whether Ctrl-C was pressed since the last call; nil where there is no keyboard.
     package var takeInterrupt: (() -> Bool)? { didSet { hunter.use(takeInterrupt) } }
-    /// Runs a test on a copy of the cluster. Without it, the test runs in a forked process, or else on
-    /// this session's own cluster. `isPeeking` says that a replay will not ask.
+    /// Runs a test on a copy of the cluster. If nil, the test runs in a forked process, or else on
+    /// this session's own cluster. `isPeeking` means that a replay will not repeat the test.
     package var runTest: ((_ test: StateCondition, _ isPeeking: Bool) -> ConditionOutcome?)?
     /// Says whether the open lab's solutions must not be shown now; nil in a replay.
     package var withholdsSolutions: (() -> Bool)?
@@ -50,7 +50,7 @@ package final class LearnerSession {
 
     /// What a session is made from.
     package struct Configuration: Sendable {
-        /// The world that the cluster is to live in; nothing in it yet.
+        /// A new, empty simulation for the cluster.
         package var simulation: Simulation
         package var topology: Topology
         package var storage: ClusterStorage
@@ -101,7 +101,7 @@ package final class LearnerSession {
             master = try MasterHost(
                 cluster: cluster, control: control, faults: faults, downloads: downloads,
                 programs: programs, hunter: hunter,
-                weather: calls.weather
+                clientFaults: calls.clientFaults
             ).machine(with: configuration.programs)
             try cluster.boot(onProgress: configuration.onBoot)
         } catch {
@@ -123,7 +123,7 @@ package final class LearnerSession {
 
     package var simulation: Simulation { cluster.simulation }
 
-    /// Returns whether a hunt has stopped the cluster since the last call. That real time is no lag.
+    /// Whether a hunt has paused the cluster since the last call. The clock must not catch up on that time.
     package func takeHasHunted() -> Bool { hunter.takeHasHunted() }
 
     /// Ends the cluster without any output, so that it is freed. Nothing may use the session later.
@@ -132,10 +132,10 @@ package final class LearnerSession {
         cluster.shutDown()
     }
 
-    /// Everything that has come in so far.
+    /// All inputs so far.
     package var inputLog: [InputLogEntry] { log.entries }
 
-    /// The same without the workspace's files that no program has read: what is saved and handed in.
+    /// The inputs to save and hand in: `inputLog` without workspace files that no program has read.
     package var neededInput: [InputLogEntry] { keepingNeeded(log.entries) { $0 } }
 
     /// The text of `plan` with the `neededInput` as its entries, without digests.
@@ -147,8 +147,8 @@ package final class LearnerSession {
         return text
     }
 
-    /// Takes one item for each entry of the log, and removes or replaces the items of the
-    /// workspace's files. `item` makes the item of such a file's entry.
+    /// Filters `all`, which has one item for each log entry, as `neededInput` filters the log.
+    /// `item` builds the replacement item for a workspace file's entry.
     private func keepingNeeded<Item>(_ all: [Item], _ item: (InputLogEntry) -> Item) -> [Item] {
         let places = log.outsidePlaces
         if places.isEmpty { return all }
@@ -196,9 +196,9 @@ package final class LearnerSession {
 
     // MARK: - What comes in
 
-    /// Takes what comes in from outside: a line that is typed, a file. Notes it in the log.
+    /// Feeds an input, such as a typed line or a file, to the session and appends it to the log.
     ///
-    /// What an editor leaves is noted by the editor itself, inside the command that started it.
+    /// An editor's result is not fed here. The editor logs it during the command that started it.
     package func feed(_ input: SessionInput, to name: String) {
         switch input {
         case .line(let text): press(.line(text), input, at: name)
@@ -246,14 +246,14 @@ package final class LearnerSession {
         terminal.feed(key)
     }
 
-    /// Notes what comes in now, once everything that is due now has been done.
+    /// Logs an input, after running all simulation work that is due at the current instant.
     ///
-    /// The driver may have stopped in the middle of an instant; a replay must not.
+    /// The driver may have paused in the middle of an instant, which a replay could not reproduce.
     private func note(_ input: SessionInput, for name: String) {
         simulation.settle()
         home.willTakeEntry(log.entries.count)
         log.append(input, terminal: name)
-        // A proof leaves out the workspace's unread files, so their entries must cause nothing.
+        // A proof omits unread workspace files, so their entries must have no side effects.
         if case .outside = input { return }
         simulation.noteInput()
         answers.noteInput()
@@ -277,9 +277,9 @@ package final class LearnerSession {
         try? master.files.write(path, contents)
     }
 
-    /// Gives what was recorded, each entry at its instant; then lets the cluster go on until `end`.
+    /// Feeds each recorded entry at its instant, then runs the cluster until `end`.
     ///
-    /// `onEntry` sees each entry after it was taken. Order: before anything else comes in.
+    /// `onEntry` is called after each entry. Call this before feeding any other input.
     package func replay(
         _ entries: [InputLogEntry], until end: SimulatedInstant? = nil,
         onEntry: (InputLogEntry) -> Void = { _ in }
@@ -298,7 +298,8 @@ package final class LearnerSession {
         expectAnswers()
     }
 
-    /// Hands the editor, the downloads and the answers what they will be asked for before the next input of a replay.
+    /// Passes the recorded results that precede a replay's next input to the editor, the downloads
+    /// and the answers.
     private func expectAnswers() {
         let entries = upcoming.prefix(while: \.input.isAskedFor)
         editor.expect(entries.map(\.input))
@@ -306,7 +307,7 @@ package final class LearnerSession {
         answers.expect(entries)
     }
 
-    /// The next entry of a replay that is no recorded answer. A hidden script may have to take it.
+    /// The next entry of a replay that is not a recorded answer. A hidden script may consume it.
     package var nextInput: InputLogEntry? { upcoming.first { !$0.input.isAnswer } }
 
     /// Removes ``nextInput`` and the answers before it from the replay.
@@ -315,13 +316,13 @@ package final class LearnerSession {
         expectAnswers()
     }
 
-    /// Ends the calls whose clients are gone: those of a replay, or of a session that was set aside.
+    /// Ends the open calls after a replay, or after the session was set aside. Their clients are gone.
     package func endOutsideCalls() {
         for call in calls.open { feed(.client(ClientInput(call: call, .leave)), to: "") }
     }
 
-    /// Lets the cluster go on until `isDone`, and takes client inputs meanwhile: live ones at the wall's pace, or a
-    /// replay's. Both stop at the end of the same instant, and take no input once `isDone`.
+    /// Runs the cluster until `isDone`, and processes client inputs meanwhile: live inputs in real time, or
+    /// those of a replay. Both modes stop at the end of the same instant, and take no input after `isDone`.
     ///
     /// Returns false if Ctrl-C has ended the wait.
     func advanceWithClients(limit: Duration, until isDone: () -> Bool) -> Bool {
@@ -355,17 +356,17 @@ package final class LearnerSession {
         return true
     }
 
-    /// Lets the time pass that a person needs to type or to think. A race stops that time.
+    /// Advances the clock for a person's typing or thinking time. Does not advance it during a race.
     package func pause(for duration: Duration) {
         advance(until: { false }, limit: control.race.isRunning ? .zero : duration)
     }
 
-    /// Lets the cluster go on, as fast as it can, until `isDone`, at most for `limit` of its time.
+    /// Runs the cluster as fast as possible until `isDone`, for at most `limit` of simulated time.
     ///
     /// Returns whether `isDone` came true.
     @discardableResult
     package func advance(until isDone: () -> Bool, limit: Duration) -> Bool {
-        // `clock advance` may go further than a command may run, and what follows it gets time again.
+        // `clock advance` may skip past `limit`. The rest of the command then gets a new limit.
         for _ in 0..<Defaults.skipsInCommand {
             let last = simulation.now.advanced(by: limit)
             simulation.advance(to: last) { [control] in

@@ -12,7 +12,7 @@ struct LoginShell: Program {
 
     func run(_ process: Process) async -> Int32 {
         let session = ShellSession(process: process, dialect: .bash)
-        let leave = session.sit(at: terminal)
+        let leave = session.becomeForeground(at: terminal)
         terminal.containerWords = ContainerWords(login: process, control: control)
         terminal.loginShell = session
         defer {

@@ -4,7 +4,7 @@ import Machine
 import Simulation
 import Userland
 
-/// The master as a machine that people log in to: its programs and the files that name them.
+/// Sets up the master for logins: its programs, their executable files and the shell's settings.
 struct MasterHost {
     let cluster: Cluster
     let control: SessionControl
@@ -12,9 +12,8 @@ struct MasterHost {
     let downloads: SessionDownloads
     let programs: LearnerPrograms
     let hunter: Hunter
-    let weather: ClientWeather
+    let clientFaults: ClientFaults
 
-    /// What a login shell starts with.
     static let environment: Environment = [
         "HOME": "/root", "LANG": "en_US.UTF-8", "LOGNAME": "root", "SHELL": "/bin/bash",
         "TERM": "xterm-256color", "USER": "root",
@@ -48,12 +47,13 @@ struct MasterHost {
             "addons": AddOnsProgram(topology: cluster.topology, control: control),
             "step": StepProgram(control: control),
             "race": RaceProgram(cluster: cluster, control: control, hunter: hunter),
-            "disturb": DisturbProgram(cluster: cluster, weather: weather, control: control),
+            "disturb": DisturbProgram(
+                cluster: cluster, clientFaults: clientFaults, control: control),
         ]
         if cluster.topology.profile?.hasMinikube == true {
             own["minikube"] = MinikubeProgram(cluster: cluster, control: control)
         }
-        // What etcd's archives hold; there once somebody has unpacked them.
+        // The programs in etcd's release archives. They can run after a user has unpacked an archive.
         for version in EtcdRelease.versions {
             catalog["etcdctl-\(version)"] = EtcdctlProgram(cluster: cluster, version: version)
             catalog.declare(.looks, ["etcdctl-\(version)"])
@@ -77,7 +77,8 @@ struct MasterHost {
         if cluster.real != nil { SimulatedOnly.replacePrograms(in: &catalog, control: control) }
         let node = cluster.terminalMachine
         do throws(FileError) {
-            // A data folder would keep what a first login lays out, and so hide a later release's.
+            // Prepare all hosts now. A data folder would store files added later, and keep them
+            // after an upgrade.
             for host in cluster.keepsDisks ? cluster.machines : [node] { try login.prepare(host) }
             try node.files.put("/root/.bashrc", bashrc)
         } catch { throw ClusterError("cannot lay out the master's programs: \(error.text)") }

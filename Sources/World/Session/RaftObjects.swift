@@ -24,7 +24,7 @@ struct RaftObjects {
         self.sides = sides
     }
 
-    /// The fields of the object `cluster` as `FIELD=VALUE`.
+    /// The fields of `raft/cluster`, each as `FIELD=VALUE`.
     var circumstances: [String] {
         whole.object?.map { "\($0.0)=\(JSONPath.text($0.1))" } ?? []
     }
@@ -71,7 +71,7 @@ struct RaftObjects {
         return leaders.max { $0.term < $1.term }?.name
     }
 
-    /// For each key, the short values that the member has in its log without knowing them to be committed.
+    /// For each key, the short values in the member's log that the member does not know to be committed.
     private static func uncommitted(in member: EtcdMember) -> Value {
         var values: Value = [:]
         guard let standing = member.standing, standing.lastIndex > standing.commitIndex else {

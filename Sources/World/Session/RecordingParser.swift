@@ -20,10 +20,10 @@ extension RecordingText {
         package var description: String { "line \(line): \(message)" }
     }
 
-    /// Whether a text says that it is a recording.
+    /// Whether `text` begins with the header of a recording.
     package static func isRecording(_ text: String) -> Bool { release(of: text) != nil }
 
-    /// The release that a first line names, which may be a later one; nil for other lines.
+    /// The release in a recording's first line, which may be newer than this one; nil for any other line.
     static func release(ofLine line: some Sequence<UInt8>) -> Int? {
         let line = String(decoding: Array(line.prefix(200)), as: UTF8.self)
         guard line.hasPrefix(magic), let release = Int(line.dropFirst(magic.count).trimmedEnd),
@@ -32,8 +32,8 @@ extension RecordingText {
         return release
     }
 
-    /// The recording in `text` as `rendered` writes it: mail and editors change the ends of lines,
-    /// and those of the file. The learner's name is left out.
+    /// Normalizes line ends and trailing spaces, which mail programs and editors change, to the
+    /// form that `rendered` writes. The learner's name is removed.
     package static func withOwnLineEnds(_ text: String) -> String {
         lines(of: text).map { $0.trimmedEnd + "\n" }.joined()
     }
@@ -57,7 +57,7 @@ extension RecordingText {
         return parser.recording
     }
 
-    /// The words of the lines `seal` of a recording's text; nil if it has none, or if its checksum is wrong.
+    /// The words of each `seal` line; nil if the recording has no seal, or its checksum is wrong.
     package static func seal(of text: String) -> [[String]]? {
         let lines = TextFile.lines(withOwnLineEnds(text)).dropLast()
         guard let last = lines.last, last.hasPrefix(sealMark),
@@ -95,7 +95,7 @@ private struct RecordingParser {
             hasBegun = true
             return
         }
-        // Bytes, not characters: what was typed may begin with an accent that joins a blank.
+        // Split bytes, not characters: typed text may begin with an accent that combines with the space.
         let words = line.utf8.split(separator: 32, maxSplits: 3, omittingEmptySubsequences: false)
             .map { String(decoding: $0, as: UTF8.self) }
         if line.utf8.first == UInt8(ascii: "@") {
@@ -140,7 +140,7 @@ private struct RecordingParser {
         }
     }
 
-    /// `text` as a number, if there can be a cluster with it.
+    /// Parses `text` as a number. Throws if no cluster can have these numbers of nodes and members.
     private func count(_ text: String, nodes: Int, members: Int? = nil) throws(Problem) -> Int {
         let members = members ?? recording.etcdMembers
         if let refusal = Topology.refusal(nodeCount: nodes, etcdMembers: members) {
@@ -181,7 +181,7 @@ private struct RecordingParser {
         case "suspend": return .suspend
         case "editor": return .editor(try bytes(rest, limit: .max))
         case "editorfile":
-            // A simulated program writes it, so it may be anywhere on its machine.
+            // A simulated program writes this file, so its path may be outside the home.
             let (name, contents) = rest.halves(at: " ") ?? (rest, "")
             return .editorFile(
                 path: try unescaped(name), contents: try bytes(contents, limit: .max))
@@ -258,7 +258,7 @@ private struct RecordingParser {
         }
     }
 
-    /// Files come into the master's home only.
+    /// Parses a path. Only paths inside the master's home are accepted.
     private static func path(_ text: String) throws(Problem) -> String {
         let path = try unescaped(text)
         let parts = path.split(separator: "/", omittingEmptySubsequences: false).dropFirst()

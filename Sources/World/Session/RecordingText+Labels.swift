@@ -1,13 +1,13 @@
 import Encoding
 
-/// What a proof says about itself without a replay. These labels are the same in every release.
+/// The labels of a proof, which can be read without a replay. Their format is the same in every release.
 ///
 /// A proof may end with a line `learner NAME`. It is a label: no digest covers it, and no replay reads it.
 extension RecordingText {
     /// How the line with the name begins.
     package static let learnerMark = "learner "
 
-    /// The name in the proof `text`; nil if it has none, or is no proof.
+    /// The learner's name in the proof `text`; nil if it has no name or is not a proof.
     package static func learner(of text: String) -> String? {
         guard isRecording(text) else { return nil }
         var lines = TextFile.lines(text)
@@ -41,7 +41,7 @@ extension RecordingText {
             .flatMap { UInt64($0.1) }
     }
 
-    /// The proof `text` with `name` in place of any other; `text` itself if it is no proof.
+    /// Returns the proof `text` with the learner's name set to `name`. Other text is returned unchanged.
     package static func naming(_ name: String, in text: String) -> String {
         guard isRecording(text) else { return text }
         let label = learnerMark + name.withoutControlCharacters.trimmed

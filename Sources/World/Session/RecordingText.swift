@@ -24,22 +24,22 @@ import Simulation
 /// seal sum 77d0...
 /// end 81c3...
 /// ```
-/// A cluster with one member of etcd has no line about it. The instant is in nanoseconds, then comes the terminal, `.` for the first. In a **proof** `told`
-/// and `end` bear a digest of all lines and all outputs up to there, so that nothing can be changed
-/// without changing all that follows, and none of it can be made up without typing it.
+/// The line `etcd-members` is omitted for one member. Each entry starts with its time in nanoseconds and its
+/// terminal (`.` for the first). In a **proof**, `told` and `end` carry a digest of all earlier lines and
+/// outputs. Changing a line changes all later digests, and a valid digest requires running the commands.
 ///
-/// The lines `seal` say what the session has earned. They are `Seal`'s, and no replay reads them. The last of them
-/// is a checksum of all lines above it.
+/// The `seal` lines hold the session's result (see `Seal`). A replay does not read them. The last
+/// one is a checksum of all lines above it.
 ///
 /// No line ends in a blank, so blanks that an editor adds there can be dropped.
 package struct RecordingText: Sendable {
     package var recording: SessionRecording { didSet { knownLines = nil } }
     /// The line of each entry of `recording`, if the session has built them already.
     var knownLines: [String]?
-    /// What each `told` found shown since the one before, in order; nil for a text without digests.
+    /// For each `told` line, the output since the previous one; nil for a text without digests.
     package var outputs: [[UInt8]]?
 
-    /// The words of each line `seal`, without the checksum's line.
+    /// The words of each `seal` line, except for the checksum line.
     package var seal: [[String]]
 
     /// The release that the first line names.
@@ -48,7 +48,7 @@ package struct RecordingText: Sendable {
     /// The running release. The first line of a recording names it as its format.
     package static let currentRelease = 7
 
-    /// The first line, up to the release that wrote the text.
+    /// The start of the first line. The number of the release follows it.
     package static let magic = "kubarium-session "
 
     /// The first line of a console text that ends with a proof. It is the same in every language.
@@ -77,7 +77,7 @@ package struct RecordingText: Sendable {
         return lines.joined(separator: "\n") + "\n"
     }
 
-    /// Appends its digest to each line `told`, and returns the chain over all `lines`.
+    /// Appends a digest to each `told` line, and returns the hash chain over all `lines`.
     private func addDigests(of outputs: [[UInt8]], to lines: inout [String]) -> DigestChain {
         var chain = DigestChain()
         var outputs = outputs[...]
@@ -98,13 +98,13 @@ package struct RecordingText: Sendable {
         sealMark + "sum " + Digest.sha256.hex(Array(lines.joined(separator: "\n").utf8))
     }
 
-    /// Whether the proof of `recording`, whose text without digests has `plainBytes`, has more than `limit` bytes.
+    /// Whether the proof of `recording` is larger than `limit`. `plainBytes` is its size without digests.
     package static func proof(of recording: SessionRecording, plainBytes: Int, exceeds limit: Int)
         -> Bool
     {
         let digestBytes = 1 + DigestChain().hex.utf8.count
         func exceeds(told: Int) -> Bool { plainBytes + (told + 1) * digestBytes > limit }
-        // The first test needs no pass over the entries, and decides for all but huge sessions.
+        // The first test is an upper bound that needs no counting. Only huge sessions need the second.
         return exceeds(told: recording.entries.count)
             && exceeds(told: recording.entries.count { $0.input == .commandFinished })
     }
@@ -130,7 +130,7 @@ package struct RecordingText: Sendable {
         let head = "@\(entry.instant.nanosecondsSinceEpoch) \(terminal) "
         let words = Self.words(entry.input)
         guard words.utf8.last == 32 else { return head + words }
-        // The blank stands before an empty text, or is the last that was typed.
+        // No line may end in a space. Escape a typed space, and drop the separator before an empty text.
         let isTyped =
             switch entry.input {
             case .line(let text), .word(let text): !text.isEmpty
@@ -183,7 +183,7 @@ package struct RecordingText: Sendable {
         }
     }
 
-    /// One line, and one word if blanks are not kept.
+    /// Escapes `text` so that it has no line breaks, and no spaces unless `keepingBlanks` is set.
     private static func escaped(_ text: String, keepingBlanks: Bool = false) -> String {
         var result = ""
         for scalar in text.unicodeScalars {

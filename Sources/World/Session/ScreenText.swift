@@ -2,10 +2,10 @@ import Encoding
 import Transcript
 
 extension String {
-    /// As a screen shows it: without colours, and with what was erased or written over left out.
+    /// The text as a screen would show it: without colours, and without erased or overwritten text.
     ///
-    /// Copied screens hold such codes, and recordings by `script` every key of the line editor:
-    /// `kubectl exxc`, four times back, `ec` and the rest.
+    /// Copied screens contain such codes. A recording made by `script` contains every keystroke,
+    /// such as `kubectl exxc`, some backspaces, and then `ec`.
     package var withoutTerminalCodes: String {
         guard utf8.contains(where: { $0 == 27 || $0 == 13 || $0 == 8 || $0 == 7 }) else {
             return self
@@ -25,7 +25,7 @@ extension String {
         return text + screen.take()
     }
 
-    /// A control sequence: its last letter and its first number. Others are passed over.
+    /// Consumes an escape sequence. Returns its final letter and first number if it is a CSI sequence.
     private static func takeSequence(
         _ scalars: inout Substring.UnicodeScalarView
     ) -> (letter: Unicode.Scalar, number: Int?)? {
@@ -40,7 +40,7 @@ extension String {
                 digits.unicodeScalars.append(scalar)
             }
         case "]":
-            // The window's title, up to a bell or its own end.
+            // Skip a window title, which ends with a bell or an escape sequence.
             while let scalar = scalars.popFirst(), scalar != "\u{7}" {
                 if scalar == "\u{1b}" {
                     scalars = scalars.dropFirst()
@@ -56,10 +56,10 @@ extension String {
 
 /// One line of a screen while it is written.
 private struct ScreenLine {
-    /// A wide character has an empty cell behind it.
+    /// A wide character is followed by an empty cell.
     private var cells: [String] = []
     private var cursor = 0
-    /// How far a sequence may move the cursor, whatever number it has.
+    /// The limit for cursor movements, however large the number in a sequence is.
     private static let mostColumns = 10_000
 
     mutating func put(_ scalar: Unicode.Scalar) {
@@ -111,7 +111,7 @@ private struct ScreenLine {
         }
     }
 
-    /// The line so far; begins the next.
+    /// Returns the current line, and starts a new one.
     mutating func take() -> String {
         defer {
             cells = []

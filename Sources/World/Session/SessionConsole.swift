@@ -15,7 +15,7 @@ package final class SessionConsole: Console {
     private let isPeeking: Bool
     /// See `ConditionChecker.mark`.
     private var mark: Int?
-    /// `holds` answers with these, and does not look at the cluster.
+    /// Precomputed outcomes, which `holds` returns without checking the cluster.
     package var knownOutcomes: [StateCondition: ConditionOutcome] = [:]
     /// Called between two steps of the cluster while a command runs.
     package var onStep: () -> Void = {}
@@ -52,7 +52,7 @@ package final class SessionConsole: Console {
         let prompt = terminal.prompt ?? ""
         let (output, record) = terminal.takeOutputAndRecord()
         var lines = Self.lines(output)
-        // A transcript knows the lab's namespace as `default`.
+        // Transcripts call the lab's namespace `default`.
         if let own = session.cluster.real?.cluster.namespace {
             lines = lines.map { $0.replacing(own, with: "default") }
         }
@@ -70,7 +70,7 @@ package final class SessionConsole: Console {
         return advance(until: { false }, session.terminal(name), limit: limit)
     }
 
-    /// Presses Ctrl-C once `count` lines are there, as the learner did, or after some minutes.
+    /// Presses Ctrl-C after `count` lines of output, as the learner did, or after `Defaults.watchLimit`.
     package func interrupt(_ terminal: SessionTerminal, after count: Int) {
         let isDone = { terminal.isWaiting || terminal.hasEnded }
         var size = 0
@@ -88,7 +88,7 @@ package final class SessionConsole: Console {
         _ = advance(until: isDone, terminal, limit: Defaults.interruptLimit)
     }
 
-    /// What the command reached if it had to be interrupted; nil if it ended.
+    /// Waits for the command to end. Returns the limit that interrupted it; nil if it ended by itself.
     package func waitForPrompt(_ terminal: SessionTerminal) -> CommandLimit? {
         let isDone = { terminal.isWaiting || terminal.hasEnded }
         let reached = advance(until: isDone, terminal, limit: limit)
@@ -99,7 +99,7 @@ package final class SessionConsole: Console {
         return reached ?? .time
     }
 
-    /// Lets the cluster go on until `isDone`, or until something else than the time is used up.
+    /// Runs the cluster until `isDone` or `limit`. Stops early at the limit for work or for output.
     private func advance(
         until isDone: () -> Bool, _ terminal: SessionTerminal, limit: Duration
     ) -> CommandLimit? {
@@ -110,7 +110,7 @@ package final class SessionConsole: Console {
             until: {
                 if reached != nil || isDone() { return true }
                 onStep()
-                // `clock advance 30d` is a long way, and no work of the command's.
+                // The steps of a long `clock advance` do not count as the command's work.
                 if session.control.skipsUntil == nil { steps += 1 }
                 if steps > self.steps || session.simulation.workTime > work { reached = .work }
                 if terminal.outputSize > output { reached = .output }
@@ -128,7 +128,7 @@ package final class SessionConsole: Console {
         _ = terminal.takeOutput()
     }
 
-    /// What a screen shows of these bytes, without colours; a line that does not end is a line, too.
+    /// The lines that a screen shows for these bytes, without colours, including an unfinished last line.
     package static func lines(_ bytes: [UInt8]) -> [String] {
         var lines = String(decoding: bytes, as: UTF8.self).withoutTerminalCodes.parts(between: "\n")
         if lines.last?.isEmpty == true { lines.removeLast() }
@@ -217,7 +217,7 @@ package final class SessionConsole: Console {
             ?? session.runHere(test: condition)
     }
 
-    /// - Parameter poll: The time between two looks of a test; nil outside a test.
+    /// - Parameter poll: The time between two checks in a test; nil outside a test.
     func wait(until condition: StateCondition, within limit: Duration, poll: Duration?)
         -> ConditionOutcome
     {

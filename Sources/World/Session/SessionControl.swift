@@ -6,9 +6,9 @@ package import Simulation
 
 /// How fast the clock of a session goes.
 package enum Pace: String, Sendable, CaseIterable {
-    /// A command takes no time of the learner's: tests, pipes, judging.
+    /// Simulated time passes as fast as possible. Used for tests, pipes and judging.
     case instant
-    /// As the clock on the wall.
+    /// Simulated time follows real time.
     case real
     /// Time stands still between commands, and reconciles wait for `step`.
     case step
@@ -34,13 +34,13 @@ package final class SessionControl: Sendable {
     let failures: FailureMemory
     package let traffic: TrafficBoard
     package let race: Race
-    let puzzles: PuzzleDesk
+    let puzzles: PuzzleTracker
 
     package init(_ cluster: Cluster, pace: Pace) {
         let simulation = cluster.simulation
         self.simulation = simulation
         race = Race(cluster)
-        puzzles = PuzzleDesk(cluster, race: race)
+        puzzles = PuzzleTracker(cluster, race: race)
         state = Confined(simulation, State(pace: pace))
         failures = FailureMemory(simulation)
         traffic = TrafficBoard(simulation)
@@ -103,8 +103,8 @@ package final class SessionControl: Sendable {
         simulation.reconciles.setClosed(pace == .step && holdsReconciles, in: simulation)
     }
 
-    /// Runs a typed command. Reconciles are not held while it waits, as `kubectl wait` would forever.
-    /// If any have run meanwhile, `terminal` shows a line that says so.
+    /// Runs a typed command. If it waits for the cluster, reconciles are released, because
+    /// `kubectl wait` would otherwise never end. If any reconcile ran, `terminal` shows a notice.
     func run(at terminal: SessionTerminal, _ command: () async -> Int32) async -> Int32 {
         defer { for generator in traffic.generators { generator.checkSoon() } }
         guard simulation.reconciles.isClosed else { return await command() }
@@ -126,7 +126,7 @@ package final class SessionControl: Sendable {
         return status
     }
 
-    /// Nil if no reconcile has run since `start`.
+    /// The notice that reconciles have run since `start`; nil if none has.
     private func freeRunNotice(since start: SimulatedInstant, firstEntry: Int) -> Phrase? {
         let hasRun = simulation.history.entries.contains {
             guard case .reconcile = $0.action else { return false }
@@ -157,7 +157,7 @@ package final class SessionControl: Sendable {
         set { state.value.clicked = newValue }
     }
 
-    /// Until when the clock is to run as fast as it can: `clock advance`.
+    /// The target time of a running `clock advance`. Until then, the clock runs as fast as possible.
     package var skipsUntil: SimulatedInstant? {
         get { state.value.skipsUntil }
         set { state.value.skipsUntil = newValue }

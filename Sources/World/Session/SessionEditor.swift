@@ -5,7 +5,7 @@ import Simulation
 ///
 /// In each case the result is recorded in the session's log.
 package final class SessionEditor: Sendable {
-    /// Gives the new contents of the file; nil if there is no screen.
+    /// Returns the new contents of the file; nil if there is no screen.
     package typealias Edit = @Sendable (EditRequest) -> [UInt8]?
 
     private let body: Confined<Edit?>
@@ -34,13 +34,13 @@ package final class SessionEditor: Sendable {
         self.log = log
     }
 
-    /// Sets what opens the learner's editor, and who keeps the session each time that it saves.
+    /// Sets the function that opens the learner's editor, and a handler that is called after each save.
     package func use(_ edit: Edit?, onSave: (() -> Void)? = nil) {
         body.value = edit
         self.onSave.value = onSave
     }
 
-    /// Puts down what the next editors left when the session was recorded.
+    /// Sets the recorded results that the next editors of a replay will return.
     func expect(_ inputs: [SessionInput]) {
         expected.value = inputs.filter {
             switch $0 {
@@ -50,7 +50,7 @@ package final class SessionEditor: Sendable {
         }
     }
 
-    /// Nil if nothing can edit the file.
+    /// Edits a file and returns the result; nil if no editor is available.
     func edit(_ request: EditRequest, at terminal: SessionTerminal, isShown: Bool) -> EditResult? {
         let start = log.entries.count
         let prepared = terminal.takeEditorText()
@@ -85,7 +85,7 @@ package final class SessionEditor: Sendable {
             })
     }
 
-    /// Writes the log as if the editor had ended now, so that a closed window loses nothing that was saved.
+    /// Updates the log as if the editor had exited now, so that closing the window loses no saved text.
     private func note(
         _ contents: [UInt8], at path: String, of request: EditRequest, from start: Int,
         _ terminal: SessionTerminal
@@ -93,7 +93,7 @@ package final class SessionEditor: Sendable {
         var inputs = log.entries[start...].map(\.input)
         let own = inputs.popLast() ?? .editor(request.contents ?? [])
         inputs.removeAll { if case .editorFile(path, _) = $0 { true } else { false } }
-        // An empty `editor` entry does not tell a new, empty file from none.
+        // An empty `editor` entry cannot distinguish a new empty file from a missing file.
         if path != request.path || contents.isEmpty {
             inputs.append(.editorFile(path: path, contents: contents))
         }

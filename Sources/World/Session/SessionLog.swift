@@ -1,6 +1,6 @@
 import Simulation
 
-/// What has come into a session so far; the editor writes here from inside the simulation.
+/// The inputs of a session so far. The editor appends to it from inside the simulation.
 final class SessionLog: Sendable {
     private struct State {
         var entries: [InputLogEntry] = []

@@ -14,7 +14,7 @@ struct UnsupportedProgram: Program {
     }
 }
 
-/// `clock`: shows the cluster's time, sets its pace, lets it jump.
+/// `clock`: shows the cluster's time, sets its pace, or advances it.
 struct ClockProgram: Program {
     let control: SessionControl
 
@@ -85,7 +85,7 @@ struct TerminalProgram: Program {
         return 0
     }
 
-    /// Whether a terminal may be called so; the first one has no name.
+    /// Whether `name` is a valid terminal name. The first terminal has an empty name.
     static func isName(_ name: String) -> Bool {
         name.utf8.count <= 20
             && name.allSatisfy {

@@ -5,8 +5,8 @@ package import Simulation
 
 /// A session as data: what it was made from, and everything that came into it from outside.
 ///
-/// A replay gives each entry at its instant, and shows the same screens, byte for byte: there is
-/// nothing else that could make a difference.
+/// A replay feeds each entry at its instant. Nothing else affects a session, so the replay shows
+/// the same screens, byte for byte.
 package struct SessionRecording: Sendable, Hashable {
     package var seed: UInt64
     /// How many nodes the cluster has, the master included.
@@ -17,15 +17,14 @@ package struct SessionRecording: Sendable, Hashable {
     package var profile: Profile?
     /// The add-ons and admission plugins that the command line has asked for.
     package var options = ClusterOptions()
-    /// Whether its file does not say the `options`, so that the command line must give them again.
+    /// Whether the file lacks the `options`, so that they must be given on the command line again.
     package var lacksOptions = false
     /// The pace at the start: `clock` shows it.
     package var pace: Pace
-    /// What no `undo` gives back: steps whose solution was shown, such as `03-downward-env/create`, hints
-    /// that were taken, and questions that were missed.
-    /// Order: sorted.
+    /// The help and mistakes that `undo` does not reset, sorted: steps whose solution was shown, such
+    /// as `03-downward-env/create`, hints that were taken, and questions that were answered wrongly.
     package var spent: [String]
-    /// Order: as they came in.
+    /// In the order of arrival.
     package var entries: [InputLogEntry]
 
     package init(
@@ -40,12 +39,12 @@ package struct SessionRecording: Sendable, Hashable {
         self.entries = entries
     }
 
-    /// Gives it `options` if it `lacksOptions`.
+    /// Sets `options`, but only if `lacksOptions` is true.
     package mutating func assume(_ options: ClusterOptions) {
         if lacksOptions { self.options = options }
     }
 
-    /// The names of the labs that it opens. Order: as they were opened.
+    /// The names of the labs in this recording, in the order in which they were opened.
     package var labs: [String] {
         entries.compactMap { if case .lab(let name) = $0.input { name } else { nil } }
     }
@@ -56,7 +55,7 @@ package struct SessionRecording: Sendable, Hashable {
         return entries.contains(where: \.input.isLine) ? .english : nil
     }
 
-    /// The names of the workspace's files whose content it holds, each once. Order: sorted.
+    /// The sorted names of the workspace files whose content is in this recording.
     package var workspaceFiles: [String] {
         let paths = entries.compactMap { entry -> String? in
             switch entry.input {
@@ -68,10 +67,10 @@ package struct SessionRecording: Sendable, Hashable {
     }
 }
 
-/// Something that came into a session, where and when.
+/// One input of a session, with its time and its terminal.
 package struct InputLogEntry: Sendable, Hashable, Codable {
     package var instant: SimulatedInstant
-    /// The terminal that it belongs to; empty for the first one and for what belongs to none.
+    /// The terminal's name; empty for the first terminal, and for inputs that belong to no terminal.
     package var terminal: String
     package var input: SessionInput
 
@@ -103,12 +102,12 @@ package struct CarriedStep: Sendable, Hashable, Codable {
     }
 }
 
-/// What can come into a session.
+/// An input of a session.
 package enum SessionInput: Sendable, Hashable, Codable {
     /// A terminal is opened.
     case open
     case line(String)
-    /// A word of Kubarium's own, typed where a shell in a container would have read it.
+    /// One of Kubarium's own commands, typed at the prompt of a shell in a container.
     case word(String)
     /// Ctrl-D.
     case endOfFile
@@ -116,11 +115,11 @@ package enum SessionInput: Sendable, Hashable, Codable {
     case interrupt
     /// Ctrl-Z.
     case suspend
-    /// What the learner's editor left; nil if it failed. Noted each time that the editor saves.
+    /// The text that the learner's editor saved; nil if the editor failed. Updated at each save.
     case editor([UInt8]?)
     /// Another file that the editor saved; the `editor` entry follows.
     case editorFile(path: String, contents: [UInt8])
-    /// Something of the workspace folder came in, or was removed there.
+    /// A file or folder in the workspace was added, changed or removed.
     case outside(path: String, OutsideFile)
     /// A file of the home was written as a program writes it, for example by the page's editor; nil if removed.
     case file(path: String, contents: [UInt8]?)
@@ -133,18 +132,18 @@ package enum SessionInput: Sendable, Hashable, Codable {
     /// Marks the instant at which the terminal's command was over and its output was collected. A replay collects the
     /// output at the same instant. Without a running command, it marks a check of the cluster's state.
     case commandFinished
-    /// `skip` begins, or ceases, to type the solution of a course's lab.
+    /// `skip` starts (true) or stops (false) typing the solution of a course's lab.
     case courseTypes(Bool)
     /// A client outside has sent something.
     case client(ClientInput)
-    /// A step counts as it did in an earlier attempt, whose replay no longer earns its points.
+    /// A step keeps its result from an earlier attempt, because a replay no longer earns its points.
     case carried(CarriedStep)
     /// A command has got something from a mirror or from the Internet.
     case download(Download)
     /// Something on the learner's computer, such as a controller program, has answered the cluster.
     case answer(RecordedAnswer)
 
-    /// Whether it is noted inside a running command, which asks for it again in a replay.
+    /// Whether this input is logged during a running command, which requests it again in a replay.
     var isAskedFor: Bool {
         switch self {
         case .editor, .editorFile, .download, .answer: true
@@ -156,7 +155,7 @@ package enum SessionInput: Sendable, Hashable, Codable {
 
     package var isLine: Bool { if case .line = self { true } else { false } }
 
-    /// The path that something from the workspace folder came to; nil for other input.
+    /// The path on the master of a file from the workspace folder; nil for other inputs.
     package var outsidePath: String? {
         switch self {
         case .outside(let path, _), .file(let path, _): path

@@ -11,9 +11,9 @@ package import Userland
 /// ```
 /// The session's driver checks `isWaiting`: a command has ended when a prompt is shown.
 ///
-/// A prompt always starts a new line; after output that ends without a newline, as curl's
-/// often does, a real terminal shows the prompt right behind it.
-package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
+/// A prompt always starts on a new line. A real terminal would show it directly after output that
+/// has no final newline, as curl's often does.
+package final class SessionTerminal: ShellTerminal, EditingTerminal, Sendable {
     /// What a person can do at a keyboard.
     package enum Input: Sendable, Hashable {
         case line(String)
@@ -31,7 +31,7 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
         case echo(String)
     }
 
-    /// Who reads the next line.
+    /// The kind of process that reads the next line.
     package enum Reader: Sendable {
         case shellOnMaster
         /// A shell in a container or on another machine.
@@ -109,7 +109,7 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
 
     private func nextLine(prompt: String) async throws(TerminalReadError) -> String? {
         if simulation.isShutDown { throw .cancelled }
-        // The prompt of a continuation line stays as it is: that is how transcripts know it.
+        // The continuation prompt gets no terminal name, because transcripts recognise it by `> `.
         let isPlain = name.isEmpty || prompt.isEmpty || prompt == "> "
         let shown = isPlain ? prompt : "(\(name)) " + prompt
         if !shown.isEmpty, !state.value.isAtLineStart { show([10]) }
@@ -141,16 +141,16 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
         return editor?.edit(request, at: self, isShown: isShown)
     }
 
-    /// The text that an editor started here is to write; taken once.
+    /// Returns and clears the text that the next editor at this terminal will write.
     package func takeEditorText() -> [String]? {
         defer { state.value.editorText = nil }
         return state.value.editorText
     }
 
-    /// Says how the last command of the login shell ended.
+    /// Records the exit code of the login shell's last command.
     func setStatus(_ status: Int32) { state.value.lastStatus = status }
 
-    /// Says that the login shell is gone.
+    /// Records that the login shell has exited.
     func end(_ status: Int32) {
         state.value.lastStatus = status
         state.value.hasEnded = true
@@ -166,8 +166,7 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
         }
     }
 
-    /// Nil once it has ended.
-    /// Whether `exit` would end this terminal, and not a shell that was started in it.
+    /// Whether the current shell is the login shell, so that `exit` would close this terminal.
     package var isInLoginShell: Bool { shell != nil && shell === loginShell }
 
     var loginShell: ShellSession? {
@@ -175,21 +174,21 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
         set { state.value.loginShell = newValue }
     }
 
-    /// Gives the login shell what `script` has defined; a prompt that stands there shows the new folder.
+    /// Copies the definitions of `script` to the login shell, and updates a waiting prompt's directory.
     func inherit(from script: ScriptRun) {
         guard let loginShell else { return }
         let before = loginShell.prompt
-        script.bequeath(to: loginShell)
+        script.copyDefinitions(to: loginShell)
         if shell === loginShell, prompt == before { state.value.prompt = loginShell.prompt }
     }
 
-    /// Set while the login shell lives.
+    /// Runs Kubarium's own commands from a container's shell; set while the login shell runs.
     var containerWords: ContainerWords? {
         get { state.value.containerWords }
         set { state.value.containerWords = newValue }
     }
 
-    /// Who reads the next line, whatever the prompt looks like.
+    /// The kind of process that reads the next line. This does not depend on the prompt's text.
     package var reader: Reader {
         if state.value.isAtRemotePrompt { return .shellElsewhere }
         guard let shell, !shell.isRunningLine else { return .program }
@@ -203,7 +202,7 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
 
     // MARK: - For the user of the terminal
 
-    /// Types; what nobody reads yet waits, but Ctrl-C goes to the program in front at once.
+    /// Queues typed input until it is read. Ctrl-C interrupts the foreground program immediately.
     package func feed(_ input: Input) {
         if input == .interrupt, state.value.prompt == nil {
             state.value.input = []
@@ -214,7 +213,6 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
         readers.wakeOne()
     }
 
-    /// Ctrl-Z.
     func suspend() { if prompt == nil { shell?.suspend() } }
 
     package func divertSuspension(to handler: @escaping @Sendable () -> Void)
@@ -224,13 +222,13 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
         return shell.divertSuspension(to: handler)
     }
 
-    /// Puts down what an editor that is started next will write.
+    /// Sets the text that the next editor will write.
     package func prepareEditor(_ lines: [String]?) { state.value.editorText = lines }
 
-    /// Whether somebody waits for a line and nothing has been typed ahead.
+    /// Whether a process is waiting for a line and no input is queued.
     package var isWaiting: Bool { state.value.prompt != nil && state.value.input.isEmpty }
 
-    /// The prompt that stands there now; empty for a program that reads lines without one.
+    /// The current prompt; empty for a program that reads lines without a prompt.
     package var prompt: String? { state.value.prompt }
 
     /// False while a program reads a password.
@@ -247,14 +245,14 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
         exchange(&state.value.output, with: TerminalOutput()).bytes
     }
 
-    /// The same, with the record of what has happened since the last one was taken.
+    /// Like `takeOutput`, but also returns the effects since the last call.
     package func takeOutputAndRecord() -> (output: [UInt8], record: CommandRecord) {
         state.value.output.reach(position: simulation.effects.position)
         let record = state.value.output.completing(simulation.effects.take())
         return (takeOutput(), record)
     }
 
-    /// What `takeOutput` would give, cut where its origin changes.
+    /// The pending output of `takeOutput`, split wherever its origin changes.
     package var outputParts: [CommandRecord.OutputPart] {
         state.value.output.completing(.empty).parts
     }
@@ -262,10 +260,10 @@ package final class SessionTerminal: ShellSeat, EditingTerminal, Sendable {
     /// How much `takeOutput` would give. Unit: bytes.
     var outputSize: Int { state.value.output.bytes.count }
 
-    /// How many lines that is.
+    /// The number of lines that `takeOutput` would return.
     var outputLines: Int { state.value.output.bytes.count { $0 == 10 } }
 
-    /// Sets who sees everything as it is shown.
+    /// Sets a listener that is called for everything that the terminal shows.
     package func onShown(_ listener: (@Sendable (Shown) -> Void)?) {
         state.value.onShown = listener
     }

@@ -2,7 +2,7 @@ import Simulation
 import Machine
 import Phrases
 
-/// A program of the master that cannot work beside a real cluster, and says why.
+/// Replaces a program of the master that cannot work with a real cluster, and prints the reason.
 struct SimulatedOnly: Program {
     let reason: Phrase
     let control: SessionControl

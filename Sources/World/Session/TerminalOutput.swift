@@ -10,7 +10,7 @@ struct TerminalOutput {
     /// Where the output of each command of the typed line begins.
     private var commandStarts = [0]
 
-    /// Says that the command at `position` of the typed line has begun.
+    /// Records that the command at `position` in the typed line has started.
     mutating func reach(position: Int) {
         while commandStarts.count <= position { commandStarts.append(bytes.count) }
     }
@@ -25,7 +25,7 @@ struct TerminalOutput {
         }
     }
 
-    /// `record` with what only the output tells.
+    /// Returns `record` with the information about the output added.
     func completing(_ record: CommandRecord) -> CommandRecord {
         var whole = completing(record, within: bytes.indices)
         guard commandStarts.count > 1 else { return whole }
@@ -40,7 +40,7 @@ struct TerminalOutput {
     private func completing(_ record: CommandRecord, within bounds: Range<Int>) -> CommandRecord {
         var record = record
         record.inventedLines = invented.filter(bounds.overlaps).flatMap { whole in
-            // A line to which an informed program has added is not invented.
+            // A line does not count as invented if part of it has another origin.
             let range = whole.clamped(to: bounds)
             var part = bytes[range]
             if range.lowerBound > bounds.lowerBound, bytes[range.lowerBound - 1] != 10 {

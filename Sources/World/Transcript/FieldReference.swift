@@ -36,7 +36,7 @@ package struct FieldReference: Hashable, Sendable {
             namespace: words.count == 3 ? words[2] : "default", path: path)
     }
 
-    /// As it is written between `${` and `}`; also the name under which its value is bound.
+    /// The text between `${` and `}`. It is also the name under which the value is bound.
     package var source: String {
         "\(kind)/\(name)" + (namespace == "default" ? "" : " in \(namespace)") + " \(path)"
     }

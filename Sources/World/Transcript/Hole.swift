@@ -1,9 +1,9 @@
 /// A place in an expected line where the text may vary, and what it must look like there.
 ///
-/// `${ip:ip}` binds: the first text found is remembered as `ip` and must come again. `${:age}` does
-/// not bind. `${pod/web .status.podIP}` refers to an object: it matches what the cluster in front of
-/// the learner has there, and nothing before somebody has looked (`FieldReference`). `$${` stands
-/// for `${` itself.
+/// `${ip:ip}` binds: the first text found is remembered as `ip`, and later holes of that name must
+/// match the same text. `${:age}` does not bind. `${pod/web .status.podIP}` matches that field of
+/// the object in the learner's cluster, and matches nothing until the field has been read
+/// (`FieldReference`). `$${` stands for `${` itself.
 package struct Hole: Hashable, Sendable {
     /// Empty for a hole that does not bind.
     package var name: String
@@ -19,7 +19,7 @@ package struct Hole: Hashable, Sendable {
         self.init(name: reference.source, type: .reference)
     }
 
-    /// The value of an object that belongs here; nil for other holes.
+    /// The object field that this hole must match; nil for other holes.
     package var reference: FieldReference? {
         type == .reference ? FieldReference(parsing: name) : nil
     }
@@ -30,10 +30,10 @@ package struct Hole: Hashable, Sendable {
     }
 }
 
-/// What may stand in a hole.
+/// The kind of text that a hole matches.
 package enum HoleType: String, Hashable, Sendable, CaseIterable {
     case ip
-    /// As kubectl writes how old something is: `19h`, `2d3h`, `5m10s`.
+    /// An age in kubectl's format: `19h`, `2d3h`, `5m10s`.
     case age
     case uid
     /// A run of lower-case letters and digits, as in generated names and digests.
@@ -55,12 +55,12 @@ package enum HoleType: String, Hashable, Sendable, CaseIterable {
     /// The value of an object, which is bound before a line is compared.
     case reference
 
-    /// The types that are written behind a colon.
+    /// The types that can be written after the colon of a hole.
     package static let written = allCases.filter { $0 != .reference }
 
     /// Types that accept less than this one, the narrowest first.
     ///
-    /// `node` accepts what `name` does, `rv` what `int` does: which to take is a matter of meaning.
+    /// `node` accepts the same texts as `name`, and `rv` the same as `int`; only their meaning differs.
     package var narrower: [HoleType] {
         switch self {
         case .name: [.ip, .uid, .int, .age, .hash]
@@ -71,7 +71,7 @@ package enum HoleType: String, Hashable, Sendable, CaseIterable {
         }
     }
 
-    /// Whether `text` is one of these.
+    /// Whether `text` is a valid value of this type.
     package func accepts(_ text: Substring) -> Bool {
         guard !text.isEmpty else { return false }
         let bytes = Array(text.utf8)

@@ -1,7 +1,7 @@
 /// One expected line: literal text with holes.
 ///
-/// On a line with holes a run of two or more blanks matches any such run, so that the columns of
-/// a table may move with the width of what stands in a hole.
+/// On a line with holes, two or more spaces match any run of two or more spaces. This lets the
+/// columns of a table shift with the width of the text in a hole.
 package struct LinePattern: Hashable, Sendable {
     enum Part: Hashable, Sendable {
         case literal(String)
@@ -106,7 +106,7 @@ package struct LinePattern: Hashable, Sendable {
         captures(in: line, &bindings) != nil
     }
 
-    /// What stands in each hole of `line`, in order; nil if it is not what is expected.
+    /// The text in each hole of `line`, in order; nil if the line does not match.
     ///
     /// `bindings` is extended only if the line matches.
     package func captures(in line: String, _ bindings: inout [String: String]) -> [String]? {
@@ -114,52 +114,52 @@ package struct LinePattern: Hashable, Sendable {
             let text = if case .literal(let text)? = parts.first { text } else { "" }
             return text == line ? [] : nil
         }
-        var trial = Trial(bindings: bindings)
-        guard match(parts[...], line[...], &trial) else { return nil }
-        bindings = trial.bindings
-        return trial.found
+        var state = MatchState(bindings: bindings)
+        guard match(parts[...], line[...], &state) else { return nil }
+        bindings = state.bindings
+        return state.found
     }
 
-    /// How far an attempt to match has come.
-    private struct Trial {
+    /// The state of a partial match.
+    private struct MatchState {
         var bindings: [String: String]
-        /// What stands in the holes so far.
+        /// The texts that the holes have matched so far.
         var found: [String] = []
     }
 
     private func match(
-        _ parts: ArraySlice<Part>, _ line: Substring, _ trial: inout Trial
+        _ parts: ArraySlice<Part>, _ line: Substring, _ state: inout MatchState
     ) -> Bool {
         guard let part = parts.first else { return line.isEmpty }
         let rest = parts.dropFirst()
         switch part {
         case .literal(let text):
-            return line.hasPrefix(text) && match(rest, line.dropFirst(text.count), &trial)
+            return line.hasPrefix(text) && match(rest, line.dropFirst(text.count), &state)
         case .blanks:
             let run = line.prefix { $0 == " " }
-            return run.count >= 2 && match(rest, line.dropFirst(run.count), &trial)
+            return run.count >= 2 && match(rest, line.dropFirst(run.count), &state)
         case .hole(let hole):
-            return matchHole(hole, rest, line, &trial)
+            return matchHole(hole, rest, line, &state)
         }
     }
 
     /// Tries the longest text first, so that a hole takes a whole word.
     private func matchHole(
-        _ hole: Hole, _ rest: ArraySlice<Part>, _ line: Substring, _ trial: inout Trial
+        _ hole: Hole, _ rest: ArraySlice<Part>, _ line: Substring, _ state: inout MatchState
     ) -> Bool {
-        if !hole.name.isEmpty, let bound = trial.bindings[hole.name] {
-            trial.found.append(bound)
-            return line.hasPrefix(bound) && match(rest, line.dropFirst(bound.count), &trial)
+        if !hole.name.isEmpty, let bound = state.bindings[hole.name] {
+            state.found.append(bound)
+            return line.hasPrefix(bound) && match(rest, line.dropFirst(bound.count), &state)
         }
         var end = line.endIndex
         while end > line.startIndex {
             let text = line[..<end]
             if hole.type.accepts(text) {
-                var next = trial
+                var next = state
                 next.found.append(String(text))
                 if !hole.name.isEmpty { next.bindings[hole.name] = String(text) }
                 if match(rest, line[end...], &next) {
-                    trial = next
+                    state = next
                     return true
                 }
             }
@@ -168,7 +168,7 @@ package struct LinePattern: Hashable, Sendable {
         return false
     }
 
-    /// The line with a text in each hole; nil if `text` has none for one of them.
+    /// The line with each hole replaced by its `text`; nil if `text` returns nil for a hole.
     package func filled(with text: (Hole) -> String?) -> String? {
         var line = ""
         for part in parts {

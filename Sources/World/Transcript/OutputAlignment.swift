@@ -1,7 +1,7 @@
-/// Which part of an output stands for which expected line.
+/// Maps each expected line to the part of an output that it matched.
 package struct OutputAlignment: Hashable, Sendable {
     package enum Line: Hashable, Sendable {
-        /// What stands in the holes of the line, in order.
+        /// The texts that the line's holes matched, in order.
         case matched(holes: [String])
         /// The lines for which `...` stands.
         case hidden([String])
@@ -13,19 +13,19 @@ package struct OutputAlignment: Hashable, Sendable {
 }
 
 extension OutputPattern {
-    /// Lays an output beside what is expected; nil if it is not that.
+    /// Aligns `output` with the expected lines; nil if it does not match.
     ///
-    /// `bindings` are extended only if it is.
+    /// `bindings` is extended only if the output matches.
     package func alignment(
         of output: [String], _ bindings: inout [String: String]
     ) -> OutputAlignment? {
-        var trial = bindings
+        var tentative = bindings
         let isOrdered = !words.contains(.anyOrder) && !words.contains(.subset)
         let found =
             isOrdered
-            ? align(lines[...], output[...], &trial) : alignUnordered(output, &trial)
+            ? align(lines[...], output[...], &tentative) : alignUnordered(output, &tentative)
         guard let found else { return nil }
-        bindings = trial
+        bindings = tentative
         return OutputAlignment(lines: found)
     }
 
@@ -39,9 +39,9 @@ extension OutputPattern {
             let rest = expected.dropFirst()
             if rest.isEmpty { return [.hidden(Array(output))] }
             for start in output.startIndex...output.endIndex {
-                var trial = bindings
-                if let found = align(rest, output[start...], &trial) {
-                    bindings = trial
+                var tentative = bindings
+                if let found = align(rest, output[start...], &tentative) {
+                    bindings = tentative
                     return [.hidden(Array(output[..<start]))] + found
                 }
             }
@@ -54,7 +54,7 @@ extension OutputPattern {
         }
     }
 
-    /// In the same order as `compare` takes lines: literal ones first.
+    /// Matches literal lines first, as `compare` does.
     private func alignUnordered(
         _ output: [String], _ bindings: inout [String: String]
     ) -> [OutputAlignment.Line]? {

@@ -22,7 +22,7 @@ package struct OutputPattern: Sendable {
 
     /// The first place where an output is not what was expected.
     package struct Difference: Hashable, Sendable {
-        /// The expected line, holes as written; nil if the output goes on where nothing follows.
+        /// The expected line with its holes; nil if the output has more lines than expected.
         package var expected: String?
         /// The line found; nil if the output ends too early.
         package var found: String?
@@ -36,23 +36,23 @@ package struct OutputPattern: Sendable {
         }
     }
 
-    /// Nil if `output` is what is expected; `bindings` are extended then, and only then.
+    /// Returns the first difference, or nil if `output` matches. Only a match extends `bindings`.
     package func compare(
         _ output: [String], _ bindings: inout [String: String]
     ) -> Difference? {
         if words.contains(.anyOrder) || words.contains(.subset) {
             return compareUnordered(output, &bindings)
         }
-        var trial = bindings
+        var tentative = bindings
         var furthest = Difference(expected: nil, found: nil, line: 0)
-        if compare(lines[...], output[...], &trial, &furthest) {
-            bindings = trial
+        if compare(lines[...], output[...], &tentative, &furthest) {
+            bindings = tentative
             return nil
         }
         return furthest
     }
 
-    /// Walks both in order; `furthest` keeps the mismatch that lies deepest in the output.
+    /// Compares the lines in order. `furthest` receives the mismatch that is latest in the output.
     private func compare(
         _ expected: ArraySlice<Line>, _ output: ArraySlice<String>,
         _ bindings: inout [String: String], _ furthest: inout Difference
@@ -70,9 +70,9 @@ package struct OutputPattern: Sendable {
             let rest = expected.dropFirst()
             if rest.isEmpty { return true }
             for start in output.startIndex...output.endIndex {
-                var trial = bindings
-                if compare(rest, output[start...], &trial, &furthest) {
-                    bindings = trial
+                var tentative = bindings
+                if compare(rest, output[start...], &tentative, &furthest) {
+                    bindings = tentative
                     return true
                 }
             }
@@ -88,16 +88,17 @@ package struct OutputPattern: Sendable {
         _ output: [String], _ bindings: inout [String: String]
     ) -> Difference? {
         var rest = Array(output.enumerated())
-        var trial = bindings
+        var tentative = bindings
         var allowsMore = words.contains(.subset)
-        // Literal lines first: a line with holes must not take a line that another names.
+        // Match literal lines first, so that a line with holes cannot take their output lines.
         let ordered = lines.filter { !$0.hasHoles } + lines.filter(\.hasHoles)
         for line in ordered {
             guard case .pattern(let pattern, let source) = line else {
                 allowsMore = true
                 continue
             }
-            guard let index = rest.firstIndex(where: { pattern.matches($0.element, &trial) }) else {
+            guard let index = rest.firstIndex(where: { pattern.matches($0.element, &tentative) })
+            else {
                 return Difference(expected: source, found: nil, line: output.count + 1)
             }
             rest.remove(at: index)
@@ -105,7 +106,7 @@ package struct OutputPattern: Sendable {
         if !allowsMore, let extra = rest.first {
             return Difference(expected: nil, found: extra.element, line: extra.offset + 1)
         }
-        bindings = trial
+        bindings = tentative
         return nil
     }
 }

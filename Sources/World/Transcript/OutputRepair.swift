@@ -6,8 +6,8 @@
 /// web   1/1    ${:age}            web   1/1    Running 9s      web   1/1    Running ${:age}
 /// ...                             (more lines)                 ...
 /// ```
-/// Lines are aligned at the least cost; a line that changed is aligned word by word with the one
-/// that it was, and each word that its old pattern still matches keeps that pattern.
+/// Lines are aligned by minimum edit cost. A changed line is aligned word by word with its old
+/// version, and each word that still matches its old pattern keeps that pattern.
 package struct OutputRepair {
     private let expected: [String]
     private let words: [Transcript.Word]
@@ -32,7 +32,7 @@ package struct OutputRepair {
 
     private enum Move { case keep, hide, endHiding, change, drop, insert, done }
 
-    /// What each move costs: a change is cheaper than to drop one line and to insert another.
+    /// The cost of each move. Changing a line is cheaper than dropping it and inserting another.
     private static func cost(_ move: Move) -> Int {
         switch move {
         case .keep, .endHiding, .done: 0
@@ -67,7 +67,7 @@ package struct OutputRepair {
         return result
     }
 
-    /// The best move for what is left of both from each place on: `[expected line][output line]`.
+    /// The best move at each position, indexed as `[expected line][output line]`.
     private func plan(_ output: [String]) -> [[Move]] {
         let rows = expected.count
         let columns = output.count
@@ -112,7 +112,7 @@ package struct OutputRepair {
         return isSimilar ? [.change, .drop, .insert] : [.drop, .insert]
     }
 
-    /// Whether the line matches apart from what is bound.
+    /// Whether `line` matches `pattern` when earlier bindings are ignored.
     private func fits(_ pattern: String, _ line: String) -> Bool {
         var none: [String: String] = [:]
         return (try? LinePattern(pattern))?.matches(line, &none) ?? false
@@ -194,7 +194,7 @@ package struct OutputRepair {
         return commonWords(old, new).count
     }
 
-    /// For each new word that an old one stands for, the old one's place: the longest such sequence.
+    /// The longest common subsequence, as a map from each new word's index to the old word's index.
     private static func commonWords(_ old: [String], _ new: [String]) -> [Int: Int] {
         var none: [String: String] = [:]
         let patterns = old.map { try? LinePattern($0) }

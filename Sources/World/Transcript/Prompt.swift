@@ -11,7 +11,7 @@ import Encoding
 package struct Prompt: Hashable, Sendable {
     /// The terminal's name; empty for the first.
     package var terminal: String
-    /// As shown, with its blank at the end, without the terminal's name: `/ $ `.
+    /// The prompt with its trailing space, without the terminal's name: `/ $ `.
     package var text: String
 
     package init(terminal: String, text: String) {
@@ -31,7 +31,7 @@ package struct Prompt: Hashable, Sendable {
 
     /// Splits a line into its prompt and what was typed; nil if it has no prompt.
     package static func split(_ line: String) -> (prompt: Prompt, command: String)? {
-        // Most lines are output, and have no sign that could end a prompt.
+        // A fast check: most lines are output, and have no character that could end a prompt.
         guard line.utf8.contains(where: isSign) else { return nil }
         var rest = line[...]
         var terminal = ""

@@ -2,8 +2,8 @@ import Encoding
 
 /// Commands, and what their output must show.
 ///
-/// `$ COMMAND` is typed, and `> MORE` continues it. Each other line must be part of the output; with
-/// `= ` before it a whole line of it, and with `! ` not in it. A line with `# ` is a title.
+/// `$ COMMAND` is typed, and `> MORE` continues it. `= TEXT` must be a whole line of the output,
+/// `! TEXT` must not occur, and `# TEXT` is a title. Any other line must be part of the output.
 package struct SessionScript: Sendable {
     /// A line that belongs to no command.
     package struct Mistake: Error, Equatable {

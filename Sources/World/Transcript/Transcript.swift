@@ -1,6 +1,6 @@
 import Encoding
 
-/// Console text, taken apart: sections of commands with their outputs.
+/// Parsed console text: sections of commands with their outputs.
 ///
 /// ```
 /// === environment subset
@@ -13,7 +13,7 @@ import Encoding
 /// [1]
 /// ```
 /// A line `=== name words` opens a section; its words say how outputs in it are compared. Text
-/// before the first section belongs to one without a name. A number in brackets alone on the last
+/// before the first section belongs to an unnamed section. A number in brackets alone on the last
 /// line of an output is the command's exit code.
 package struct Transcript: Sendable, Hashable {
     package var sections: [Section]
@@ -48,10 +48,10 @@ package struct Transcript: Sendable, Hashable {
     /// One command and what it showed.
     package struct Command: Sendable, Hashable {
         package var prompt: Prompt
-        /// The line typed, and the lines that went on after a `> ` prompt.
+        /// The typed line, and its continuation lines after `> ` prompts.
         package var input: [String]
         package var output: [String]
-        /// As the transcript states it; nil if it does not.
+        /// The exit code that the transcript states, if any.
         package var exitCode: Int?
         /// The line of the prompt, counted from 1.
         package var line: Int
@@ -94,7 +94,7 @@ extension Transcript {
         package var description: String { "line \(line): \(message)" }
     }
 
-    /// Takes console text apart.
+    /// Parses console text.
     ///
     /// - Throws: For an unknown section word, or for output before the first command.
     package init(parsing text: String) throws(SyntaxError) {
@@ -177,7 +177,7 @@ private struct TranscriptParser {
 // MARK: - Rendering
 
 extension Transcript.Command {
-    /// As the console showed it; `exitCode` only where it is stated.
+    /// The command and its output as console text. The exit code is included only if it is stated.
     package var rendered: String {
         var lines: [String] = []
         for (index, line) in input.enumerated() {

@@ -1,10 +1,10 @@
 import Encoding
 
-/// Puts other outputs below the commands of a transcript's text; all else stays as it is written.
+/// Replaces the outputs of commands in a transcript's text, and leaves the rest unchanged.
 package struct TranscriptRewriter {
-    /// What a command is to show from now on.
+    /// The new output of a command.
     package struct Change: Hashable, Sendable {
-        /// As it was read from the text: its lines are those that are replaced.
+        /// The command as parsed from the text. Its position determines which lines are replaced.
         package var command: Transcript.Command
         package var output: [String]
         package var exitCode: Int?
@@ -24,7 +24,7 @@ package struct TranscriptRewriter {
     /// The text with the changes made.
     package func rewritten(_ changes: [Change]) -> String {
         var lines = lines
-        // From the end on, so that the lines before keep their numbers.
+        // Edit from the last command to the first, so that earlier line numbers stay valid.
         for change in changes.sorted(by: { $0.command.line > $1.command.line }) {
             let command = change.command
             let start = command.line - 1 + command.input.count

@@ -5,7 +5,7 @@ import Foundation
 /// **Invariants**
 /// 1. A file's content is in the trash before the file changes. If the trash cannot take it, the
 ///    file stays as it is.
-/// 2. What one keeper has put into the trash never has to make room for more of its own.
+/// 2. A keeper never evicts its own entries from the trash to make room for further entries.
 /// 3. Only regular files are changed, never links, pipes or devices.
 ///
 /// The one exception to 1 is `superseding`: a caller that saves the same work again and again
@@ -18,14 +18,14 @@ package struct FileKeeper {
         batch = Trash.Batch(trash, cause: cause)
     }
 
-    /// What `kubarium restore` takes to bring back all that this keeper has put into the trash: `4` or `4-9`.
+    /// The argument for `kubarium restore` that restores all of this keeper's entries, such as `4` or `4-9`.
     package var keptEntries: String? {
         batch.numbers.map {
             $0.count == 1 ? "\($0.lowerBound)" : "\($0.lowerBound)-\($0.upperBound)"
         }
     }
 
-    /// Makes the file or replaces it. Without a `mode` it keeps its own.
+    /// Creates or replaces the file. If `mode` is nil, an existing file keeps its permissions.
     package mutating func write(
         _ bytes: [UInt8], to place: FilePlace, mode: UInt32? = nil, superseding own: [UInt8]? = nil
     ) throws(FileProblem) {
@@ -81,7 +81,7 @@ package struct FileKeeper {
         try place.unlink(isFolder: true)
     }
 
-    /// Puts content into the trash that belongs at `path` and is about to be dropped elsewhere.
+    /// Saves `contents` in the trash as a version of `path`, before the caller discards the content.
     package mutating func keep(_ contents: [UInt8], from path: String) throws(FileProblem) {
         try keep(FilePlace.File(contents: contents, mode: 0o644), from: path)
     }

@@ -1,7 +1,7 @@
 import Foundation
 import Platform
 
-/// The system calls that change a file. They keep nothing, so only this module may call them.
+/// The system calls that change a file. They bypass the trash, so only this module may call them.
 ///
 /// A file is written as a draft beside its place and then renamed: a crash leaves the old file or
 /// the new one, and a hard link elsewhere keeps its content.
@@ -9,7 +9,7 @@ extension FilePlace {
     /// How the names of drafts begin.
     package static let draftPrefix = ".kubarium-"
 
-    /// Adds `bytes` to a device or a pipe (`isStream`), which loses nothing by that.
+    /// Writes `bytes` to a device or a pipe (`isStream`), where no existing content can be lost.
     static func send(_ bytes: [UInt8], toStream path: String) throws(FileProblem) {
         let handle = open(path, O_WRONLY | O_APPEND | O_CLOEXEC)
         guard handle >= 0 else { throw .last }
@@ -17,9 +17,9 @@ extension FilePlace {
         try writeAll(bytes, to: handle)
     }
 
-    /// Puts `bytes` in the place of whatever file is there, which passes on its owner.
+    /// Replaces the file with a new file that holds `bytes` and has the same owner.
     ///
-    /// Without a `mode` a file keeps its own, and a new one gets what the umask leaves.
+    /// If `mode` is nil, an existing file keeps its permissions, and the umask applies to a new file.
     func overwrite(_ bytes: [UInt8], mode: UInt32?) throws(FileProblem) {
         let old = status
         let draft = try draft(bytes, mode: mode ?? old.map { $0.st_mode & 0o777 })
@@ -43,7 +43,7 @@ extension FilePlace {
         guard renameat(folder, draft, folder, name) == 0 else { throw .last }
     }
 
-    /// Writes into the file that is there, for a folder that takes no draft.
+    /// Overwrites the existing file directly. Use this if no draft can be created in the folder.
     func overwriteInPlace(_ bytes: [UInt8], mode: UInt32?) throws(FileProblem) {
         try fill(name, bytes, flags: O_TRUNC, mode: mode)
     }

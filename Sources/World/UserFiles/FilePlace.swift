@@ -1,6 +1,6 @@
 import Foundation
 
-/// A name in an open folder. Whatever happens to the path meanwhile, it stays in that folder.
+/// A file name in an open folder. It refers to that folder even if the folder's path changes.
 ///
 /// Only regular files are read; a pipe or a device is never waited for.
 package final class FilePlace: Sendable {
@@ -64,7 +64,7 @@ package final class FilePlace: Sendable {
             || stat(path, &status) == 0 && ![S_IFREG, S_IFDIR].contains(status.st_mode & S_IFMT)
     }
 
-    /// What is there, the link itself if it is one; nil if nothing is.
+    /// The file's status, without following a link; nil if the file does not exist.
     var status: stat? {
         var status = stat()
         return fstatat(folder, name, &status, AT_SYMLINK_NOFOLLOW) == 0 ? status : nil

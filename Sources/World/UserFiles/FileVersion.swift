@@ -19,13 +19,13 @@ package struct FileVersion: Hashable, Sendable {
         changed = Self.nanoseconds(status.changed)
     }
 
-    /// Whether a write from now on gets other times. The system's clock for files ticks coarsely, and
-    /// FAT keeps only every other second.
+    /// Whether the next write will change the file's timestamps. Right after a write it may not,
+    /// because file timestamps are coarse: FAT has a resolution of two seconds.
     package var isSettled: Bool {
         var now = timespec()
         clock_gettime(CLOCK_REALTIME, &now)
         let tick = changed % Self.second == 0 ? 2 * Self.second : Self.second / 20
-        // A file from a machine whose clock is ahead lies in the future.
+        // Use the absolute difference, because a file's timestamp may be in the future.
         return (Self.nanoseconds(now) &- changed).magnitude > tick
     }
 

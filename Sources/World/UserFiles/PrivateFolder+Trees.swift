@@ -2,7 +2,7 @@ import Foundation
 
 /// For a folder that is Kubarium's own copy of something, and that it replaces as a whole.
 extension PrivateFolder {
-    /// Makes the folder with `files`, whose paths stay inside it. Of two with one path, the last counts.
+    /// Creates the folder with `files`, which cannot escape from it. If a path repeats, the last file wins.
     package func fill(with files: [(path: String, bytes: [UInt8])]) throws(FileProblem) {
         try make()
         guard let folder = SafeFolder(path: path) else { throw .last }
@@ -11,7 +11,7 @@ extension PrivateFolder {
         }
     }
 
-    /// Gives the folder the place of `other`, which must not be there.
+    /// Renames the folder to `other`, which must not exist.
     package func move(to other: PrivateFolder) throws(FileProblem) {
         guard rename(path, other.path) == 0 else { throw .last }
     }

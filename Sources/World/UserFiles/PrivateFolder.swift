@@ -35,7 +35,7 @@ package struct PrivateFolder: Hashable, Sendable {
         try place(name).overwrite(bytes, mode: 0o600)
     }
 
-    /// Makes a file under the first free `name` of a number from `first` on; returns the number.
+    /// Creates the file `name(n)` for the lowest free number `n`, starting at `first`. Returns `n`.
     ///
     /// It never replaces a file, even if another process adds at the same moment.
     @discardableResult
@@ -55,7 +55,7 @@ package struct PrivateFolder: Hashable, Sendable {
         }
     }
 
-    /// Runs `body` while no other process runs one for this folder; at once if it cannot be locked.
+    /// Runs `body` while holding the folder's lock. If locking fails, runs `body` without the lock.
     package func whileLocked<Result>(_ body: () -> Result) -> Result {
         try? make()
         let handle = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
@@ -93,7 +93,7 @@ package struct PrivateFolder: Hashable, Sendable {
         return FilePlace(folder: folder, name: name, path: "\(path)/\(name)")
     }
 
-    /// Whether the folder is there and this user's. Anybody can take a name in `/tmp`.
+    /// Whether the folder exists and belongs to this user. Any user can create a name in `/tmp`.
     package var isOwn: Bool {
         var status = stat()
         return lstat(path, &status) == 0 && status.st_uid == geteuid()
@@ -104,7 +104,7 @@ package struct PrivateFolder: Hashable, Sendable {
         return lstat("\(path)/\(name)", &status) == 0 ? status.st_size : nil
     }
 
-    /// Makes the folder and those around it.
+    /// Creates the folder and any missing parent folders.
     package func make() throws(FileProblem) {
         if mkdir(path, 0o700) == 0 || errno == EEXIST { return }
         guard errno == ENOENT, !path.isEmpty else { throw .last }

@@ -2,8 +2,8 @@ import Foundation
 
 /// A folder on the learner's machine, accessed so that no path can escape from it.
 ///
-/// A path is walked part by part from the opened folder, and no part may be a link: neither `..`
-/// nor a link, one that is put there meanwhile included, leads anywhere else.
+/// A path is resolved one component at a time, starting at the open folder. `..` and symbolic links
+/// are rejected, even if a link is created during the operation.
 package final class SafeFolder: Sendable {
     /// Absolute, without links.
     package let path: String
@@ -14,8 +14,8 @@ package final class SafeFolder: Sendable {
     /// How many folders may lie between this one and a file.
     package static let depthMax = 16
 
-    /// Nil if `path` is not a readable folder. Those of Kubarium's `ownFolders` that lie below it, or
-    /// will, cannot be reached through it.
+    /// Opens the folder `path`, or returns nil if it is not readable. Kubarium's `ownFolders`
+    /// cannot be accessed through this folder, even if they are created later.
     package init?(path: String, ownFolders: [String] = []) {
         guard let real = FilePlace.realPath(path) else { return nil }
         self.path = real
@@ -29,7 +29,7 @@ package final class SafeFolder: Sendable {
 
     deinit { close(descriptor) }
 
-    /// The place of `name`, such as `sub/dow.yaml`. `creating` makes the folders around it.
+    /// Returns the place of `name`, such as `sub/dow.yaml`. `creating` creates missing parent folders.
     package func place(_ name: String, creating: Bool = false) throws(FileProblem) -> FilePlace {
         let parts = name.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
         guard let leaf = parts.last, Self.isInside(name) else { throw .linkInTheWay }
@@ -53,7 +53,7 @@ package final class SafeFolder: Sendable {
         excluded.contains(where: (name + "/").hasPrefix)
     }
 
-    /// Makes a folder and those around it, unless they are there.
+    /// Creates a folder and any missing parent folders.
     package func makeFolder(_ name: String) throws(FileProblem) {
         _ = try place(name + "/-", creating: true)
     }
@@ -71,8 +71,8 @@ package final class SafeFolder: Sendable {
         package var hasTextName = true
     }
 
-    /// The first `limit` entries, each folder before what is in it; only folders that `enters`
-    /// accepts are looked into.
+    /// Returns the first `limit` entries, parents first. Descends only into folders that `enters`
+    /// accepts.
     package func entries(limit: Int, enters: (String) -> Bool) -> [Entry] {
         var found: [Entry] = []
         func collect(_ name: String, in parent: Int32, _ head: String, depth: Int) {
@@ -109,7 +109,7 @@ package final class SafeFolder: Sendable {
             .sorted { $0.name < $1.name }
     }
 
-    /// Whether a name can be that of a file below a folder: `sub/dow.yaml`, not `../x` nor `/x`.
+    /// Whether `name` stays inside a folder: true for `sub/dow.yaml`, false for `../x` and `/x`.
     package static func isInside(_ name: String) -> Bool {
         let parts = name.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
         return parts.count <= depthMax + 1 && parts.allSatisfy(isPlain)

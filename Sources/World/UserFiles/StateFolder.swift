@@ -13,7 +13,7 @@ package enum StateFolder {
         return home + "/.local/state/kubarium"
     }
 
-    /// This user's folder among the temporary files for what the folder of state cannot take.
+    /// Returns this user's temporary folder, the fallback if the state folder cannot be written.
     package static func temporary(_ purpose: String) -> String {
         FileManager.default.temporaryDirectory.path + "/kubarium-\(purpose)-\(geteuid())"
     }

@@ -44,7 +44,7 @@ package struct Trash: Sendable {
         self.limits = limits
     }
 
-    /// `trash` in the folder of state; where that cannot be written, a folder for temporary files.
+    /// The trash in the state folder, with a temporary folder as the fallback.
     package static var standard: Trash {
         let environment = ProcessInfo.processInfo.environment
         let state = StateFolder.path(environment: environment).map { $0 + "/trash" }
@@ -99,7 +99,7 @@ package struct Trash: Sendable {
             size: status.st_size - parts[4].startIndex, folder: folder)
     }
 
-    /// The additions of one command. It lists the trash once, however many files it adds.
+    /// The entries that one command adds. A batch lists the trash only once, to save time.
     struct Batch {
         private let trash: Trash
         private let cause: String
@@ -116,7 +116,7 @@ package struct Trash: Sendable {
             self.cause = String(decoding: shortened, as: UTF8.self)
         }
 
-        /// - Throws: `.tooBig` if only this batch's own entries could make room.
+        /// - Throws: `.tooBig` if this batch's own entries would exceed the trash's limits.
         mutating func add(_ file: FilePlace.File, from path: String) throws(FileProblem) {
             let head = [Trash.magic, path, String(file.mode, radix: 8), cause]
             let bytes = head.flatMap { $0.utf8 + [0] } + file.contents
@@ -144,7 +144,7 @@ package struct Trash: Sendable {
         }
     }
 
-    /// What one folder holds: the entries of earlier commands, and the sum of the batch's own.
+    /// The contents of one trash folder: the entries of earlier commands, and this batch's totals.
     private struct Stock {
         var own = (count: 0, bytes: 0)
         private var older: ArraySlice<(number: Int, bytes: Int)>

@@ -13,7 +13,7 @@ struct DemoTests {
             DemoScript(try SampleLab.lab()), seed: 7, speed: speed, hasTeacher: hasTeacher)
     }
 
-    /// Lets a player go on until only a key helps, at most for an hour.
+    /// Runs the player until it waits for a key press, for at most an hour.
     private func play(
         _ player: inout DemoPlayer, from start: Duration = .zero,
         until limit: Duration = .seconds(3600)

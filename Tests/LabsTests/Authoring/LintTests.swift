@@ -15,8 +15,8 @@ import Transcript
 private struct ExampleLab: ~Copyable {
     let root = FileManager.default.temporaryDirectory.path + "/labs-" + UUID().uuidString
 
-    /// With `new` for `old` in the file whose name ends in `file`, or where there is no such name
-    /// wherever it stands.
+    /// Writes the lab, and replaces `old` with `new` in the file whose name ends in `file`, or in
+    /// all files by default.
     init(changing file: String = "", _ old: String = "", to new: String = "") throws {
         for (name, contents) in try Self.files() {
             let path = root + "/" + name
@@ -57,7 +57,7 @@ struct LintTests {
         try await onOwnThread {
             let ended = try BuiltProgram.run(
                 ["lint", name], environment: ["KUBARIUM_HOME": RealLab.root])
-            // Notes demand no change. They name the orders of a puzzle, and the fields that no goal reads.
+            // Ignore notes, such as those about a puzzle's search. They require no change.
             let lines = ended.output.split(separator: "\n").map(String.init)
             #expect(lines.filter { !$0.contains(": note: ") } == ["\(name): good"])
         }

@@ -16,7 +16,7 @@ import Testing
 struct BuildingTaskTests {
     private let library = LabLibrary(root: BuiltProgram.root, language: .english)
 
-    /// Reaches two of the three goals of `only-the-front` at seed 1: the console stays open to the frontend.
+    /// Meets two of the three goals of `only-the-front` at seed 1: the frontend can still reach the console.
     private static let halfPolicy = """
         echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: mine}, spec: \
         {podSelector: {matchLabels: {app: ledger}}, ingress: [{from: [{podSelector: {matchLabels: {app: portal}}}]}]}}' \

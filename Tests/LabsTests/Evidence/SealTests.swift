@@ -17,7 +17,7 @@ import Transcript
 @testable import Labs
 @testable import Tutor
 
-/// A learner works, the product changes, and the learner hands in or goes on.
+/// A learner works on a lab, Kubarium or the lab changes, and the learner then hands in or continues.
 @Suite("Sealed work after a change of the product", .contained)
 struct SealTests {
     private static let text = """
@@ -62,7 +62,7 @@ struct SealTests {
         var drawsOtherwise = false
         var unconfirmed: [String] = []
         var isRebuilt = false
-        /// Whether the session goes on as it was, but some points are not today's.
+        /// Whether the session continues without a rebuild, but keeps some points from the old lab.
         var isCarried = false
     }
 

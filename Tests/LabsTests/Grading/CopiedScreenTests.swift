@@ -70,7 +70,7 @@ struct CopiedScreenTests {
         #expect(try inputs(text) == [["kubectl get pods"], ["ls"]])
     }
 
-    /// The commands of `lines` as a window of 60 columns shows them, without blanks at the edge.
+    /// Parses `lines` as they are copied from a window of 60 columns, which drops trailing spaces.
     private func commands(wrapping lines: [String], known: String = "true") throws
         -> [Transcript.Command]
     {

@@ -3,7 +3,7 @@ import TestSupport
 import Foundation
 import Testing
 
-/// `kubarium grade` as a process: what it does to files that mean harm.
+/// Runs `kubarium grade` as a process, also on malicious files.
 @Suite("grade, as a command", .contained)
 struct GradeCommandTests {
     /// What `kubarium` said when its output went to a full disk.

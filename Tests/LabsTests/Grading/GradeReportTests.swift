@@ -297,7 +297,7 @@ struct GradeFormatTests {
 }
 
 extension String {
-    /// Cut at `separator`, which may be part of a character.
+    /// Splits at `separator`, even if the separator is only one Unicode scalar of a character.
     fileprivate func components(_ separator: String) -> [String] {
         var parts: [String] = []
         var rest = Array(unicodeScalars)

@@ -95,7 +95,7 @@ struct JudgeTests {
     }
 
     @Test(
-        "a replay that keeps the screen gives the same verdict, and the screen of a replay of its own"
+        "capturing the screen keeps the verdict, and gives the same screen as a separate replay"
     )
     func keptScreen() throws {
         let learner = try TestLearner()
@@ -111,7 +111,7 @@ struct JudgeTests {
         #expect(expected.screen != nil && judge.verdict(of: proof) == expected)
     }
 
-    @Test("the prompt judges the same work once")
+    @Test("the prompt caches a verdict, unless judging was interrupted")
     func rememberedVerdict() throws {
         let lab = try SampleLab.lab()
         var asked: [String] = []

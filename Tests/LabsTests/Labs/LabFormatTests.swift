@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 import Transcript
 
-/// What a step may say in a lab file, and what is said about mistakes.
+/// The lines that a step may have in a lab file, and the error messages for invalid lines.
 @Suite("Lab format", .contained)
 struct LabFormatTests {
     private func parse(

@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 import Transcript
 
-/// Labs as people copy, save and break them.
+/// Labs that were copied, saved with other editors, or damaged.
 @Suite("Lab library", .contained)
 struct LabLibraryTests {
     private let lab = "title: T\npoints: 3\n\nRead.\n\n```step look\nhint: Look.\n```\n"

@@ -9,7 +9,7 @@ import Transcript
 
 @testable import Labs
 
-/// A cluster that has just what a test says.
+/// A fake cluster that has only the values and states that a test gives it.
 private struct FakeView: ClusterView {
     var values: [String: String] = [:]
     var states: Set<String> = []
@@ -21,7 +21,7 @@ private struct FakeView: ClusterView {
     }
 }
 
-/// A cluster in which nothing holds, and which notes what it is asked.
+/// A fake cluster in which no condition holds. It records the conditions that are checked.
 private final class EmptyView: ClusterView {
     private(set) var asked: [String] = []
 
@@ -94,7 +94,7 @@ struct ShownFactTests {
         return scorecard
     }
 
-    /// Whether these lines, typed beside the pod of lab 3, show its memory limit.
+    /// Types `lines`, and returns whether they reach the goal to show the memory limit of lab 3's pod.
     private func showLimit(_ lines: [String], on console: SessionConsole) throws -> Bool {
         var scorecard = try scorecard()
         var output: [String] = []

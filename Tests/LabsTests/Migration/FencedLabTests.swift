@@ -121,7 +121,7 @@ struct FencedLabTests {
         #expect(goals.map(\.advice) == [nil, "The price is wrong.", "not on the screen yet: 8192"])
     }
 
-    @Test("a goal that expects a line of an object's history is met by `why` without --all")
+    @Test("an old lab's goal that expects history from `why` is still met without --all")
     func historyOfWhy() throws {
         let learner = try TestLearner()
         let step = "```step ask\ngoal: seen default-scheduler reconciles\n```\n"

@@ -17,8 +17,8 @@ import Transcript
 
 @testable import Labs
 
-/// What each release has written, as it lies in `testdata/release-N`; `docs/reference/releases.md` says
-/// what is promised about it.
+/// Reads the files that each release wrote, from `testdata/release-N`. `docs/reference/releases.md`
+/// lists the compatibility guarantees.
 @Suite("What earlier releases wrote", .contained)
 struct ReleaseTests {
     private static let folder = BuiltProgram.root + "/Tests/LabsTests/testdata/release-1"

@@ -22,7 +22,7 @@ struct StoredDrillTests {
         #expect(catalog.problems.isEmpty && catalog.tasks.contains { $0.entry.name == "own" })
     }
 
-    /// A moment of a drill has a version that depends on the drill's. Update a row if you edit its fault or task.
+    /// The version of a `Moment` depends on its drill's version. Update a row if you edit that drill's fault or task.
     @Test(
         "a drill has the same version number that release 5 wrote into its proofs",
         arguments: [

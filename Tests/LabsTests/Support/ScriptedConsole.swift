@@ -5,9 +5,9 @@ import Session
 import Simulation
 import Transcript
 
-/// A console that plays a transcript: a command of it is answered as it says there.
+/// A fake console that answers each command with the output from a transcript.
 ///
-/// `rewrite` lets a test show what another moment of the day would have shown.
+/// `rewrite` changes each output line, so that a test can simulate a run at another time.
 final class ScriptedConsole: Console {
     private var commands: [Transcript.Command]
     private let rewrite: (String) -> String

@@ -7,8 +7,8 @@ import Testing
 
 @Suite("Jumps in generated clusters", .contained)
 struct JumpTests {
-    /// The seeds are those of a new cluster and of the end of a lab.
-    @Test("a jump leaves what the slow way leaves", arguments: [7, 37] as [UInt64])
+    /// One seed starts from a new cluster, and the other from the end of a lab.
+    @Test("a clock jump gives the same state as a full run", arguments: [7, 37] as [UInt64])
     func sameAsSlowWay(seed: UInt64) throws {
         func play(skips: Bool) throws -> JumpOutcome {
             let stage = try JumpStage(

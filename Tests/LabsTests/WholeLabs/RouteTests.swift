@@ -8,11 +8,11 @@ import TestSupport
 import Testing
 import Transcript
 
-/// A lab done in another way than its transcript does it.
+/// A solution of a lab that differs from the lab's transcript.
 private struct Route: Sendable, CustomTestStringConvertible {
     let lab: String
     let lines: [String]
-    /// Whether the lines do the lab's exercise, too; if not, its solution is typed behind them.
+    /// Whether the lines also solve the lab's exercise. If not, its solution is typed after them.
     var doesExercise = false
     var testDescription: String { lab }
 

@@ -21,10 +21,10 @@ struct SlowLearnerTests {
 
     private final class Screen: Sendable { let text = Mutex("") }
 
-    /// The screen and the proof of a session in which `lines`, or else the lab's solution, are typed
-    /// with pauses of `seconds` besides the time for typing. Before the step at `breakIndex`, the
-    /// learner is away for two hours, and that learner types `check` at the start of every step. Without
-    /// a break, the scene must agree with the cluster at the end of each step.
+    /// Types `lines`, or else the lab's solution, with pauses of `seconds`, and returns the screen
+    /// and the proof. If `breakIndex` is set, the learner takes a two-hour break before that step,
+    /// and types `check` at the start of every step. Otherwise the scene must match the cluster
+    /// after each step.
     private func session(
         of lab: Lab, typing lines: [String]? = nil, pausing seconds: Int = 9,
         breakBefore breakIndex: Int? = nil
@@ -86,7 +86,7 @@ struct SlowLearnerTests {
         return (screen.text.withLock(\.self), labSession.proof.rendered)
     }
 
-    /// What only the rule of a goal has, in English and in Chinese.
+    /// Texts that occur only in a goal's raw rule, in English and in Chinese.
     private static let ruleSyntax = [
         "expected:", "found: ", "{.", "raft/", "or an equivalent", "or similar", "came close, but",
         "goals above it", "a look at a", "应为：", "或等效的做法", "类似的值", "上面的目标",
@@ -115,7 +115,7 @@ struct SlowLearnerTests {
         expectPass(of: proof, in: lab)
     }
 
-    /// The steps that a break before them can change: what `check` then says, and what the learner types.
+    /// For each step that a break can affect, the advice from `check` and the commands that the learner then types.
     private static let detours: [String: (advice: String, lines: [String])] = [
         "11-deployment/steps": (
             "kubectl rollout restart deployment web",
@@ -210,7 +210,7 @@ struct SlowLearnerTests {
         #expect(text != screen && isAccepted(text, lab))
     }
 
-    /// Lab 3's first step, which makes the text one of the prompt.
+    /// The commands of lab 3's first step. Finishing a step adds Kubarium's messages to the text.
     private static let firstStep = ["kubectl create -f dow.yaml", "sleep 5"]
 
     private func isAccepted(_ text: String, _ lab: Lab) -> Bool {
@@ -240,7 +240,7 @@ struct SlowLearnerTests {
         #expect(!isAccepted(showing("late   0/1     Completed   0          1s"), lab))
     }
 
-    @Test("a file may show the ages from the time when it was written")
+    @Test("a text passes if `cat` shows the ages that were saved in a file earlier")
     func agesInFile() throws {
         let lab = try RealLab.lab("03-downward-env")
         let lines = ["kubectl get pods > a", "true", "true", "kubectl get pods", "true", "cat a"]

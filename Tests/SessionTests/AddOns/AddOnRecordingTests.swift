@@ -5,9 +5,9 @@ import Testing
 @testable import Session
 
 /// Types the recorded commands of real programs, and compares what the add-ons answer.
-@Suite("Add-ons beside the real ones", .contained)
+@Suite("Add-ons compared with the real programs", .contained)
 struct AddOnRecordingTests {
-    /// The recorded Services and pod, as far as the recorded questions name them.
+    /// The Services and the pod from the recording that the recorded queries refer to.
     private static let objects = """
         kubectl create service clusterip web --clusterip=10.96.0.50 --tcp=80; \
         kubectl patch service web --type=json -p '[{"op":"add","path":"/spec/ports/0/name","value":"http"}]'; \
@@ -15,7 +15,7 @@ struct AddOnRecordingTests {
         kubectl run db-0 --image=busybox:1.36 -- sleep 9999; sleep 20
         """
 
-    /// Without blank lines, HTTP headers, the marks of a recording, and what depends on the moment.
+    /// The lines of `text` without blank lines, HTTP headers, recording markers and time-dependent values.
     private func steady(_ text: String) -> [String] {
         text.replacing(/\[\d{10}(\.\d+)?,/, with: "[TIME,").replacing(/"took":\d+/, with: "")
             .replacing(/\d\d(?=\sIN\s)/, with: "TTL").split(whereSeparator: \.isNewline)
@@ -23,7 +23,7 @@ struct AddOnRecordingTests {
             .filter { $0.wholeMatch(of: /\[(stderr|exit \d+|no newline.*)\]/) == nil }
     }
 
-    /// `address` is the recorded address of the server, and ours.
+    /// `address` pairs the server's address in the recording with its address in the simulation.
     private func compare(_ file: String, after setUp: String, address: (String, String)? = nil)
         throws
     {
@@ -40,7 +40,7 @@ struct AddOnRecordingTests {
         }
     }
 
-    @Test("nslookup and dig show what they show with CoreDNS")
+    @Test("nslookup and dig print the same output as with a real CoreDNS")
     func names() throws { try compare("79-cluster-dns.txt", after: Self.objects) }
 
     @Test("Prometheus answers and refuses queries as the real one does")

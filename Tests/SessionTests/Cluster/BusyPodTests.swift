@@ -29,7 +29,8 @@ struct BusyPodTests {
     }
 
     @Test(
-        "load shows in top, is held to its limit, shares the node by requests, and is not computed")
+        "a busy loop shows in top, obeys its limit and shares the node by requests, but is not executed"
+    )
     func accounted() throws {
         let console = try console(addOns: ["metrics-server"])
         console.type(
@@ -54,7 +55,7 @@ struct BusyPodTests {
     }
 
     @Test(
-        "an endless pipe or awk loop is load that is not computed",
+        "an endless pipe or awk loop counts as load, but is not executed",
         arguments: [
             "yes | md5sum", "dd if=/dev/urandom bs=1M | sha1sum",
             "cat /dev/zero | gzip -9 > /dev/null",
@@ -83,7 +84,7 @@ struct BusyPodTests {
                 "c", "i=0; while [ $i != x ]; do i=1; done", resources: #"{"limits":{"cpu":"40m"}}"#
             ))
         console.type("sleep 10")
-        /// What ten seconds add: milliseconds used, periods, throttled periods, milliseconds throttled.
+        /// The increase in ten seconds: milliseconds used, periods, throttled periods, milliseconds throttled.
         func added(_ pod: String) -> [Int] {
             let read = "cut -d' ' -f2 /sys/fs/cgroup/cpu.stat"
             let numbers = console.type(
@@ -111,7 +112,7 @@ struct BusyPodTests {
         #expect(shown[3].hasSuffix(" \(time) yes"))
     }
 
-    @Test("Ctrl-Z does not stop a kubectl that has lent the terminal to a container")
+    @Test("Ctrl-Z does not suspend kubectl exec -it")
     func suspension() throws {
         let console = try console()
         let session = console.session
@@ -128,7 +129,7 @@ struct BusyPodTests {
         #expect(suspended("kubectl exec -it a -- sleep 9 & sleep 5").contains("Stopped"))
     }
 
-    @Test("the autoscaler adds pods to a Deployment that spins")
+    @Test("the autoscaler adds pods to a Deployment with a busy loop")
     func autoscaler() throws {
         let console = try console(addOns: ["metrics-server"])
         console.type("kubectl create deployment hog --image=busybox -- sh -c 'while :; do :; done'")
@@ -149,7 +150,7 @@ struct BusyPodTests {
             ])
     }
 
-    @Test("a loop that can end, print or be asked for its count is computed")
+    @Test("a loop is really executed if it can end, prints, or has a counter that is read")
     func computed() throws {
         let console = try console()
         for (script, shown) in [

@@ -123,7 +123,7 @@ struct FailoverTests {
         }
     }
 
-    /// Between two real runs an event moved by up to 2.6 seconds, so closer events have no order.
+    /// Between two real runs, event times differed by up to 2.6 s, so closer events may come in any order.
     @Test(
         "the events of a failover come in the order of the real components",
         arguments: ["partition", "power-off"])
@@ -158,7 +158,7 @@ struct FailoverTests {
 
     /// `FAILOVER_SEEDS=50` tries more seeds.
     @Test(
-        "whatever is cut, healed and restarted, no acknowledged write is lost and no two leaders act at once",
+        "under random faults, no acknowledged write is lost and no two leaders act at once",
         arguments: 1...(UInt64(ProcessInfo.processInfo.environment["FAILOVER_SEEDS"] ?? "") ?? 2))
     func faults(seed: UInt64) throws {
         let cluster = try Self.booted(seed: seed)

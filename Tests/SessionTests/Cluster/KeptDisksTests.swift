@@ -25,7 +25,7 @@ final class KeptDisksTests {
             try LearnerSession(.init(simulation: simulation, topology: topology, storage: storage)))
     }
 
-    /// Leaves in `copy` what a kill would leave of `folder` now, and ends the cluster.
+    /// Copies `folder` to `copy` in the state that a kill would leave now, and shuts the cluster down.
     private func kill(_ console: SessionConsole, in folder: String, leaving copy: String) throws {
         try FileManager.default.copyItem(
             at: root.appending(path: folder), to: root.appending(path: copy))
@@ -80,7 +80,7 @@ final class KeptDisksTests {
         #expect(try Data(contentsOf: file(in: "d")) == after)
     }
 
-    @Test("a damaged or newer file is refused by name, and stays as it is")
+    @Test("a damaged or newer file is refused with its name, and is not modified")
     func refusals() throws {
         let console = try open("d")
         console.type("echo precious > notes")

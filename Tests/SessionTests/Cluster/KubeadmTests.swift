@@ -22,7 +22,7 @@ struct KubeadmTests {
         return SessionConsole(session)
     }
 
-    /// A file's name begins with that of its profile.
+    /// Each file's name begins with the name of its profile.
     @Test(
         "each command shows what it does on real machines",
         arguments: try FileManager.default.contentsOfDirectory(atPath: folder.path + "/building")
@@ -55,7 +55,6 @@ struct KubeadmTests {
 
     // MARK: - The real kubeadm
 
-    /// The two machines of the recordings, prepared.
     private static func recordedMachines() throws -> SessionConsole {
         let console = try console(
             Profile(
@@ -69,7 +68,8 @@ struct KubeadmTests {
         return console
     }
 
-    /// The lines without versions, times, secrets and random names. Components become healthy in any order.
+    /// The lines without versions, times, secrets and random names. The order in which components
+    /// become healthy is ignored.
     private static func comparable(_ text: String) -> [String] {
         let patterns = [
             #"v?1\.3\d(\.\d+)?"#, #"3\.6\.\d-0"#, #"v1\.1\d\.\d"#, #"dryrun\d+"#,
@@ -128,7 +128,8 @@ struct KubeadmTests {
         compare(8)
     }
 
-    /// Of the objects only the kinds are compared: the manifests of CoreDNS and kube-proxy are Kubarium's own.
+    /// Only the kinds of the objects are compared, because Kubarium has its own CoreDNS and
+    /// kube-proxy manifests.
     @Test(
         "a dry run shows the files that the real one shows, creates objects of the same kinds, and changes nothing"
     )

@@ -9,8 +9,8 @@ import Testing
 
 @testable import Session
 
-/// Gives the faults of `Tests/Recordings/control-plane-faults.txt` to Kubarium's programs.
-@Suite("Faults end as they do in the real programs", .contained)
+/// Injects the faults of `Tests/Recordings/control-plane-faults.txt` into Kubarium's programs.
+@Suite("Faults have the same result as in the real programs", .contained)
 struct RecordedFaultTests {
     private struct Fault {
         var words: [String]
@@ -78,7 +78,7 @@ struct RecordedFaultTests {
     func count() throws { #expect(try Self.faults().count { !$0.results.isEmpty } >= 40) }
 
     @Test(
-        "a static pod exits or runs, and logs the deciding line",
+        "a static pod exits or runs like the real one, and logs the same error",
         arguments: ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"])
     func staticPod(_ program: String) throws {
         let files = session.master.files
@@ -106,7 +106,7 @@ struct RecordedFaultTests {
         }
     }
 
-    @Test("the kubelet exits, and logs the deciding line")
+    @Test("the kubelet exits like the real one, and logs the same error")
     func kubelet() throws {
         for fault in try Self.faults() where fault.words[0] == "kubelet" {
             let log = type(fault.words.joined(separator: " "))

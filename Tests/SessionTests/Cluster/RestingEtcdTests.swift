@@ -5,9 +5,9 @@ import Testing
 
 @testable import Session
 
-@Suite("A cluster whose etcd rests", .contained)
+@Suite("A cluster whose etcd skips idle heartbeats", .contained)
 struct RestingEtcdTests {
-    /// Faults of `machines` that the seed chooses, each followed by a write and by looks at the members.
+    /// Random faults of `machines`, each followed by a write and by queries of the members' state.
     private func story(seed: UInt64, machines: [String], stop: String, start: String) -> [String] {
         var random = SeededGenerator(seed: seed)
         return (0..<3).flatMap { round in
@@ -50,14 +50,18 @@ struct RestingEtcdTests {
         #expect(zip(resting, restless).first { $0 != $1 } == nil)
     }
 
-    @Test("five external members show the same bytes as without rest", arguments: 1...UInt64(3))
+    @Test(
+        "skipping idle heartbeats does not change the output of a five-member external etcd",
+        arguments: 1...UInt64(3))
     func external(seed: UInt64) throws {
         let lines = story(
             seed: seed, machines: (1...5).map { "etcd\($0)" }, stop: "crash", start: "restart")
         try expectSameBytes(lines, seed: seed, on: Topology(nodeCount: 2, etcdMembers: 5))
     }
 
-    @Test("three stacked members show the same bytes as without rest", arguments: 1...UInt64(2))
+    @Test(
+        "skipping idle heartbeats does not change the output of a three-member stacked etcd",
+        arguments: 1...UInt64(2))
     func stacked(seed: UInt64) throws {
         let lines = story(
             seed: seed, machines: ["cp1", "cp2", "cp3"], stop: "power off", start: "power on")

@@ -9,7 +9,8 @@ import Testing
 @testable import Session
 @testable import Userland
 
-/// Each image that has `steps`, under each restriction: once as it is, and once with the cure that its steps call for.
+/// Runs each image that has `steps` under each restriction: once unchanged, and once with the fix
+/// that it needs.
 @Suite("Images under a security context", .contained)
 struct RestrictedImageTests {
     enum Restriction: CaseIterable {
@@ -22,7 +23,7 @@ struct RestrictedImageTests {
             "stacksimplify/kubenginx",
         ]
 
-        /// The images whose real counterparts fail under it, and a part of their message.
+        /// The images whose real versions fail under this restriction, each with a part of its error message.
         var failures: [String: String] {
             Self.likeNginx.reduce(into: ownFailures) { $0[$1] = ownFailures["nginx"] }
         }
@@ -60,7 +61,7 @@ struct RestrictedImageTests {
         let name: String
         let row: ImageRow
 
-        /// The last releases that have the steps and the directories of the row itself, and need no further setting.
+        /// The newest releases that behave as the image's catalog row says and need no further setting.
         private static let tags = ["redis": ":7.4", "postgres": ":17", "elasticsearch": ":7.17"]
 
         static func all() throws -> [Server] {
@@ -125,7 +126,7 @@ struct RestrictedImageTests {
     }
 
     @Test(
-        "an image fails where the real one does, and runs with its cure",
+        "an image fails where the real one does, and runs with the fix",
         arguments: Restriction.allCases)
     func restricted(_ restriction: Restriction) throws {
         let session = try LearnerSession(.init(simulation: Simulation(seed: 5)))

@@ -15,7 +15,7 @@ struct SteadyClusterTests {
         return SessionConsole(try LearnerSession(.init(simulation: simulation, topology: topology)))
     }
 
-    /// What `looks` print after `lines`, with skipped passes and without them.
+    /// The output of `looks` after `lines`, once with skipping of idle passes and once without.
     private func bothWays(
         _ lines: [String], looks: [String], seed: UInt64 = 1,
         on topology: Topology = Topology(nodeCount: 2), becomesSteady: Bool = true
@@ -51,7 +51,7 @@ struct SteadyClusterTests {
     private static let probed =
         #"kubectl run probed --image=nginx --overrides='{"spec":{"containers":[{"name":"c","image":"nginx","readinessProbe":{"httpGet":{"port":80},"periodSeconds":20}}]}}'"#
 
-    /// Commands after which a cluster is steady, or has something to do now and then.
+    /// Commands after which a cluster is steady, or has only occasional work.
     private static let ingredients = [
         "kubectl create deployment web --image=nginx --replicas=2",
         "kubectl create service clusterip web --tcp=80",
@@ -81,7 +81,7 @@ struct SteadyClusterTests {
 
     private static let restarts = "kubectl get pod p -o jsonpath={..restartCount}"
 
-    /// Commands, a look after a jump of an hour, and what the look prints the slow way.
+    /// Set-up commands, a query to run after a jump of an hour, and its output when no pass is skipped.
     private static let slowEffects: [(lines: [String], look: String, expected: String)] = [
         (
             [
@@ -180,7 +180,7 @@ struct SteadyClusterTests {
         #expect(jobs(of: "clock advance 4400h") < jobs(of: "clock advance 48h") * 5 / 4)
     }
 
-    @Test("the control plane's certificates end during a jump, at their time")
+    @Test("the control plane's certificates expire at the right time during a jump")
     func certificates() throws {
         let console = try open()
         console.type("clock advance 8759h")
@@ -219,7 +219,7 @@ struct SteadyClusterTests {
         try expectFresh(console.type("kubectl logs reader"))
     }
 
-    @Test("a token with a short life is renewed in time")
+    @Test("a short-lived token is renewed in time")
     func shortToken() throws {
         let console = try open()
         console.type(
@@ -253,7 +253,7 @@ struct SteadyClusterTests {
 
     // MARK: - Measurements
 
-    @Test("the API server's counters grow during a jump as they do the slow way")
+    @Test("the API server's counters grow during a jump as they do without skipping")
     func counters() throws {
         let look =
             #"kubectl get --raw /metrics | awk '/^apiserver_request_total.*"leases".*"PUT"/ { print $2 }'"#
@@ -272,7 +272,7 @@ struct SteadyClusterTests {
     }
 
     @Test(
-        "time series and `kubectl top` have the values of the slow way, also in the middle of a jump"
+        "time series and `kubectl top` have the same values as without skipping, even during a jump"
     )
     func series() throws {
         let cpu = #"container_cpu_usage_seconds_total{container="busybox"}"#
@@ -285,7 +285,7 @@ struct SteadyClusterTests {
         expectSameNumbers(try bothWays(lines, looks: looks, becomesSteady: false))
     }
 
-    @Test("an alert that depends on the time fires during a jump, at its time")
+    @Test("an alert that depends on the time fires at the right time during a jump")
     func alert() throws {
         let lines =
             Self.monitored + [
@@ -298,7 +298,7 @@ struct SteadyClusterTests {
         expectSameNumbers(try bothWays(lines, looks: looks, becomesSteady: false))
     }
 
-    @Test("a pending alert fires at its time, also if the cluster was steady before")
+    @Test("a pending alert fires at the right time, even if the cluster was steady before")
     func longAlert() throws {
         let lines = [
             "addons prometheus; sed -i 's/_interval: 15s/_interval: 4m/g; s/up == 0/up == 1/; s/for: 30s/for: 10h/' prometheus.yaml",
@@ -342,7 +342,7 @@ struct SteadyClusterTests {
     // MARK: - Replays
 
     @Test(
-        "a replay skips the same passes as the session, whose clock moved in other steps",
+        "a replay skips the same passes as the session, although its clock advances in other steps",
         arguments: 1...UInt64(3))
     func replay(seed: UInt64) throws {
         var random = SeededGenerator(seed: seed)

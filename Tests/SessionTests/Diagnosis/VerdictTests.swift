@@ -56,9 +56,9 @@ struct VerdictTests {
         #expect(Set(PlantedFault.all.flatMap(\.lines).filter { $0.hasPrefix("! ") }).count >= 40)
     }
 
-    /// A broken cluster is also the best place to try every scene off the labs' path.
+    /// A broken cluster also tests the scenes in states that no lab reaches.
     @Test(
-        "it names the planted cause in five lines, and every scene can be drawn then",
+        "it names the injected fault in five lines, and every scene can still be drawn",
         arguments: PlantedFault.all)
     func cause(_ fault: PlantedFault) throws {
         let session = try LearnerSession(.init(simulation: Simulation(seed: 5)))
@@ -96,7 +96,7 @@ struct VerdictTests {
         return verdicts[1]
     }
 
-    @Test("plain why passes over attempts that a program got past, and works in a container")
+    @Test("plain why ignores failures that a program recovered from, and works in a container")
     func lastFailure() throws {
         let console = SessionConsole(try LearnerSession(.init(simulation: Simulation(seed: 5))))
         console.type(PlantedFault.command("site"))
@@ -136,7 +136,7 @@ struct VerdictTests {
         #expect(console.type("why deploy/web | cat") == all.dropFirst() + [all[0]])
     }
 
-    @Test("why names a gap only while it belongs to the question")
+    @Test("why names an unsupported feature only if it is related to the question")
     func gaps() throws {
         let console = SessionConsole(try LearnerSession(.init(simulation: Simulation(seed: 5))))
         func hasGap(_ line: String) -> Bool {
@@ -149,7 +149,9 @@ struct VerdictTests {
         #expect(!hasGap("why"))
     }
 
-    @Test("drain gives up at its --timeout while a budget keeps a pod, and evicts the others")
+    @Test(
+        "drain stops at its --timeout while a budget blocks one eviction, and evicts the other pods"
+    )
     func drainTimeout() throws {
         let console = SessionConsole(try LearnerSession(.init(simulation: Simulation(seed: 5))))
         for name in ["a", "b"] {

@@ -31,7 +31,7 @@ struct WhyTests {
         #expect(lines.allSatisfy { $0.count <= 80 })
     }
 
-    @Test("a controller that is switched off is the cause, and not a lack of time")
+    @Test("why names a disabled controller as the cause, and does not advise waiting")
     func switchedOff() throws {
         let console = try console()
         console.type(
@@ -74,7 +74,8 @@ struct WhyTests {
     }
 
     @Test(
-        "each link of a hundred random histories happened, in that order", arguments: 1...UInt64(4))
+        "in a hundred random histories, each step that why names really happened, in that order",
+        arguments: 1...UInt64(4))
     func randomHistories(seed: UInt64) throws {
         let console = try console(seed: seed)
         let witness = Witness(console.session)
@@ -121,7 +122,7 @@ struct WhyTests {
         #expect(lines.last?.hasPrefix("step: the components ran freely") == true)
     }
 
-    @Test("a wrong question gets a sentence that says what to type")
+    @Test("invalid arguments get a message that says what to type")
     func mistakes() throws {
         let console = try console()
         #expect(console.type("why web").joined().contains("why [KIND/NAME]"))

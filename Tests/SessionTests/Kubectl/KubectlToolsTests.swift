@@ -18,7 +18,7 @@ private struct Prompt {
         console = SessionConsole(session)
     }
 
-    /// Types a line and gives what it showed; the number of a draft varies with the seed.
+    /// Types a line and returns its output. The random number in a temporary file's name is masked.
     @discardableResult
     func type(_ line: String, at terminal: String = "") -> String {
         let result = console.run(
@@ -69,7 +69,7 @@ struct EditTests {
         #expect(prompt.type("ls /tmp") == "")
     }
 
-    @Test("what the server finds invalid is opened again, and kept when it is given up")
+    @Test("an edit that the server rejects is reopened, and saved to a file if the user gives up")
     func invalid() throws {
         let prompt = try Self.prompt()
         prompt.type("kubectl create deploy front --image=nginx")
@@ -88,7 +88,7 @@ struct EditTests {
                 """)
     }
 
-    @Test("an object stays itself, and a broken file says where it is broken")
+    @Test("changing the object's name is refused, and an invalid file gets an error comment")
     func identity() throws {
         let prompt = try Self.prompt()
         #expect(
@@ -103,7 +103,7 @@ struct EditTests {
                 == "# * <nil>: Invalid value: \"The edited file failed validation\": kind not set")
     }
 
-    @Test("an editor that fails or is not there is named")
+    @Test("a failing or missing editor is named in the error")
     func editors() throws {
         let prompt = try Self.prompt()
         #expect(
@@ -154,7 +154,7 @@ struct CopyTests {
         return prompt
     }
 
-    @Test("files and folders go in, under the name or into the folder that is there")
+    @Test("files and folders are copied into a pod, under a new name or into an existing folder")
     func upload() throws {
         let prompt = try Self.prompt()
         for line in [
@@ -175,7 +175,7 @@ struct CopyTests {
     func contents() throws {
         let prompt = try Self.prompt()
         prompt.type("rm d/l")
-        // The source, what follows the name of an existing folder, and where `x` then is in that folder.
+        // The source, the suffix after the existing target folder, and the resulting path of `x` in it.
         let copies = [
             ("d/.", "", "x"), ("d/./", "/", "x"), ("d/.", "/.", "x"), ("d/.", "/new", "new/x"),
             ("d/", "", "d/x"), ("d", "/.", "d/x"), ("./d", "/", "d/x"), ("d/", "/new/", "new/x"),
@@ -187,14 +187,14 @@ struct CopyTests {
                 prompt.type("kubectl exec web -- find /tmp/\(index) -name x")
                     == "/tmp/\(index)/\(place)", "\(source) \(suffix)")
         }
-        // Out of a container, a folder always stands for its contents.
+        // Copying a folder out of a container always copies its contents.
         for (index, suffix) in ["", "/", "/.", "/./"].enumerated() {
             prompt.type("mkdir out\(index); kubectl cp web:tmp/0\(suffix) out\(index)/")
             #expect(prompt.type("find out\(index) -name x") == "out\(index)/x", "\(suffix)")
         }
     }
 
-    @Test("files and folders come out, links left behind")
+    @Test("files and folders are copied out of a pod, and links are skipped")
     func download() throws {
         let prompt = try Self.prompt()
         prompt.type("kubectl cp d web:/tmp/d")
@@ -209,7 +209,7 @@ struct CopyTests {
         #expect(prompt.type("cat n/x") == "x")
     }
 
-    /// What cannot be copied, and what is said then.
+    /// Invalid arguments, and the error message for each.
     private static let refusals: [(words: String, text: String)] = [
         ("a.txt", "error: source and destination are required"),
         ("a.txt b.txt", "error: one of src or dest must be a remote file specification"),
@@ -239,13 +239,13 @@ struct CopyTests {
         ),
     ]
 
-    @Test("what cannot be copied is said in upstream's words")
+    @Test("errors have upstream's wording")
     func refused() throws {
         let prompt = try Self.prompt()
         for (words, text) in Self.refusals { #expect(prompt.type("kubectl cp \(words)") == text) }
     }
 
-    @Test("a container without tar says so")
+    @Test("copying fails with a message if the container has no tar")
     func withoutTar() throws {
         let prompt = try Self.prompt()
         prompt.type("kubectl run bare --image=registry.k8s.io/pause:3.9")
@@ -307,7 +307,7 @@ struct PortForwardTests {
                 """)
     }
 
-    @Test("a port that nobody listens at ends it")
+    @Test("it exits after a connection to a port on which nothing listens")
     func lost() throws {
         let prompt = try Self.prompt()
         prompt.type("kubectl port-forward deploy/web 8080:81 > log 2>&1 &")
@@ -321,7 +321,7 @@ struct PortForwardTests {
             ))
     }
 
-    /// What cannot be forwarded, and what is said then.
+    /// Invalid arguments, and the error message for each.
     private static let refusals: [(words: String, text: String)] = [
         (
             "deploy/web",
@@ -345,7 +345,7 @@ struct PortForwardTests {
         ),
     ]
 
-    @Test("what cannot be forwarded is said in upstream's words")
+    @Test("errors have upstream's wording")
     func refused() throws {
         let prompt = try Self.prompt()
         for (words, text) in Self.refusals {
@@ -378,14 +378,14 @@ struct DescriptionTests {
         return recordings
     }
 
-    @Test("kinds with a layout of their own are printed in it")
+    @Test("kinds with their own describer are printed as the real kubectl prints them")
     func layouts() throws {
         let prompt = try Prompt()
         let manifest = try Data(
             contentsOf: Self.folder.appendingPathComponent("describe.yaml"))
         prompt.session.feed(.file(path: "/root/all.yaml", contents: Array(manifest)), to: "")
         prompt.type("kubectl create -f all.yaml")
-        /// Times are those of the day.
+        /// Drops the timestamps, which depend on the day of the recording.
         func timeless(_ lines: [String]) -> [String] {
             lines.filter { !$0.hasPrefix("Created on:") && !$0.hasPrefix("CreationTimestamp:") }
         }
@@ -474,7 +474,7 @@ struct ConfigEntryTests {
     }
 }
 
-@Suite("The way through a service's proxy", .contained)
+@Suite("Requests through the service proxy", .contained)
 struct ServiceProxyTests {
     @Test("a port is found by its name and its number, and by nothing else")
     func ports() throws {
@@ -511,9 +511,9 @@ struct ExecTests {
     }
 }
 
-@Suite("Looking at a state", .contained)
+@Suite("Checking a condition", .contained)
 struct LookTests {
-    @Test("a state that is asked for takes no number of a process")
+    @Test("checking a condition does not use up a process ID")
     func numbers() throws {
         let prompt = try Prompt()
         let before = prompt.type("sleep 99 &")

@@ -3,9 +3,9 @@ import Simulation
 import TestSupport
 import Testing
 
-@Suite("Commands without end", .contained)
+@Suite("Endless commands", .contained)
 struct CommandLimitTests {
-    @Test("a command that goes on without end is interrupted, and the next one is typed as usual")
+    @Test("an endless command is interrupted, and the next command works normally")
     func endless() throws {
         let session = try LearnerSession(
             LearnerSession.Configuration(simulation: Simulation(seed: 5)))

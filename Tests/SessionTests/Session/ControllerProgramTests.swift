@@ -96,7 +96,7 @@ struct ControllerProgramTests {
         #expect(drawing.contains { $0.contains(#"note on web: "web""#) })
     }
 
-    @Test("a program that writes without end is stopped")
+    @Test("a program that never stops writing is stopped")
     func endless() {
         write(#"jq '{writes: [{status: (.object | .status.collisionCount += 1)}]}'"#)
         console.type("controller deployment own.sh; kubectl create deployment web --image=nginx")

@@ -41,7 +41,7 @@ struct HuntTests {
 
         """
 
-    /// Expects its pods until it hears of them. `more` is added to its answer.
+    /// A controller that remembers created pods until their events arrive. `more` is added to its answer.
     private static func script(more: String = "{}") -> String {
         """
         jq '.object as $set | (.note // {pods: 0, since: .time}) as $note
@@ -83,7 +83,9 @@ struct HuntTests {
             ])
     }
 
-    @Test("a lost request is told in the smallest situation, and in the fewest moves")
+    @Test(
+        "a bug caused by a lost request is reported with the smallest situation and the fewest moves"
+    )
     func lostRequest() {
         let lines = hunt(Self.puzzle + "lostRequests: 1", with: Self.script())
         #expect(
@@ -148,7 +150,9 @@ struct HuntTests {
         #expect(copy.inputLog == session.inputLog)
     }
 
-    @Test("a random order of values offers the same turns as on a whole cluster", arguments: 1...6)
+    @Test(
+        "in a random order, the model without a cluster offers the same choices as a whole cluster",
+        arguments: 1...6)
     func agreement(seed: UInt64) throws {
         let puzzle = try Puzzle(parsing: Self.puzzle + Self.faults).applying([0, 0])
         let script = Self.script(more: "(if .note.pods > 0 then {runAgainAfter: 301} else {} end)")
@@ -166,14 +170,15 @@ struct HuntTests {
         var generator = SeededGenerator(seed: seed)
         for _ in 0..<25 {
             let choices = rules.summary(of: position, in: puzzle).choices
-            let turns = choices.moves + choices.commands + choices.faults
+            let offered = choices.moves + choices.commands + choices.faults
             try #require(
-                Set(turns) == Set(game.choices.moves + game.choices.commands + game.choices.faults))
+                Set(offered)
+                    == Set(game.choices.moves + game.choices.commands + game.choices.faults))
             #expect(
                 position.stored["pods"].count == game.board?.truth.count { $0.resource == "pods" })
-            guard let turn = turns.randomElement(using: &generator) else { break }
-            _ = try rules.play(turn, of: puzzle, at: &position)
-            #expect(try session.simulation.run { try await game.play(turn) } == nil)
+            guard let choice = offered.randomElement(using: &generator) else { break }
+            _ = try rules.play(choice, of: puzzle, at: &position)
+            #expect(try session.simulation.run { try await game.play(choice) } == nil)
         }
     }
 

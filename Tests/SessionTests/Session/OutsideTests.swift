@@ -126,7 +126,9 @@ struct OutsideTests {
         #expect(SessionConsole(replayed).type(look) == shown)
     }
 
-    @Test("polls are answered but recorded once, and another cluster makes a watcher list again")
+    @Test(
+        "repeated polls are answered but recorded once, and a watcher relists after a cluster change"
+    )
     func pollsAndChanges() throws {
         let first = try session()
         let bridge = TestBridge()

@@ -76,7 +76,7 @@ struct PuzzleTests {
     }
 
     @Test(
-        "a mistake in the file is named with its place",
+        "an error in the file is reported with its location",
         arguments: [
             ("actors: [replicaset]", "rules needs at least one rule"),
             ("actor: [replicaset]", "actor is unknown; the keys are actors, resources,"),
@@ -144,7 +144,7 @@ struct PuzzleTests {
         #expect(type("race --hint", at: console) == ["To make move 1 of 6, type: step replicaset"])
     }
 
-    @Test("a puzzle without a move left says how to go back")
+    @Test("a puzzle with no moves left says how to go back")
     func deadEnd() throws {
         let rules = "rules: [{text: Anything goes, holds: 'true', finding: none}]"
         let console = try console(files: [
@@ -166,7 +166,7 @@ struct PuzzleTests {
         #expect(type("kubectl get pods -o 'jsonpath={..status.phase}'", at: console) == ["Running"])
     }
 
-    @Test("an intervention is a move in any spelling, also in the middle of a line")
+    @Test("an intervention is recognised in any equivalent spelling, also inside a longer line")
     func intervention() throws {
         let console = try console()
         type("race twice.yaml", at: console)
@@ -246,7 +246,9 @@ struct PuzzleTests {
         #expect(!replay.contains { $0.hasPrefix("✓") })
     }
 
-    @Test("a write at rest is not blamed for what other components write during its move")
+    @Test(
+        "a needless write is not reported with the changes that other components make during its move"
+    )
     func writeOfOthers() {
         let set = Board.Item(resource: "replicasets", object: ["metadata": ["name": "web"]])
         let pod = Board.Item(resource: "pods", object: ["metadata": ["name": "web"]])
@@ -257,7 +259,7 @@ struct PuzzleTests {
         #expect(write.finding.english.hasPrefix("the last write of rs.sh has changed nothing"))
     }
 
-    @Test("a write at rest is shown with the field that it has changed")
+    @Test("a needless write is reported with the field that it has changed")
     func writeAtRest() throws {
         let script = """
             jq '{writes: [.object | select(.metadata.labels.color and .status.replicas == 0)

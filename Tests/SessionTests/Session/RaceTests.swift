@@ -16,7 +16,7 @@ struct RaceTests {
         spec: {containers: [{name: web, image: nginx}]}}}}' | kubectl create -f -
         """
 
-    /// How the sentence about a sync ends if the controller has not heard of its new pods.
+    /// The end of a sync's description if the controller has not received the events of its new pods.
     private static let skip =
         "but waits, because its cache of pods is older than its last write. "
         + "It writes nothing. Its queue is empty."
@@ -40,7 +40,7 @@ struct RaceTests {
             /pod\/web-[-\w]+/, with: "pod/web-*")
     }
 
-    /// Makes the controller create a pod and write the status, and then hear only of that status.
+    /// Makes the controller create a pod and write the status, and then delivers only the status event.
     private func overtakeThePod() {
         said(Self.replicaSet)
         #expect(
@@ -155,7 +155,7 @@ struct RaceTests {
         #expect(said("step \(name)").contains("Next it will: "))
     }
 
-    @Test("a crash drops the ready write, and a lost answer hides a stored one")
+    @Test("a crash drops the pending write, and a lost answer hides a stored write")
     func crashAndLostAnswer() {
         said("race replicaset; \(Self.replicaSet); step replicaset hear rs; step replicaset")
         #expect(said("step replicaset crash").contains("crashes before it can create a pod."))
@@ -210,7 +210,7 @@ struct RaceTests {
         #expect(said("step scheduler; step scheduler").hasSuffix("Next it will: look at pod/a."))
     }
 
-    @Test("a paused leader loses its Lease, and its ready write still goes out")
+    @Test("a paused leader loses its Lease, and still sends its pending write")
     func pausedLeader() {
         said("race replicaset replicaset-2 --elect; \(Self.replicaSet)")
         said("step replicaset hear rs; step replicaset")
@@ -227,7 +227,7 @@ struct RaceTests {
         #expect(said("kubectl get leases -o name").isEmpty)
     }
 
-    @Test("the garbage collector deletes a dependent only after it has heard of the owner's end")
+    @Test("the garbage collector deletes a dependent only after the event of the owner's deletion")
     func garbageCollector() {
         said("kubectl create deployment web --image=nginx --replicas=0; race garbage-collector")
         said("step garbage-collector; kubectl delete deployment web")
@@ -285,7 +285,7 @@ struct RaceTests {
         #expect(said("kubectl rollout status deploy web").hasSuffix("successfully rolled out"))
     }
 
-    @Test("what is not possible is refused with a sentence that says what to type")
+    @Test("impossible commands are refused with a message that says what to type")
     func refusals() {
         #expect(said("step replicaset").hasSuffix("clock pace step"))
         #expect(said("race nosuch").hasSuffix("race --list"))

@@ -47,8 +47,8 @@ struct RecordingTests {
 
         """
 
-    /// Two terminals, a watch that is interrupted, an editor, files of a workspace folder; typed
-    /// without waiting for the cluster to be quiet.
+    /// Uses two terminals, an interrupted watch, an editor and workspace files, without waiting for
+    /// the cluster to become idle.
     private static func type(in session: LearnerSession) {
         func wait(_ name: String) {
             let terminal = session.terminal(name)
@@ -76,7 +76,7 @@ struct RecordingTests {
         wait("watcher")
     }
 
-    @Test("what an editor has saved is in the recording while it is still open, other files too")
+    @Test("files that an editor saves are recorded while the editor is still open")
     func savesWhileEditing() throws {
         let session = try Self.session()
         var entries: [InputLogEntry] = []
@@ -111,7 +111,7 @@ struct RecordingTests {
         #expect(text.contains { $0.contains("  a: b") })
         var recording = SessionRecording(seed: 5)
         recording.entries = session.inputLog
-        // As it would come from a file.
+        // Render and parse the recording, as if it came from a file.
         recording = try RecordingText.parse(RecordingText(recording).rendered)
         let again = try Self.session()
         let screensAgain = Screens(again)
@@ -143,7 +143,7 @@ struct RecordingTextTests {
         return recording
     }
 
-    @Test("what is written is read again")
+    @Test("a rendered recording parses to the same recording")
     func roundTrip() throws {
         let recording = Self.recording
         let text = RecordingText(recording).rendered
@@ -153,11 +153,11 @@ struct RecordingTextTests {
         #expect(try RecordingText.parse(proof.rendered) == recording)
     }
 
-    @Test("no line of a proof can be changed, dropped or doubled, nor an output, and still agree")
+    @Test("changing, dropping or doubling a line of a proof, or changing an output, is detected")
     func proof() throws {
         let proof = RecordingText(Self.recording, outputs: [Array("hi".utf8)]).rendered
         let lines = proof.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
-        /// What a replay that shows the same would write.
+        /// Whether a replay with the same outputs would render exactly these lines.
         func agrees(_ lines: [String]) -> Bool {
             let text = lines.joined(separator: "\n")
             guard let recording = try? RecordingText.parse(text) else { return false }

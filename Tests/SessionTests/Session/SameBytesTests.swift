@@ -17,7 +17,7 @@ struct SameBytesTests {
 
         """
 
-    @Test("eight processes at once, and others beside them, print what one alone does")
+    @Test("eight concurrent processes print the same output as a single one, even under load")
     func eightProcesses() throws {
         let folder = FileManager.default.temporaryDirectory
             .appendingPathComponent("kubarium-same-\(ProcessInfo.processInfo.processIdentifier)")

@@ -5,7 +5,7 @@ import Testing
 
 @Suite("What a screen shows", .contained)
 struct ScreenTextTests {
-    @Test("what follows a carriage return is written over what stood before it")
+    @Test("text after a carriage return overwrites the start of the line")
     func carriageReturn() {
         #expect("head\n\r  0\r 50\r100\nend".withoutTerminalCodes == "head\n100\nend")
         #expect("a\r\nb\r\n".withoutTerminalCodes == "a\nb\n")

@@ -5,7 +5,7 @@ import Testing
 @Suite("StateCondition", .contained)
 struct StateConditionTests {
     @Test(
-        "what a lab writes is read back as it was written",
+        "a parsed condition is printed as it was written",
         arguments: [
             "pod/downward is Running", "pod/x in kube-system is gone", "configmap/shop is there",
             "configmap/shop has {.data.price} = 12", "user/bob in team may only get,list pods",
@@ -20,7 +20,7 @@ struct StateConditionTests {
     }
 
     @Test(
-        "anything else is refused",
+        "invalid conditions are refused",
         arguments: [
             "", "pod", "pod/", "/x is Running", "pod/x", "pod/x is", "pod/x in y", "`ls`",
             "user/bob may only get pods; list", "pod/a can reach pod/b",
@@ -31,7 +31,7 @@ struct StateConditionTests {
         #expect(StateCondition(parsing: text) == nil)
     }
 
-    @Test("lengths of time are read, and nonsense is not")
+    @Test("valid durations are parsed, and invalid ones are refused")
     func durations() {
         #expect(parseDuration("1h30m") == .seconds(5400))
         #expect(parseDuration("500ms") == .milliseconds(500))

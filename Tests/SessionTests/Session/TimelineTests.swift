@@ -8,7 +8,7 @@ import Testing
 struct TimelineTests {
     private static let start = SimulatedInstant(nanosecondsSinceEpoch: 1_678_918_200_000_000_000)
 
-    /// Two members, one cut off: the other is elected, the first one follows when it is heard again.
+    /// Two members are partitioned. The second is elected, and the first follows it after the repair.
     private static var story: Timeline {
         var story = Timeline(members: ["etcd1", "etcd2"])
         func at(_ milliseconds: Int, _ event: Timeline.Event) {
@@ -49,7 +49,7 @@ struct TimelineTests {
         #expect(svg.hasSuffix("</svg>\n"))
         #expect(svg.split(separator: "stroke-dasharray").count == 3)
         #expect(svg.contains(">partition etcd1 | etcd2</text>"))
-        // Six turns of two members, the background, the legend.
+        // Six moments for each of two members, the background, and the legend.
         #expect(svg.split(separator: "<rect ").count - 1 == 6 * 2 + 1 + 4)
     }
 }

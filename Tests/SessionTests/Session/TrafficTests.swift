@@ -83,7 +83,7 @@ struct TrafficTests {
     }
 
     @Test(
-        "a rule leads to a pod that has ended, unless the pod has a preStop wait",
+        "requests still go to a terminated pod, unless the pod has a preStop wait",
         arguments: [false, true])
     func podEnded(waits: Bool) throws {
         let console = try waits ? site(container: Self.preStop) : site()
@@ -128,7 +128,7 @@ struct TrafficTests {
     }
 
     @Test(
-        "a long quiet stretch is counted without being sent, and is folded in a strip of 80 columns"
+        "a long period without changes is counted without sending requests, and folded to 80 columns"
     )
     func quietStretch() throws {
         let console = try site()
@@ -144,7 +144,7 @@ struct TrafficTests {
         #expect(lines.contains { $0.hasPrefix("failed") && $0.contains("x") })
     }
 
-    @Test("stop keeps the count, and wrong words are refused")
+    @Test("stop keeps the counts, and invalid arguments are refused")
     func words() throws {
         let console = try site()
         console.type("traffic stop")

@@ -9,7 +9,7 @@ import UserFiles
 
 @Suite("Workspace", .contained)
 struct WorkspaceTests {
-    /// A folder with a workspace in it, and something outside that must stay as it is.
+    /// Creates a workspace folder, and a folder outside it that must not change.
     private func withFolders(
         _ body: (_ workspace: String, _ outside: String, _ files: FileSystem) throws -> Void
     ) throws {
@@ -32,13 +32,13 @@ struct WorkspaceTests {
         try Workspace(path: folder, trash: Trash(folders: [folder + "/../trash"]))
     }
 
-    /// What happens after a command; gives what is said.
+    /// Syncs to the folder as after a command, and returns the notes for the learner.
     private func giveOut(_ mirror: inout Mirror, _ files: FileSystem) -> [String] {
         mirror.carryOut(files.journal?.takeOperations() ?? [], from: files, cause: "")
         return mirror.takeNotes()
     }
 
-    /// What happens around a typed line: changes go out, then in; gives what is said.
+    /// Syncs in both directions as around a typed line, and returns the notes for the learner.
     private func exchange(_ mirror: inout Mirror, _ files: FileSystem) throws -> [String] {
         let notes = giveOut(&mirror, files)
         mirror.takeIn(to: files) { try? files.take($1, at: $0, inode: OutsideFile.firstInode) }
@@ -53,7 +53,8 @@ struct WorkspaceTests {
         try? String(contentsOfFile: path, encoding: .utf8)
     }
 
-    @Test("a line does not read unchanged files, and sees a change that keeps size and time")
+    @Test(
+        "a sync does not read unchanged files, but sees a change that keeps the size and the time")
     func unchangedFiles() throws {
         func bytesRead() throws -> Int {
             let io = try FileHandle(forReadingAtPath: "/proc/thread-self/io")?.readToEnd() ?? Data()
@@ -83,7 +84,7 @@ struct WorkspaceTests {
         }
     }
 
-    @Test("a folder with more files than are mirrored loses none, and takes what the session makes")
+    @Test("a folder over the file limit loses no files, and still receives the session's new files")
     func full() throws {
         try withFolders { folder, _, files in
             let count = Defaults.workspaceFiles + 2
@@ -108,7 +109,7 @@ struct WorkspaceTests {
         }
     }
 
-    @Test("a file that is too big for the session stays as it is, and that is said once")
+    @Test("a file that is too big for the session is left unchanged, and is reported once")
     func big() throws {
         try withFolders { folder, _, files in
             let contents = Data(count: Defaults.workspaceFileBytes + 1)
@@ -171,7 +172,7 @@ struct WorkspaceTests {
         }
     }
 
-    @Test("what the master could not take is not removed from the folder")
+    @Test("a file that could not be copied to the master is not removed from the folder")
     func notTaken() throws {
         try withFolders { folder, _, files in
             try files.put("/root/notes/inner", "the session's")
@@ -186,7 +187,7 @@ struct WorkspaceTests {
         }
     }
 
-    @Test("a file that the session lacks without a command having removed it stays in the folder")
+    @Test("a file that the session lacks stays in the folder unless a command removed it")
     func noOperation() throws {
         try withFolders { folder, _, files in
             try put("mine", folder + "/thesis")
@@ -230,7 +231,7 @@ struct WorkspaceTests {
         }
     }
 
-    @Test("files go both ways")
+    @Test("files are mirrored in both directions")
     func mirrors() throws {
         try withFolders { folder, _, files in
             var mirror = Mirror(try open(folder))
@@ -247,7 +248,7 @@ struct WorkspaceTests {
         }
     }
 
-    @Test("nothing is read through a link, written through one, or waited for")
+    @Test("links are not followed for reading or writing, and special files do not block")
     func links() throws {
         try withFolders { folder, outside, files in
             var mirror = Mirror(try open(folder))
@@ -301,7 +302,7 @@ struct WorkspaceTests {
         }
     }
 
-    @Test("a link that comes while the editor runs is not followed")
+    @Test("a link that is created while the editor runs is not followed")
     func race() throws {
         try withFolders { folder, outside, _ in
             let workspace = try open(folder)

@@ -14,7 +14,7 @@ struct AgnhostTests {
         return sink.text + (code == 0 ? "" : "[\(code)]")
     }
 
-    @Test("netexec answers about itself and its caller, and ends when it is told to")
+    @Test("netexec describes itself and its caller, and exits on request")
     func netexec() throws {
         let box = try ShellMachine()
         try box.simulation.run {
@@ -44,7 +44,7 @@ struct AgnhostTests {
         }
     }
 
-    @Test("serve-hostname tells its name over TCP and UDP at once")
+    @Test("serve-hostname serves its name over both TCP and UDP")
     func hostnames() throws {
         let box = try ShellMachine()
         try box.simulation.run {
@@ -60,7 +60,7 @@ struct AgnhostTests {
         }
     }
 
-    @Test("liveness is well for ten seconds; servers end when they are asked to")
+    @Test("liveness is healthy for ten seconds; servers exit on SIGTERM")
     func liveness() throws {
         let box = try ShellMachine()
         try box.simulation.run {
@@ -73,10 +73,10 @@ struct AgnhostTests {
             #expect(try await run(box, code) == "200")
             try await box.simulation.sleep(for: .seconds(10))
             #expect(try await run(box, code) == "500")
-            // As a Go program without a handler, and not of the signal: 128 + 15.
+            // The exit code is 2, as for a Go program without a handler, and not 128 + 15.
             server.signal(.terminate)
             #expect(try await server.wait() == 2)
-            // What a shell is replaced by gets the signal, and its port is free when it has ended.
+            // A program that replaces the shell gets the signal, and frees its port on exit.
             for (words, code) in [
                 (["pause"], Int32(0)), (["nginx", "-g", "daemon off;"], 0), (["sleep", "99"], 143),
                 (["sh", "-c", "trap : TERM; exec nginx -g 'daemon off;'"], 0),
@@ -90,7 +90,7 @@ struct AgnhostTests {
         }
     }
 
-    @Test("mounttest reports on files, in the order of its questions")
+    @Test("mounttest reports on files in upstream's fixed order")
     func mounts() throws {
         let box = try ShellMachine()
         try box.machine.files.makeDirectory("/v")
@@ -123,7 +123,7 @@ struct AgnhostTests {
         }
     }
 
-    @Test("netexec with --udp-port -1 leaves UDP alone")
+    @Test("netexec with --udp-port -1 opens no UDP port")
     func withoutDatagrams() throws {
         let box = try ShellMachine()
         try box.simulation.run {
@@ -137,7 +137,7 @@ struct AgnhostTests {
         }
     }
 
-    @Test("netexec asks others by HTTP and UDP, and runs commands")
+    @Test("netexec calls other servers over HTTP and UDP, and runs commands")
     func dial() throws {
         let box = try ShellMachine()
         try box.simulation.run {
@@ -165,7 +165,7 @@ struct AgnhostTests {
             #expect(
                 try await run(box, ["sh", "-c", "echo hostName | nc -u -w 1 127.0.0.1 82"]) == "box"
             )
-            // Input that is not HTTP still gets an answer: tests take it as a sign of life.
+            // Input that is not HTTP gets a response too; tests use that to check a connection.
             #expect(
                 try await run(box, ["sh", "-c", "echo hostName | nc -w 1 127.0.0.1 81"])
                     .hasSuffix("400 Bad Request"))

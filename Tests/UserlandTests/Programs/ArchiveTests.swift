@@ -9,7 +9,7 @@ import Testing
 
 @Suite("tar, gzip and programs that come in archives", .contained)
 struct ArchiveTests {
-    @Test("what tar packs it lists and unpacks, with modes, links and times")
+    @Test("tar lists and extracts its own archives, with modes, links and times")
     func roundTrip() throws {
         let box = try ShellMachine()
         let printed = try box.transcript(
@@ -38,7 +38,7 @@ struct ArchiveTests {
                 """)
     }
 
-    @Test("what kubectl cp asks of tar: -m makes files new, --no-same-permissions applies the mask")
+    @Test("for kubectl cp, tar -m resets times and --no-same-permissions applies the umask")
     func copyOptions() throws {
         let box = try ShellMachine()
         let printed = try box.transcript(
@@ -59,7 +59,7 @@ struct ArchiveTests {
         #expect(printed == "-rw-r--r-- root/root         6 2022-02-01 16:44 x\n")
     }
 
-    @Test("bad archives are refused in GNU tar's words")
+    @Test("invalid archives are refused with GNU tar's messages")
     func refusals() throws {
         let box = try ShellMachine()
         func check(_ script: String, _ expected: String) throws {
@@ -102,7 +102,7 @@ struct ArchiveTests {
         #expect(!box.machine.files.exists("/etc/evil"))
     }
 
-    @Test("an archive is no program, and a copy of a program is one if its mode says so")
+    @Test("an archive cannot be run, and a copy of a program runs if it is executable")
     func executables() throws {
         let box = try ShellMachine()
         let printed = try box.transcript(
@@ -123,7 +123,7 @@ struct ArchiveTests {
                 """)
     }
 
-    @Test("curl -L follows to another host, and its meter has a row for each of them")
+    @Test("curl -L follows a redirect to another host, and its meter has a row per host")
     func redirect() throws {
         let box = try ShellMachine()
         let far = box.network.makeHost(
@@ -158,7 +158,7 @@ struct ArchiveTests {
         #expect(lines[4] == "new")
     }
 
-    @Test("the meter's numbers have five columns whatever they are")
+    @Test("the meter's numbers are always five columns wide")
     func amounts() {
         let expected = [
             (0, "    0"), (99_999, "99999"), (100_000, "  97k"), (10_239_999, "9999k"),

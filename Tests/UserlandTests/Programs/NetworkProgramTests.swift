@@ -54,7 +54,7 @@ struct NetworkProgramTests {
         }
     }
 
-    @Test("BusyBox's httpd goes on in the background, and serves a directory")
+    @Test("BusyBox's httpd keeps running in the background, and serves a directory")
     func fileServer() throws {
         let script = """
             mkdir -p /www/sub; echo hi > /www/index.html; httpd -p 8090 -h /www; echo $?
@@ -81,7 +81,7 @@ struct NetworkProgramTests {
         }
     }
 
-    @Test("curl fails with curl's own numbers and texts")
+    @Test("curl fails with the real curl's exit codes and messages")
     func curlFailures() throws {
         try withServer("nginx") { box in
             try await check(

@@ -8,7 +8,7 @@ import Testing
 @Suite("The programs of tutorials", .contained)
 struct TutorialTests {
     @Test(
-        "redis keeps texts, numbers and lists, each for its time",
+        "redis stores strings, numbers and lists, and expires keys",
         arguments: [
             ("SET name alice; GET name; GET nobody", "OK\nalice\n\n"),
             ("INCR hits; INCRBY hits 4; DECR hits; TYPE hits", "1\n5\n4\nstring\n"),
@@ -37,7 +37,7 @@ struct TutorialTests {
         #expect(try ShellMachine().transcript(script) == answers)
     }
 
-    @Test("what redis knew when it was ended is there when it starts again")
+    @Test("redis restores its data after a shutdown and a restart")
     func persistence() throws {
         let script = """
             mkdir /data; redis-server > log & sleep 1
@@ -49,7 +49,7 @@ struct TutorialTests {
         #expect(shown == "alice\n59\n")
     }
 
-    @Test("a program that a shell has become hears signals, and gives its port back")
+    @Test("a program started with exec receives signals, and frees its port on exit")
     func replaced() throws {
         let script = """
             sh -c 'exec nginx -g "daemon off;"' 2> log & sleep 1; kill $!; wait $!; echo $?
@@ -59,7 +59,7 @@ struct TutorialTests {
         #expect(shown == "0\n404%\n")
     }
 
-    @Test("redis wants its password")
+    @Test("redis requires its password")
     func password() throws {
         let script = """
             redis-server --requirepass secret > log & sleep 1
@@ -71,7 +71,7 @@ struct TutorialTests {
     }
 
     @Test(
-        "a server says who answered",
+        "a tutorial server names itself in its response",
         arguments: [
             ("hello-app-2", 8080, "Hello, world!\nVersion: 2.0.0\nHostname: box\n"),
             ("bootcamp-1", 8080, "Hello Kubernetes bootcamp! | Running on: box | v=1\n"),
@@ -102,7 +102,7 @@ struct TutorialTests {
         #expect(try ShellMachine().transcript(command) == digits + "\n")
     }
 
-    @Test("the thousandth digits of pi are right, too")
+    @Test("2000 digits of pi are correct too")
     func longPi() {
         // Source: the "Feynman point", six nines from the 762nd decimal on.
         let digits = Pi.digits(2000)

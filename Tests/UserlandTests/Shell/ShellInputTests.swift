@@ -7,7 +7,7 @@ import Testing
 
 @Suite("shells that read commands from standard input", .contained)
 struct ShellInputTests {
-    @Test("each command runs as soon as it is whole, while the input goes on")
+    @Test("each command runs as soon as it is complete, before the input ends")
     func live() throws {
         let box = try ShellMachine()
         try box.simulation.run {
@@ -38,13 +38,13 @@ struct ShellInputTests {
         }
     }
 
-    @Test("a command that reads finds what the shell has not taken")
+    @Test("a command can read the input that the shell has not consumed")
     func sharing() throws {
         let outcome = try ShellMachine().run(["sh"], input: Array("echo a\ncat\nfoo\n".utf8))
         #expect(outcome.output == "a\n" && outcome.error == "sh: foo: not found\n")
     }
 
-    @Test("what comes before a mistake has run, and a long text is no burden")
+    @Test("the commands before a syntax error run, and a long script finishes")
     func mistakes() throws {
         let box = try ShellMachine()
         let wrong = try box.run(["sh"], input: Array("echo a\n)\necho b\n".utf8))

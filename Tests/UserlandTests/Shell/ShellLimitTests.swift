@@ -5,17 +5,17 @@ import Testing
 @testable import Machine
 @testable import Userland
 
-@Suite("what a learner's line may use up", .contained)
+@Suite("resource limits of a learner's command line", .contained)
 struct ShellLimitTests {
     @Test(
-        "an input without an end exhausts a program's memory, not the process's",
+        "endless input exhausts the simulated program's memory, not Kubarium's",
         arguments: ["sort", "cat | wc", "gzip > /tmp/f", "tail -n 1", "sh"])
     func endlessInput(program: String) throws {
         let printed = try ShellMachine().transcript("yes $(seq -s, 3000) | \(program); echo $?")
         #expect(printed.contains("out of memory: Kubarium lets a program hold"))
     }
 
-    @Test("a pipe whose endless writer is killed gives a result below the limit, and none above")
+    @Test("after an endless writer is killed, the reader has a result only below the limit")
     func killedWriter() throws {
         let machine = try ShellMachine()
         #expect(try machine.transcript("timeout 1 yes | wc -l").wholeMatch(of: /\d{7}\n/) != nil)
@@ -25,7 +25,7 @@ struct ShellLimitTests {
     }
 
     @Test(
-        "a loop of awk that can end, print or fail is computed",
+        "an awk loop that can end, print or fail is really executed",
         arguments: [
             ("while (1) if (++i > 9) break; print i", "10"),
             ("for (;;) if (i++ == 5) exit 3", "[3]"),
@@ -36,14 +36,14 @@ struct ShellLimitTests {
         #expect(try ShellMachine().transcript("awk 'BEGIN {\(program)}'").contains(shown))
     }
 
-    @Test("a file grows up to its limit, each time by what is written")
+    @Test("each write appends to a file until the file reaches its size limit")
     func endlessOutput() throws {
         let printed = try ShellMachine().transcript("yes > /tmp/f; echo $?; ls -l /tmp/f | wc -l")
         #expect(printed.contains("No space left on device"))
         #expect(printed.hasSuffix("1\n1\n"))
     }
 
-    @Test("a command substitution ends once it is longer than a word may be")
+    @Test("a command substitution ends when it exceeds the size limit of a word")
     func endlessSubstitution() throws {
         let machine = try ShellMachine()
         let start = machine.simulation.now
@@ -70,7 +70,7 @@ struct ShellLimitTests {
         #expect(try ShellMachine().transcript("echo '\(script)' > b.sh; sh b.sh 1") == "[7]\n")
     }
 
-    @Test("work counts while somebody waits for it, not in the background")
+    @Test("foreground commands add to workTime, and background commands do not")
     func workTime() throws {
         let machine = try ShellMachine()
         _ = try machine.transcript("sleep 100")
@@ -89,7 +89,7 @@ struct ShellLimitTests {
     }
 
     @Test(
-        "an awk program ends, whatever it reckons with or gathers",
+        "an awk program ends even with extreme numbers or endlessly growing data",
         arguments: [
             ("print $(1e30) substr(\"abc\", sqrt(-1)) (2 ^ 1e30 > 1)", "abc1"),
             ("NF = 1e30; print NF", "10000"),
@@ -104,13 +104,13 @@ struct ShellLimitTests {
         #expect(printed.contains(shown))
     }
 
-    @Test("what fails in a pattern of awk is told as in an action")
+    @Test("an error in an awk pattern is reported like an error in an action")
     func failingPattern() throws {
         let printed = try ShellMachine().transcript("echo a | awk '1 / 0'")
         #expect(printed.contains("awk: Division by zero"))
     }
 
-    @Test("an expression of awk that is longer than the stack is deep is refused")
+    @Test("an awk expression that would overflow the stack is refused")
     func longExpression() throws {
         let sum = String(repeating: "1+", count: 60_000) + "1"
         let printed = try ShellMachine().transcript("awk 'BEGIN {print \(sum)}'")

@@ -42,7 +42,7 @@ struct ShellMachine {
         var code: Int32
     }
 
-    /// Starts a process with collecting streams.
+    /// Starts a process whose output is collected.
     func start(
         _ arguments: [String], output: any ByteSink, error: any ByteSink, input: [UInt8] = [],
         directory: String = "/"
@@ -68,7 +68,7 @@ struct ShellMachine {
         }
     }
 
-    /// What a script prints, errors among the rest, with the exit code in brackets if not 0.
+    /// A script's output and errors, followed by the exit code in brackets if it is not 0.
     func transcript(_ script: String, shell: String = "sh") throws -> String {
         try simulation.run {
             let sink = CollectingSink(simulation)

@@ -5,7 +5,7 @@ import Testing
 @testable import Machine
 @testable import Userland
 
-/// A terminal whose keys are known beforehand.
+/// A terminal that replays a fixed list of keys.
 final class ScriptedTerminal: Terminal {
     enum Key: Sendable { case line(String), interrupt }
     let size = TerminalSize()
@@ -63,7 +63,7 @@ struct ShellSessionTests {
         }
     }
 
-    @Test("a container's prompt, variables over lines, unfinished commands, exit")
+    @Test("a container's shell prompts, keeps variables, continues commands and exits")
     func prompts() throws {
         let printed = try session([
             .line("x=1"), .line("cd /tmp"), .line("echo $x"), .line("for i in 1 2; do"),
@@ -85,13 +85,13 @@ struct ShellSessionTests {
         #expect(printed.contains("> echo three; fi\nthree\n"), "\(printed)")
     }
 
-    @Test("Ctrl-C at the prompt gives a new one, and Ctrl-D leaves")
+    @Test("Ctrl-C at the prompt shows a new prompt, and Ctrl-D exits")
     func controlKeys() throws {
         let printed = try session([.line("echo 'a"), .interrupt, .line("echo $?")])
         #expect(printed == "/ # echo 'a\n> ^C\n/ # echo $?\n130\n/ # \n[0]")
     }
 
-    @Test("Ctrl-C ends the program in front, and the rest of its line")
+    @Test("Ctrl-C ends the foreground program and abandons the rest of the line")
     func interruptsForeground() throws {
         let printed = try session([.line("sleep 100; echo no"), .line("echo $?")]) {
             box, terminal in
@@ -136,7 +136,7 @@ struct ShellSessionTests {
         #expect(printed.contains("on 130\n"))
     }
 
-    @Test("what a shell's <(...) prints is a file for one command")
+    @Test("<(...) provides its output as a file that exists for one command")
     func processOutput() throws {
         let printed = try session(
             [
@@ -145,7 +145,7 @@ struct ShellSessionTests {
         #expect(printed.contains("5\nb\n0\n"))
     }
 
-    @Test("what courses have people type for completion says nothing")
+    @Test("the commands with which courses set up completion print nothing")
     func completion() throws {
         let lines = [
             "alias k=echo", "complete -o default -F __start_kubectl k", "shopt -s expand_aliases",
@@ -155,7 +155,7 @@ struct ShellSessionTests {
         #expect(prompts == ["get pods", "exit", "[0]"] || prompts == ["get pods", "[0]"])
     }
 
-    @Test("names stand in columns on a terminal")
+    @Test("ls prints names in columns on a terminal")
     func columns() throws {
         let printed = try session([.line("mkdir d; cd d; touch ca.crt namespace token; ls")])
         #expect(printed.contains("ca.crt     namespace  token\n"))

@@ -13,7 +13,8 @@ extension AddOn {
     /// A controller for the GatewayClass `nginx`, behind a Service of type LoadBalancer.
     package static let gatewayFabric = gatewayFabric("default", Embedded.nginxGatewayFabric)
 
-    /// The same behind a Service of type NodePort, and both in version 2, which has a Service for each Gateway.
+    /// Variants of `gatewayFabric`: one with a NodePort Service, and both Service types for version
+    /// 2, which creates a Service for each Gateway.
     package static let gatewayFabricVariants = [
         gatewayFabric("nodeport", onNodePorts(Embedded.nginxGatewayFabric)),
         gatewayFabric("default", at: "v" + FabricManifests.version, Embedded.nginxGatewayFabric2),
@@ -26,7 +27,7 @@ extension AddOn {
         manifest.replacing("type: LoadBalancer", with: "type: NodePort")
     }
 
-    /// The controller's own kinds, which its guide installs first. Nothing acts on their objects.
+    /// The controller's own CRDs, which its installation guide applies first. Their objects have no effect.
     package static let gatewayFabricKinds = AddOn(
         "nginx-gateway-fabric-kinds",
         url: "https://raw.githubusercontent.com/nginx/nginx-gateway-fabric/main/deploy/crds.yaml",

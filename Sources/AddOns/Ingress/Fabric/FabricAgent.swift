@@ -8,10 +8,10 @@ import PodNetwork
 import Simulation
 import Userland
 
-/// What the controller of NGINX Gateway Fabric 2.x sends to the proxies of one Gateway: the objects from which its part
-/// of the plan follows, and the pods of its backends.
+/// The configuration that the NGINX Gateway Fabric 2.x controller sends to the proxies of one
+/// Gateway: the objects that determine the Gateway's plan, and the pods of its backends.
 struct FabricConfiguration: Sendable {
-    /// JSON.
+    /// The configuration as JSON.
     let text: String
 
     var digest: String { Digest.md5.hex(Array(text.utf8)) }
@@ -72,8 +72,8 @@ struct FabricConfiguration: Sendable {
     }
 }
 
-/// The proxy of one Gateway in NGINX Gateway Fabric 2.x. It has no access to the API server, and serves its last
-/// configuration while the controller is away.
+/// The proxy of one Gateway in NGINX Gateway Fabric 2.x. It has no access to the API server, and
+/// serves its last configuration while the controller is unavailable.
 enum FabricAgent {
     static let healthPort = 8081
     /// The time between two checks that the controller is still there.
@@ -102,8 +102,8 @@ enum FabricAgent {
         ])
     }
 
-    /// Returns when the controller no longer answers with the configuration that has `digest`. The open request alone
-    /// would not notice a controller whose node is switched off.
+    /// Returns when the controller stops serving the configuration with `digest`. This polling is
+    /// needed because a pending request does not fail when the controller's node is switched off.
     private static func waitForLoss(of digest: String, at url: String, _ container: AddOnContainer)
         async throws(CancellationError)
     {
@@ -131,7 +131,8 @@ enum FabricAgent {
         var backoff = Backoff.reflector
         while true {
             do {
-                // This request is answered at once, so it soon fails if the controller has gone.
+                // The controller answers this request immediately, so it fails quickly if the
+                // controller is down.
                 let response = try await container.web.get(url)
                 let configuration = FabricConfiguration(
                     text: String(decoding: response.body, as: UTF8.self))

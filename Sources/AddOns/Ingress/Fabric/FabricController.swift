@@ -9,7 +9,8 @@ import Userland
 
 /// The program of NGINX Gateway Fabric's Deployment.
 ///
-/// In 1.x it also is the proxy of all Gateways. In 2.x, whose first argument is `controller`, it runs a proxy for each.
+/// In 1.x the program is also the proxy for all Gateways. In 2.x, whose first argument is
+/// `controller`, it runs a proxy for each.
 /// Differs: NGINX Gateway Fabric has no `nginx.conf`.
 enum FabricController {
     static func run(_ container: AddOnContainer) async throws {

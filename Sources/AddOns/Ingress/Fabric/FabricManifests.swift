@@ -1,18 +1,18 @@
 import API
 
-/// The Deployment and the Service that NGINX Gateway Fabric 2.x makes for one Gateway. It is pure.
+/// The Deployment and the Service that NGINX Gateway Fabric 2.x makes for one Gateway. It has no
+/// side effects.
 struct FabricManifests {
     private let gateway: Gateway
     private let ports: [Int]
     /// The `spec` of an NginxProxy.
     private let settings: Value
-    /// The controller's Service.
     private let controller: NamespacedName
 
     /// The tag of the proxy's image, unless an NginxProxy names one.
     static let version = "2.6.7"
     private static let managerLabel = "app.kubernetes.io/managed-by"
-    /// The fields of an NginxProxy that act.
+    /// The fields of an NginxProxy that are simulated.
     private static let simulated = [
         "deployment.replicas", "deployment.container.image.repository",
         "deployment.container.image.tag",
@@ -27,7 +27,7 @@ struct FabricManifests {
         self.controller = controller
     }
 
-    /// `GATEWAY-CLASS`.
+    /// The objects' name, which is the Gateway's name and its class name, joined by a dash.
     static func name(of gateway: Gateway) -> NamespacedName {
         NamespacedName(
             namespace: gateway.metadata.namespace,

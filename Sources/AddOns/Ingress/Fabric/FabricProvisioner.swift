@@ -15,11 +15,10 @@ struct FabricProvisioner: GatewayDataPlane {
     private let objects: GatewayObjects
     private let proxies: Informer<NginxProxy>
     private let deployments: Informer<Deployment>
-    /// The controller's own Service.
     private let service: NamespacedName
-    /// What was applied last, by the name of the objects.
+    /// The manifests that were last applied, by object name.
     private let applied: Confined<[NamespacedName: [Value]]>
-    /// By Gateway, as `NAMESPACE/NAME`.
+    /// The configuration of each Gateway, keyed by `NAMESPACE/NAME`.
     private let configurations: Confined<[String: FabricConfiguration]>
     private let changes: WaitQueue
 
@@ -58,7 +57,7 @@ struct FabricProvisioner: GatewayDataPlane {
             let manifests = FabricManifests(
                 gateway, ports: ports, settings: settings(of: gateway), controller: service)
             for field in manifests.unsimulated { container.announce("an NginxProxy's " + field) }
-            // One Gateway whose objects are refused must not keep the others from being served.
+            // If the objects of one Gateway are rejected, the other Gateways must still be served.
             do { try await apply(manifests, as: FabricManifests.name(of: gateway)) } catch {
                 await container.log(
                     "Cannot provision", ["gateway": gateway.namespacedName, "err": error.message])
@@ -77,7 +76,8 @@ struct FabricProvisioner: GatewayDataPlane {
         )
     }
 
-    /// Answers `/NAMESPACE/NAME?DIGEST` with that Gateway's configuration, as soon as it has another digest.
+    /// Answers `/NAMESPACE/NAME?DIGEST` with that Gateway's configuration, as soon as its digest
+    /// differs from DIGEST.
     func answerAgents() async throws {
         try await container.serve(on: 8443) { request, _ in
             let (name, known) = String(request.target.dropFirst()).splitOnce("?") ?? ("", "")
@@ -92,7 +92,7 @@ struct FabricProvisioner: GatewayDataPlane {
 
     // MARK: - Settings
 
-    /// Those of the Gateway's class, overlaid with its own.
+    /// The settings of the Gateway's class, overlaid with the Gateway's own settings.
     private func settings(of gateway: Gateway) -> Value {
         let own = objects.classes.get(name: gateway.value["spec"].text("gatewayClassName"))
         let reference: Value? = (own?.value)["spec"]["parametersRef"]
@@ -130,7 +130,8 @@ struct FabricProvisioner: GatewayDataPlane {
         applied.value[name] = wanted
     }
 
-    /// Deletes the objects of Gateways that have gone to another class.
+    /// Deletes the objects that this controller created, except those in `kept`. This is needed
+    /// when a Gateway moves to another class.
     private func remove<Kind>(_ informer: Informer<Kind>, besides kept: Set<NamespacedName>)
         async throws
     {

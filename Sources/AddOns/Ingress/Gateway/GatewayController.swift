@@ -7,16 +7,16 @@ import Simulation
 /// The proxies that carry the requests of a controller's Gateways.
 protocol GatewayDataPlane: Sendable {
     var limits: GatewayPlan.Limits { get }
-    /// What it watches besides the controller's objects.
+    /// The informers that the data plane watches in addition to the controller's.
     var sources: [any ChangeSource] { get }
 
-    /// Makes the proxies serve `plan`, which is that of `gateways`.
+    /// Configures the proxies to serve `plan`, which was computed for `gateways`.
     func serve(_ plan: GatewayPlan, of gateways: [Gateway]) async throws
     /// Where clients reach a Gateway, and whether a proxy answers there.
     func entrance(of gateway: Gateway) -> (addresses: [String], isReady: Bool)
 }
 
-/// The caches of all that a Gateway controller reads.
+/// The informers for all kinds that a Gateway controller reads.
 struct GatewayObjects: Sendable {
     let classes: Informer<GatewayClass>
     let gateways: Informer<Gateway>
@@ -46,13 +46,12 @@ struct GatewayObjects: Sendable {
 /// Differs: of the Gateway API, only HTTPRoutes on HTTP and HTTPS listeners act. Other routes get no status and carry
 /// no request. A BackendTLSPolicy is refused by name. A listener shows its first certificate.
 struct GatewayController: Sendable {
-    /// As a GatewayClass's `controllerName` has it.
+    /// The controller's name, as in a GatewayClass's `controllerName`.
     let name: String
     let container: AddOnContainer
     let objects: GatewayObjects
     let dataPlane: any GatewayDataPlane
 
-    /// Adds its loop to `loops`.
     func start(in loops: Operator) {
         let statuses = StatusWriter(container)
         loops.sync(on: objects.sources + dataPlane.sources) { try await sync(statuses) }

@@ -13,7 +13,7 @@ struct GatewayClass: APIObject {
     init(_ value: Value) { self.value = value }
 }
 
-/// An entrance: ports, host names and certificates.
+/// An entry point for traffic, with its ports, host names and certificates.
 struct Gateway: APIObject {
     static let resource = GroupVersionResource(group: group, version: "v1", resource: "gateways")
     static let kind = "Gateway"
@@ -23,7 +23,7 @@ struct Gateway: APIObject {
     init(_ value: Value) { self.value = value }
 }
 
-/// Rules that lead the HTTP requests of a Gateway to Services.
+/// Rules that route the HTTP requests of a Gateway to Services.
 struct HTTPRoute: APIObject {
     static let resource = GroupVersionResource(group: group, version: "v1", resource: "httproutes")
     static let kind = "HTTPRoute"
@@ -44,7 +44,7 @@ struct NginxProxy: APIObject {
     init(_ value: Value) { self.value = value }
 }
 
-/// Lets objects of other namespaces refer to some of its own.
+/// Allows objects in other namespaces to refer to certain objects in the grant's namespace.
 struct ReferenceGrant: APIObject {
     static let resource = GroupVersionResource(
         group: group, version: "v1beta1", resource: "referencegrants")
@@ -76,7 +76,7 @@ extension ReferenceGrant {
 struct Objection: Error, Sendable {
     let reason: String
     let message: String
-    /// What Kubarium does not simulate, if that is the cause.
+    /// The feature that Kubarium does not simulate, if that is the cause.
     private(set) var gap: String?
 
     init(_ reason: String, _ message: String) {
@@ -90,7 +90,8 @@ struct Objection: Error, Sendable {
     }
 }
 
-/// A host name of a listener or a route. `*.example.com` covers any number of labels, and the empty one all hosts.
+/// A host name of a listener or a route. `*.example.com` matches any number of labels, and an empty
+/// name matches all hosts.
 struct HostPattern: Hashable, Sendable {
     let text: String
 
@@ -98,16 +99,16 @@ struct HostPattern: Hashable, Sendable {
         text.isEmpty || text == host || text.hasPrefix("*") && host.hasSuffix(text.dropFirst())
     }
 
-    /// The hosts that both cover; nil if there are none.
+    /// The hosts that match both patterns; nil if there are none.
     func intersection(_ other: HostPattern) -> HostPattern? {
         covers(other.text) ? other : other.covers(text) ? self : nil
     }
 
-    /// Of several that cover a host, the greatest wins.
+    /// If several patterns match a host, the one with the highest rank is used.
     var rank: Int { text.isEmpty || text.hasPrefix("*") ? text.count : .max }
 }
 
-/// The Gateway API's objects leave most fields out.
+/// Accessors for optional values, because Gateway API objects omit most fields.
 extension Value? {
     func list(_ name: String) -> [Value] { self?.list(name) ?? [] }
     func text(_ name: String) -> String { self?.text(name) ?? "" }

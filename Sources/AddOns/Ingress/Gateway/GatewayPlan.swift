@@ -5,14 +5,14 @@ import PodNetwork
 /// The listeners of one controller's Gateways, with the routes that are attached to them. It is pure:
 /// objects in, routes and objections out.
 struct GatewayPlan: Sendable {
-    /// What listeners and routes refer to.
+    /// The other objects that listeners and routes can refer to.
     struct Surroundings {
         let grants: [ReferenceGrant]
         let service: (NamespacedName) -> Service?
         let secret: (NamespacedName) -> Secret?
         let labels: (_ namespace: String) -> [String: String]
 
-        /// The object of `kind` that `reference` of `source` names.
+        /// Resolves `reference`, a field of `source`, to the name of an object of `kind`.
         fileprivate func name(_ reference: Value, of kind: String, from source: some APIObject)
             throws(Objection) -> NamespacedName
         {
@@ -42,9 +42,9 @@ struct GatewayPlan: Sendable {
     struct Listener: Sendable {
         let gateway: NamespacedName
         let spec: Value
-        /// Why it is not accepted.
+        /// Why the listener is not accepted.
         var refusal: Objection?
-        /// Why its references do not resolve.
+        /// Why the listener's references cannot be resolved.
         var unresolved: Objection?
         var secret: NamespacedName?
         var isConflicted = false
@@ -56,7 +56,7 @@ struct GatewayPlan: Sendable {
         var hasTLS: Bool { spec["protocol"] == "HTTPS" }
         var isProgrammed: Bool { refusal == nil && (!hasTLS || secret != nil) }
 
-        /// The kinds of route that it names and that suit its protocol.
+        /// The route kinds that the listener allows and that its protocol supports.
         var supportedKinds: [String] {
             guard ["HTTP", "HTTPS"].contains(spec.text("protocol")) else { return [] }
             let kinds = spec["allowedRoutes"].list("kinds")
@@ -72,7 +72,7 @@ struct GatewayPlan: Sendable {
         let parent: Value
         let refusal: Objection?
         let unresolved: Objection?
-        /// Why some of its rules are dropped, while the others serve.
+        /// Why some of the route's rules are dropped. The other rules still apply.
         let dropped: Objection?
     }
 
@@ -80,9 +80,9 @@ struct GatewayPlan: Sendable {
     struct Limits {
         /// Whether one proxy serves all Gateways, whose ports can then conflict.
         var sharesProxy = true
-        /// The ports at which it listens whatever the Gateways say; nil if it opens any.
+        /// The fixed ports at which the proxy listens; nil if it can open any port that a Gateway requests.
         var ports: Set<Int>?
-        /// Whether a `parametersRef` into a namespace names an object that the controller reads.
+        /// Whether a `parametersRef` in the given namespace names an object that the controller reads.
         var hasParameters: @Sendable (Value, _ namespace: String) -> Bool = { _, _ in false }
     }
 
@@ -91,12 +91,12 @@ struct GatewayPlan: Sendable {
     private(set) var refusals: [NamespacedName: Objection] = [:]
     /// For each route, an entry for each of its parents that is a Gateway of this plan.
     private(set) var attachments: [NamespacedName: [Attachment]] = [:]
-    /// What the objects ask for, and Kubarium does not simulate.
+    /// The features that the objects use, but that Kubarium does not simulate.
     private(set) var gaps: [String] = []
 
     init() {}
 
-    /// Order: each list with the oldest first.
+    /// Order: both lists must be sorted oldest first.
     init(_ gateways: [Gateway], _ routes: [HTTPRoute], _ around: Surroundings, _ limits: Limits) {
         for gateway in gateways { add(gateway, around, limits) }
         for route in routes { attachments[route.namespacedName] = add(route, around) }
@@ -130,7 +130,7 @@ struct GatewayPlan: Sendable {
             + (limits.sharesProxy ? ["infrastructure"] : []))
             .filter { gateway.value["spec"][$0] != nil }.map { "a Gateway's spec." + $0 }
         let specs = gateway.value["spec"].list("listeners")
-        // Within a Gateway no side of a conflict wins; between two, the older one does.
+        // Conflicting listeners of one Gateway are all rejected. Between two Gateways, the older one wins.
         let rivals =
             specs + listeners.filter { limits.sharesProxy && $0.refusal == nil }.map(\.spec)
         for spec in specs {
@@ -219,7 +219,7 @@ struct GatewayPlan: Sendable {
         return covering.filter { $0.host.rank == best }
     }
 
-    /// The rule that takes `request`. Of equal matches, the first of the oldest route wins.
+    /// The rule that matches `request`. If several match equally, the first rule of the oldest route wins.
     func rule(for request: HTTPRequest, at port: Int) -> (rule: RouteRule, path: PathMatch)? {
         let host = request.host.lowercased()
         var best: (rank: [Int], rule: RouteRule, path: PathMatch)?
@@ -291,7 +291,7 @@ struct GatewayPlan: Sendable {
 
     /// The first of the listener's Secrets.
     ///
-    /// - Throws: Unless all of them are valid.
+    /// - Throws: If any of the Secrets is invalid.
     private static func secret(of listener: Value, _ gateway: Gateway, _ around: Surroundings)
         throws(Objection) -> NamespacedName
     {

@@ -3,7 +3,7 @@ import AddOnSupport
 import PodNetwork
 import Simulation
 
-/// Answers requests by a `GatewayPlan`, through a `ReverseProxy`.
+/// Serves requests according to a `GatewayPlan`, through a `ReverseProxy`.
 final class GatewayProxy: Sendable {
     private let container: AddOnContainer
     private let proxy: ReverseProxy
@@ -23,7 +23,7 @@ final class GatewayProxy: Sendable {
         servers = Confined(container.simulation, [:])
     }
 
-    /// Answers by `plan` from now on; `pods` are those of its backends.
+    /// Switches to `plan`. `pods` has the pod addresses of the plan's backends.
     func take(_ plan: GatewayPlan, pods: [Backend: [String]]) {
         self.plan.value = plan
         proxy.endpoints.value = pods
@@ -56,19 +56,17 @@ final class GatewayProxy: Sendable {
         }
     }
 
-    /// Closes all ports.
     func close() {
         for (_, task) in servers.value.sorted(by: { $0.key.number < $1.key.number }) {
             task.cancel()
         }
     }
 
-    /// The Secret with the certificate for `host`.
     func secret(at port: Int, for host: String) -> NamespacedName? {
         plan.value.listeners(at: port, for: host).first?.secret
     }
 
-    /// Nil if no rule takes the request.
+    /// Nil if no rule matches the request.
     func answer(_ request: HTTPRequest, _ connection: Connection) async -> ReverseProxy.Answer? {
         guard let (rule, path) = plan.value.rule(for: request, at: connection.local.port) else {
             return nil

@@ -1,10 +1,9 @@
 import API
 
-/// Writes what a `GatewayPlan` has found as the status of one object.
+/// Builds the status of one object from the results of a `GatewayPlan`.
 struct GatewayStatus {
-    /// The object as it is now.
     let object: Value
-    /// RFC 3339.
+    /// The current time in RFC 3339 format.
     let now: String
 
     private var old: Value? { object["status"] }
@@ -46,7 +45,7 @@ struct GatewayStatus {
         ]
     }
 
-    /// The entries of other controllers stay.
+    /// The status of a route. The entries of other controllers are kept.
     func ofRoute(_ attachments: [GatewayPlan.Attachment], controller: String) -> Value {
         let others = old.list("parents").filter { $0.text("controllerName") != controller }
         let own = attachments.map { attachment -> Value in
@@ -64,7 +63,7 @@ struct GatewayStatus {
                     ] + partial),
             ]
         }
-        // All controllers keep one order, or two of them would rewrite each other's list without end.
+        // All controllers must use the same order, or two of them would rewrite each other's list forever.
         let all = (others + own).sorted { $0.text("controllerName") < $1.text("controllerName") }
         return ["parents": .array(all)]
     }
@@ -92,7 +91,8 @@ struct GatewayStatus {
         ]
     }
 
-    /// By default true without an objection. It keeps the time of the same condition in `before`, unless it has changed.
+    /// Builds a condition, which by default is true if there is no objection. If its status is the
+    /// same as in `before`, it keeps its `lastTransitionTime`.
     private func condition(
         _ type: String, is holds: Bool? = nil, _ objection: Objection?, among before: Value?
     ) -> Value {

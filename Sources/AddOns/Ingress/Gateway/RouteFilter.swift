@@ -3,7 +3,7 @@ import Userland
 import API
 import PodNetwork
 
-/// What an HTTPRoute does to a request or its response. Each case has the filter's own field.
+/// A filter that changes a request or its response. Each case holds the filter's settings.
 enum RouteFilter: Sendable {
     case requestHeaders(Value?)
     case responseHeaders(Value?)
@@ -13,7 +13,7 @@ enum RouteFilter: Sendable {
     /// Nil if the reference is invalid.
     case copy(Mirror?)
 
-    /// The Service that gets a copy of `numerator` in `denominator` requests.
+    /// The Service that gets a copy of `numerator` out of every `denominator` requests.
     typealias Mirror = (backend: Backend, numerator: Int, denominator: Int)
 
     var mirror: Mirror? { if case .copy(let mirror) = self { mirror } else { nil } }
@@ -36,7 +36,8 @@ enum RouteFilter: Sendable {
         }
     }
 
-    /// Changes `request`, which has come by `match`, or gives the answer to it.
+    /// Applies the filter to `request`, which matched `match`. Returns a response if the filter
+    /// answers the request itself.
     func apply(to request: inout HTTPRequest, _ match: PathMatch, _ connection: Connection)
         -> HTTPResponse?
     {
@@ -78,7 +79,7 @@ enum RouteFilter: Sendable {
             && request.headers["Access-Control-Request-Method"] != nil
     }
 
-    /// The headers of CORS without their prefix; none for an origin that is not allowed.
+    /// The CORS headers without their common prefix; empty if the origin is not allowed.
     private static func sharing(_ rules: Value?, with request: HTTPRequest) -> [(String, String)] {
         guard let origin = request.headers["Origin"],
             rules.texts("allowOrigins").contains(where: { allowed in
@@ -87,7 +88,7 @@ enum RouteFilter: Sendable {
             })
         else { return [] }
         let hasCredentials = rules["allowCredentials"] == true
-        // With credentials a browser takes no `*`, so the answer repeats what the request has asked for.
+        // Browsers reject `*` for requests with credentials, so the response repeats the requested values.
         func list(_ field: String, asked header: String) -> String {
             let given = rules.texts(field).joined(separator: ", ")
             return given == "*" && hasCredentials

@@ -4,11 +4,11 @@ import API
 import Encoding
 import PodNetwork
 
-/// One rule of an HTTPRoute: which requests it takes, and what becomes of them.
+/// One rule of an HTTPRoute: which requests it matches, and how they are handled.
 ///
 /// Source: the Gateway API's specification of `HTTPRouteRule`.
 struct RouteRule: Sendable {
-    /// All that one entry of `matches` demands.
+    /// The conditions of one entry of `matches`.
     struct Match: Sendable {
         let path: PathMatch
         private let method: String?
@@ -37,7 +37,7 @@ struct RouteRule: Sendable {
                 }
         }
 
-        /// Of several that take a request, the greatest wins.
+        /// If several entries match a request, the one with the highest rank is used.
         var rank: [Int] { [path.rank, method == nil ? 0 : 1, headers.count, parameters.count] }
     }
 
@@ -91,13 +91,12 @@ struct RouteRule: Sendable {
         }.filter { $0 > .zero }.min()
     }
 
-    /// All Services that get its requests, or copies of them.
     var backends: [Backend] {
         targets.compactMap(\.backend)
             + (filters + targets.flatMap(\.filters)).compactMap(\.mirror?.backend)
     }
 
-    /// The target of one request; `draw` gives a number below its argument.
+    /// Chooses the target for one request. `draw(n)` returns a random number below n.
     func target(_ draw: (Int) -> Int) -> Target? {
         let total = targets.reduce(0) { $0 + $1.weight }
         guard total > 0 else { return nil }

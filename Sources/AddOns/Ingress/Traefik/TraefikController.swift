@@ -25,7 +25,7 @@ private struct TraefikController: GatewayDataPlane {
     private let loops: Operator
     private let directory: ServiceDirectory
     private let secrets: Informer<Secret>
-    /// That of the Ingresses.
+    /// The proxy that serves the Ingresses.
     private let proxy: ReverseProxy
     private let gateways: GatewayProxy
     private let routers: Confined<TraefikRouters>
@@ -149,7 +149,7 @@ private struct TraefikController: GatewayDataPlane {
             || flags.allowsEmptyServices && directory.port(of: backend) != nil
     }
 
-    /// Traefik's own page in place of nginx's. A refusal of Kubarium's (501) keeps its text.
+    /// Replaces nginx's error page with Traefik's. A 501 page for an unsupported feature keeps its text.
     private static func plain(_ page: HTTPResponse) -> HTTPResponse {
         guard page.status >= 300, page.status != 501 else { return page }
         let texts = [404: "404 page not found\n", 503: "no available server\n"]

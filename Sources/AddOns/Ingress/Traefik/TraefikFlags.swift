@@ -1,17 +1,17 @@
 import Encoding
 
-/// The command line of Traefik, whose flags may be written in either case.
+/// The command line of Traefik, whose flag names are case-insensitive.
 struct TraefikFlags: Sendable {
     /// A port at which Traefik listens.
     struct EntryPoint: Sendable {
         let name: String
         let port: Int
         let hasTLS: Bool
-        /// Where all its requests are sent instead. `to` is `:PORT` or the name of an entry point.
+        /// The redirect for all requests to this entry point. `to` is `:PORT` or the name of an entry point.
         let redirect: (to: String, scheme: String, isPermanent: Bool)?
     }
 
-    /// Order: as they are given.
+    /// Order: as on the command line.
     let entryPoints: [EntryPoint]
     let (servesIngresses, servesGateways, logsRequests, answersPings): (Bool, Bool, Bool, Bool)
     let ingressClass: String?
@@ -31,7 +31,7 @@ struct TraefikFlags: Sendable {
             defer { left.removeAll { $0.key == key } }
             return left.last { $0.key == key }?.value
         }
-        // A flag below a provider switches that on, too.
+        // Setting any option of a provider also enables that provider.
         func isOn(_ key: String) -> Bool {
             take(key).map { $0 != "false" } ?? left.contains { $0.key.hasPrefix(key + ".") }
         }
@@ -61,7 +61,7 @@ struct TraefikFlags: Sendable {
         ingressService = take(ingress + ".ingressendpoint.publishedservice")
         let namespace = take(gateway + ".statusaddress.service.namespace") ?? "default"
         gatewayService = take(gateway + ".statusaddress.service.name").map { namespace + "/" + $0 }
-        // The API server announces each object of Traefik's own kinds.
+        // Accept this flag silently: the API server reports each object of Traefik's own kinds instead.
         _ = take("providers.kubernetescrd")
         unread = left.map(\.name)
     }

@@ -3,10 +3,10 @@ import API
 import Encoding
 import PodNetwork
 
-/// The routers that Traefik makes of Ingresses. It is pure: objects in, routes out.
+/// The routers that Traefik builds from Ingresses. It is pure: objects in, routes out.
 ///
-/// Source: a recording of Traefik 3.7.1. The router with the longest rule wins, so `/` beats the exact path `/exact`.
-/// A prefix is one of characters, so `/prefix` takes `/prefixed`.
+/// Source: a recording of Traefik 3.7.1. The router with the longest rule wins, so `/` beats the
+/// exact path `/exact`. Prefixes are compared by character, so `/prefix` matches `/prefixed`.
 struct TraefikRouters: Sendable {
     /// One rule of an Ingress.
     struct Router {
@@ -52,7 +52,7 @@ struct TraefikRouters: Sendable {
         routers.sort { $0.priority > $1.priority }
     }
 
-    /// Nil if no router takes the request. A router exists only while its backend `isRouted`.
+    /// The first router that matches `request` and whose backend passes `isRouted`, if any.
     func router(for request: HTTPRequest, isRouted: (Backend) -> Bool) -> Router? {
         routers.first {
             Self.covers($0.host, request.host) && $0.path.matches(request.path)
@@ -60,7 +60,6 @@ struct TraefikRouters: Sendable {
         }
     }
 
-    /// The Secret with the certificate for `host`.
     func secret(for host: String) -> NamespacedName? {
         certificates.first { Self.covers($0.host, host) }?.secret
     }

@@ -10,11 +10,11 @@ struct Chart {
     /// The time from the first column to the last, which is now.
     let length: Duration
     var queries: [String] = []
-    /// Each has one value for each column, or nil where it has none.
+    /// The lines of the chart. Each has one value per column, or nil where data is missing.
     var lines: [(name: String, values: [Double?])] = []
     var failure: String?
 
-    /// The values that the axis spans; zero is among them.
+    /// The range of the axis, which always includes zero.
     private var span: ClosedRange<Double> {
         let values = lines.flatMap(\.values).compactMap(\.self)
         let low = values.reduce(0, min)
@@ -30,7 +30,7 @@ struct Chart {
         lines.map { "\($0.name): \(($0.values.last ?? nil).map(Self.short) ?? "no value") now" }
     }
 
-    /// The lines' values as shares of the axis.
+    /// The lines' values as fractions of the axis range.
     private var heights: [[Double?]] {
         let span = span
         return lines.map {
@@ -46,7 +46,7 @@ struct Chart {
         return GoNumber.fixed(value / size, digits: 2) + unit
     }
 
-    /// Fits a terminal of 80 columns.
+    /// The chart as text that fits a terminal of 80 columns.
     var text: String {
         if let notice { return "\(title)\n  \(notice)\n" }
         let marks = Array("*o+x#@")

@@ -76,7 +76,8 @@ struct GrafanaServer: Sendable {
             && login.password == environment["GF_SECURITY_ADMIN_PASSWORD"] ?? "admin"
     }
 
-    /// There is no form: a browser gets 401, so that it asks for the password. Other clients, such as probes, get 200.
+    /// There is no login form. A browser gets 401, which makes it prompt for the password. Other
+    /// clients, such as probes, get 200.
     private func loginPage(for request: HTTPRequest) -> HTTPResponse {
         let advice = "Log in with a user and a password, as in: curl -u admin:PASSWORD\n"
         guard request.headers["Accept"]?.contains("text/html") == true else { return .text(advice) }

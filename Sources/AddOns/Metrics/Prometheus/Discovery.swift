@@ -71,7 +71,7 @@ struct Discovery: Sendable {
         return meta
     }
 
-    /// `key`, which is ASCII, with `_` for all but letters and digits.
+    /// Replaces each character of the ASCII string `key` with `_`, except letters and digits.
     private static func labelName(_ key: String) -> String {
         let bytes = key.utf8.map { byte in
             switch Unicode.Scalar(byte) {
@@ -93,7 +93,7 @@ struct Discovery: Sendable {
         return meta(pod) + own
     }
 
-    /// One for each port; a container without ports has one without a port.
+    /// One target for each container port. A container without ports gets one target without a port.
     private static func targets(of pod: Pod) -> [Labels] {
         guard let address = pod.value["status"]["podIP"].string else { return [] }
         let shared = podMeta(pod)
@@ -126,7 +126,7 @@ struct Discovery: Sendable {
         }
     }
 
-    /// `pods` are by their uids.
+    /// `pods` is keyed by uid.
     private static func targets(of endpoints: Endpoints, _ service: Service?, _ pods: [String: Pod])
         -> [Labels]
     {

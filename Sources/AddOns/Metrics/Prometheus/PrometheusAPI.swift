@@ -9,7 +9,7 @@ import Userland
 struct PrometheusAPI {
     let store: SeriesStore
     let configuration: PrometheusConfiguration
-    /// Unit: milliseconds, as all times here.
+    /// The current time. Unit: milliseconds, like all times in this type.
     let now: Int
     let form: FormFields
 

@@ -83,10 +83,10 @@ struct Relabeling: Sendable {
 }
 
 extension Value {
-    /// YAML's `true` and `80` as text.
+    /// A YAML scalar such as `true` or `80`, as text.
     var scalarText: String { string ?? JSONWriter.text(self) }
 
-    /// The value itself, if it is a map with no other fields than `known`, which blanks separate.
+    /// Returns this value if it is a map that has only the fields in `known`, a space-separated list.
     func having(_ known: String) throws(QueryError) -> Value {
         guard object != nil || isNull else { throw QueryError("expected a map, got \(scalarText)") }
         if let other = object?.names.first(where: { !known.split(separator: " ").contains($0[...]) }

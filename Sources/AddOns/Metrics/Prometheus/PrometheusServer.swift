@@ -16,7 +16,6 @@ struct PrometheusServer: Sendable {
     private let reloads: Mailbox<Void>
 
     private static let forgetPeriod = Duration.hours(1)
-    /// The age of the oldest point that the store can have.
     private static let oldestAge = Duration.milliseconds(SeriesStore.retention) + forgetPeriod
 
     private var now: SimulatedInstant { container.simulation.now }

@@ -27,7 +27,7 @@ struct PrometheusClient: Sendable {
 }
 
 extension Labels {
-    /// `up{job="web"}`.
+    /// The series as text, such as `up{job="web"}`.
     var title: String { self[Self.name] + unnamed.description }
 }
 

@@ -46,8 +46,8 @@ struct RuleGroup: Sendable {
     }
 }
 
-/// A recording rule stores the result of its query. An alerting rule has an alert for each series of
-/// the result, which is pending at first and fires once it has lasted as long as `for` says.
+/// A recording rule stores the result of its query. An alerting rule creates an alert for each
+/// series of the result. The alert is pending at first, and fires after the duration `for`.
 ///
 /// Differs: the templates of alerts know only `$labels.NAME` and `$value`.
 struct Rule: Sendable {
@@ -80,7 +80,6 @@ struct Rule: Sendable {
         failure = Confined(simulation, nil)
     }
 
-    /// The name of the metric that the rule writes.
     var metric: String { isAlerting ? "ALERTS" : name }
 
     /// When the first pending alert fires.
@@ -88,9 +87,10 @@ struct Rule: Sendable {
         active.value.filter { $0.state == "pending" }.map { $0.since.advanced(by: delay) }.min()
     }
 
-    /// Whether the rule's result stays the same, because all that the rule reads was constant during `span`.
+    /// Whether the rule's result stays the same, because all of its inputs were constant during `span`.
     func isConstant(in store: SeriesStore, over span: ClosedRange<Int>, derived: [String]) -> Bool {
-        // After skipped passes, a range or a derived metric lacks points for a while. That could end an alert.
+        // After skipped passes, a range or a derived metric temporarily lacks points, which could
+        // wrongly resolve an active alert.
         query.isConstant(in: store, over: span)
             && (active.value.isEmpty || !query.readsRangeOrMetric(named: derived))
     }

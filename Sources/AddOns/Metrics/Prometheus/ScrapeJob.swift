@@ -18,7 +18,7 @@ struct ScrapeJob: Sendable {
 
     let name: String
     let interval: Duration
-    /// As of the last round.
+    /// The targets of the last round of scrapes.
     let targets: Confined<[Target]>
     private let defaults: [String: String]
     private let fixed: [Labels]
@@ -54,7 +54,7 @@ struct ScrapeJob: Sendable {
             authorityFile: tls["insecure_skip_verify"] == true ? nil : tls["ca_file"].string ?? "")
     }
 
-    /// One round. If discovery fails, the targets of the last round are scraped again.
+    /// Scrapes all targets once. If discovery fails, the targets of the last round are scraped again.
     func scrape(into store: Confined<SeriesStore>, _ container: AddOnContainer) async {
         let time = container.simulation.now.milliseconds
         var found = targets.value

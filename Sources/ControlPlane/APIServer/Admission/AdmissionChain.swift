@@ -36,7 +36,7 @@ package final class AdmissionChain: Sendable {
     /// Admits a request whose body is not stored: an eviction, a binding, a token, a stream, a
     /// review. Returns the body as mutated by webhooks and policies.
     ///
-    /// - Throws: 400 if it names another namespace than the path, and what admission refuses.
+    /// - Throws: 400 if the body and the path name different namespaces, or an admission plugin's rejection.
     ///
     /// Differs: evictions, bindings, token requests, streams and reviews are seen only by webhooks,
     /// policies, `NamespaceLifecycle` and `PodTopologyLabels`, not by other admission plugins.
@@ -84,7 +84,7 @@ package final class AdmissionChain: Sendable {
         }
     }
 
-    /// Notes in a request's trace what each plugin has changed or warned of.
+    /// Records in a request's trace the changes and warnings of each plugin.
     private struct Observer {
         private let trace: RequestTrace
         private var object: Value?

@@ -3,7 +3,6 @@ import CEL
 import Kinds
 
 extension AdmissionExpressions {
-    /// The variables' values for one request.
     static func bindings(
         _ request: AdmissionRequest, namespace: Value?, authorizer: any Authorizer
     ) -> [String: CELValue] {

@@ -13,25 +13,25 @@ package struct AdmissionRequest: Sendable {
     package var operation: Operation
     package var resource: GroupVersionResource
     package var kind: String
-    /// What webhooks and policies see where that is another kind than the resource's: an Eviction of
-    /// a pod, the Scale of a Deployment.
+    /// The kind that webhooks and policies see, if it differs from the resource's kind. Examples: a
+    /// pod's Eviction, a Deployment's Scale.
     package var bodyKind: GroupVersionKind?
     package var isNamespaced: Bool
-    /// Empty for the object itself.
+    /// The subresource; empty for a request to the object itself.
     package var subresource: String
     package var namespace: String
-    /// May be empty while a name is still to be generated.
+    /// The object's name. It may be empty if the name has not been generated yet.
     package var name: String
     package var user: UserInfo
     /// The object to be written, in the served version; nil on delete.
     package var object: Value?
-    /// What is stored now; nil on create.
+    /// The currently stored object; nil on create.
     package var oldObject: Value?
     package var isDryRun: Bool
-    /// What else the client asked for: `{"fieldManager":"kubectl","fieldValidation":"Strict"}`.
+    /// The options of the request: `{"fieldManager":"kubectl","fieldValidation":"Strict"}`.
     var operationOptions: Value
     package var now: SimulatedInstant
-    /// Where plugins warn the client; nil for a write of the server's own.
+    /// Collects the plugins' warnings for the client; nil for the server's own writes.
     package var warnings: WarningRecorder?
     /// Where plugins annotate the audit event; nil if the request is not audited.
     var audit: AuditAnnotations?
@@ -61,13 +61,13 @@ package struct AdmissionRequest: Sendable {
         trace = options.trace
     }
 
-    /// What webhooks and policies see.
+    /// The kind that webhooks and policies see.
     var shownKind: GroupVersionKind {
         bodyKind
             ?? GroupVersionKind(group: resource.group, version: resource.version, kind: kind)
     }
 
-    /// `pods`, without a group, and not one of its subresources.
+    /// Whether the request is for `resource` itself, such as `pods`, and not for one of its subresources.
     package func isFor(_ resource: String, group: String = "") -> Bool {
         self.resource.resource == resource && self.resource.group == group && subresource.isEmpty
     }
@@ -85,7 +85,7 @@ package enum AdmissionPhase: Sendable { case mutating, validating }
 ///
 /// Upstream: kubernetes apiserver/pkg/admission.
 package protocol AdmissionPlugin: Sendable {
-    /// As in `--enable-admission-plugins`.
+    /// The plugin's name in `--enable-admission-plugins`.
     var name: String { get }
     /// Whether the plugin also sees bodies that are not stored: evictions, bindings, tokens,
     /// streams, reviews.
@@ -97,11 +97,11 @@ package protocol AdmissionPlugin: Sendable {
 
     /// Changes the object before it is validated.
     ///
-    /// - Throws: To refuse it.
+    /// - Throws: To reject the request.
     func mutate(_ request: inout AdmissionRequest) async throws(Status)
-    /// Looks at the object as it will be stored.
+    /// Checks the object as it will be stored.
     ///
-    /// - Throws: To refuse it.
+    /// - Throws: To reject the request.
     func validate(_ request: inout AdmissionRequest) async throws(Status)
 }
 

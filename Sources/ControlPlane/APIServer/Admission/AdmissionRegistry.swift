@@ -112,8 +112,8 @@ package enum AdmissionRegistry {
         Entry(name: "AlwaysDeny") { _ in AlwaysDeny() },
     ]
 
-    /// What `--enable-admission-plugins` and `--disable-admission-plugins` have wrong, in
-    /// upstream's words; nil if nothing is.
+    /// Upstream's error message for invalid `--enable-admission-plugins` or
+    /// `--disable-admission-plugins`; nil if both are valid.
     package static func problem(enable: [String], disable: [String]) -> String? {
         for (flag, names) in [("enable", enable), ("disable", disable)] {
             for name in names {

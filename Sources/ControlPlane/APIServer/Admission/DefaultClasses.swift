@@ -52,7 +52,7 @@ struct DefaultIngressClass: AdmissionPlugin {
 
 /// Which of several classes is the default.
 private enum DefaultClass {
-    /// The newest of those that are marked; of equally old ones the first by name.
+    /// The name of the newest class that is marked as the default. A tie goes to the first name.
     static func name(among classes: [Value], annotation: String) -> String? {
         let marked = classes.filter { $0["metadata"]["annotations"][annotation].string == "true" }
         let newest = marked.map { $0["metadata"]["creationTimestamp"].string ?? "" }.max()

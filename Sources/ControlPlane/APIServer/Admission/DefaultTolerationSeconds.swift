@@ -1,6 +1,6 @@
 import API
 
-/// Adds limited tolerations of the not-ready and unreachable taints to pods that lack them.
+/// Adds time-limited tolerations of the not-ready and unreachable taints to pods that lack them.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/defaulttolerationseconds.
 struct DefaultTolerationSeconds: AdmissionPlugin {

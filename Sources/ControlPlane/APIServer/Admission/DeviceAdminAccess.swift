@@ -3,8 +3,8 @@ import Kinds
 
 /// Allows `adminAccess` (claiming devices that are already in use) only in labelled namespaces.
 ///
-/// Upstream: kubernetes pkg/dra/authorization.go AuthorizedForAdmin, which the registries of claims
-/// ask.
+/// Upstream: kubernetes pkg/dra/authorization.go AuthorizedForAdmin, which the ResourceClaim
+/// registries call.
 struct DeviceAdminAccess: AdmissionPlugin {
     let registry: Registry
     let name = "DeviceAdminAccess"
@@ -30,7 +30,7 @@ struct DeviceAdminAccess: AdmissionPlugin {
         throw .invalid(
             request.shownKind, request.name,
             wanted.map {
-                // Upstream leaves `exactly` out of the path.
+                // Upstream omits the field `exactly` from the error's path.
                 $0["adminAccess"].forbidden(
                     "admin access to devices requires the `\(Self.label): true` label on the "
                         + "containing namespace")

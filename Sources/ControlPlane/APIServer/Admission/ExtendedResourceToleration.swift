@@ -27,7 +27,7 @@ struct ExtendedResourceToleration: AdmissionPlugin {
         request.object = pod
     }
 
-    /// `example.com/gpu`, but nothing of Kubernetes' own.
+    /// Whether `name` is an extended resource such as `example.com/gpu`, and not a built-in one.
     private static func isExtended(_ name: String) -> Bool {
         name.contains("/") && !name.contains("kubernetes.io/") && !name.hasPrefix("requests.")
     }

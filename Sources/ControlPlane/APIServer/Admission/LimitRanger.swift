@@ -77,7 +77,7 @@ struct LimitRanger: AdmissionPlugin {
         }
     }
 
-    /// Sets what is missing; the names of what was set, in order.
+    /// Sets the resources that the container omits to their defaults, and returns their sorted names.
     private static func fill(
         _ defaults: Object, into container: inout Value, _ member: String
     ) -> [String] {
@@ -119,7 +119,7 @@ private struct LimitItem {
         }
     }
 
-    /// A claim has requests only: both bounds are about them.
+    /// A claim has only requests, so both the minimum and the maximum apply to them.
     func problems(ofClaim claim: Value) -> [String] {
         guard type == "PersistentVolumeClaim" else { return [] }
         let requests = ResourceAmounts(claim["spec"]["resources"]["requests"])
@@ -143,7 +143,7 @@ private struct LimitItem {
             + ratio.names.compactMap { tooUneven($0, requests, limits) }
     }
 
-    /// `maximum cpu usage per Pod is 1`.
+    /// A message such as `maximum cpu usage per Pod is 1`.
     private func bound(_ word: String, _ name: String, _ amount: Quantity) -> String {
         "\(word) \(name) usage per \(type) is \(amount)"
     }
@@ -188,7 +188,6 @@ private struct LimitItem {
         return "\(text) provided ratio is \(Self.sixDecimals(provided))"
     }
 
-    /// As `%f` prints it.
     private static func sixDecimals(_ number: Double) -> String {
         let millionths = (Swift.min(number, 1e12) * 1_000_000).rounded()
         let (whole, rest) = Int(millionths).quotientAndRemainder(dividingBy: 1_000_000)

@@ -19,7 +19,7 @@ struct NamespaceAutoProvision: AdmissionPlugin {
     }
 }
 
-/// Refuses whatever is created in a namespace that does not exist. Off by default, since
+/// Rejects any object that is created in a namespace that does not exist. Off by default, since
 /// `NamespaceLifecycle` does more.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/namespace/exists.

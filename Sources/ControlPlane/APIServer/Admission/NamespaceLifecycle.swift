@@ -22,7 +22,7 @@ struct NamespaceLifecycle: AdmissionPlugin {
         guard request.isNamespaced, !request.namespace.isEmpty else {
             return
         }
-        // Asking who may do what works for namespaces that do not exist.
+        // An access review is allowed even in a namespace that does not exist.
         if request.resource.resource == "localsubjectaccessreviews" { return }
         var namespace = registry.cached(Self.namespaces, name: request.namespace)
         if namespace == nil {

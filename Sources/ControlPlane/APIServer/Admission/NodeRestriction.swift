@@ -78,7 +78,7 @@ struct NodeRestriction: AdmissionPlugin {
 
     // MARK: - Whole objects
 
-    /// A lease or a CSINode belongs to the node of its name.
+    /// A kubelet may write only the Lease or CSINode that has its node's name.
     private func checkOwnName(_ request: AdmissionRequest, node: String) throws(Status) {
         let name =
             request.name.isEmpty ? request.object["metadata"]["name"].string ?? "" : request.name
@@ -131,7 +131,7 @@ struct NodeRestriction: AdmissionPlugin {
             return false
         }
         let domain = String(label[..<slash])
-        // A kubelet may set these two families of labels of its node.
+        // A kubelet may set labels with these two prefixes on its node.
         for open in ["kubelet.kubernetes.io", "node.kubernetes.io"]
         where domain == open || domain.hasSuffix("." + open) {
             return false

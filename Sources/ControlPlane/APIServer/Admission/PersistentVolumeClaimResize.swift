@@ -1,6 +1,6 @@
 import API
 
-/// A claim may grow only where its storage class says that volumes can.
+/// Allows a claim to grow only if its storage class allows volume expansion.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/storage/persistentvolume/resize.
 struct PersistentVolumeClaimResize: AdmissionPlugin {

@@ -3,7 +3,7 @@ import Kinds
 
 /// Copies a node's zone and region labels to its pods, where the downward API can expose them.
 ///
-/// A new pod may name its node itself; all others get their labels when they are bound to one.
+/// A pod that sets `nodeName` gets the labels when it is created. Other pods get them when they are bound.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/podtopologylabels.
 struct PodTopologyLabels: AdmissionPlugin {

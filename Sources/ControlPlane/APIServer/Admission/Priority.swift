@@ -2,7 +2,7 @@ import API
 import Kinds
 import Simulation
 
-/// Turns the name of a pod's priority class into a number, and lets one class only be the default.
+/// Resolves a pod's priority class to a number, and allows only one default PriorityClass.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/priority.
 struct Priority: AdmissionPlugin {
@@ -53,7 +53,7 @@ struct Priority: AdmissionPlugin {
     func validate(_ request: inout AdmissionRequest) async throws(Status) {
         guard request.isFor("priorityclasses", group: "scheduling.k8s.io") else { return }
         if request.operation == .delete, SystemPriorities.byName[request.name] != nil {
-            // Upstream's registry of these classes refuses it.
+            // Upstream rejects this in the PriorityClass registry instead of in admission.
             throw request.forbidden("this is a system priority class and cannot be deleted")
         }
         guard request.object["globalDefault"].bool == true, let present = defaultClass(),
@@ -71,7 +71,7 @@ struct Priority: AdmissionPlugin {
         }
     }
 
-    /// Of several default classes the one with the lowest value counts.
+    /// The default PriorityClass. If there are several, the one with the lowest value is used.
     private func defaultClass() -> Value? {
         registry.cachedList(Self.classes)
             .filter { $0["globalDefault"].bool == true }

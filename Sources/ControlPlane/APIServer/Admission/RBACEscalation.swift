@@ -99,11 +99,11 @@ struct RBACEscalation: AdmissionPlugin {
     }
 }
 
-/// Whether rules contain other rules.
+/// Checks whether one set of rules allows everything that another set allows.
 ///
 /// Upstream: kubernetes component-helpers/auth/rbac/validation/policy_comparator.go.
 enum RuleCover {
-    /// One rule for each verb, group, resource and name.
+    /// Splits a rule into one rule for each combination of verb, group, resource and name.
     static func breakdown(_ rule: AccessRule) -> [AccessRule] {
         var simple: [AccessRule] = []
         for verb in rule.verbs {
@@ -151,7 +151,7 @@ enum RuleCover {
                 && wanted.resourceNames.allSatisfy(owner.resourceNames.contains))
     }
 
-    /// Rules for the same thing as one rule with several verbs.
+    /// Merges rules that differ only in their verbs.
     static func compact(_ rules: [AccessRule]) -> [AccessRule] {
         var merged: [AccessRule] = []
         for rule in rules {

@@ -14,11 +14,11 @@ struct RequestMatch: Sendable {
         self.rules = rules
     }
 
-    /// Whether rules for one version are also about the others of the same objects.
+    /// Whether a rule for one API version also matches the other versions of the same resource.
     var takesEquivalents: Bool { value["matchPolicy"].string != "Exact" }
 
-    /// `labels` are those of the request's namespace. Without rules a policy's binding takes
-    /// everything (`takesAll`), a webhook nothing.
+    /// `labels` are the labels of the request's namespace. Without rules, a policy binding matches
+    /// every request (`takesAll`), and a webhook matches none.
     func matches(
         _ request: AdmissionRequest, namespaceLabels labels: [String: String],
         takesAll: Bool = false
@@ -61,7 +61,7 @@ struct RequestMatch: Sendable {
         }
     }
 
-    /// `pods`, `*`, `pods/*`, `*/scale`, `*/*`.
+    /// Matches a pattern such as `pods`, `*`, `pods/*`, `*/scale` or `*/*`.
     private static func matches(resource pattern: String, _ request: AdmissionRequest) -> Bool {
         let parts = pattern.split(separator: "/", maxSplits: 1).map(String.init)
         guard let resource = parts.first,
@@ -91,7 +91,8 @@ extension Registry {
         }
     }
 
-    /// The request with its objects as `resource` serves them; of a `scale` only that is shown.
+    /// The request with its objects converted to `target`. For the subresource `scale`, the objects
+    /// are Scales.
     func shown(
         _ request: AdmissionRequest, as target: GroupVersionResource
     ) async throws(Status) -> AdmissionRequest {
@@ -139,8 +140,8 @@ extension Registry {
     private static let namespaces = GroupVersionResource(
         group: "", version: "v1", resource: "namespaces")
 
-    /// The namespace that a request is in, as admission sees it: one counts as being in itself,
-    /// with the labels that it is to have. Nil for other requests without one.
+    /// The request's Namespace object; nil for a cluster-scoped request. For a request to a
+    /// Namespace, it is that Namespace with its new labels.
     func namespaceObject(of request: AdmissionRequest) -> Value? {
         if request.resource.resource == "namespaces", request.resource.group.isEmpty {
             return request.object ?? request.oldObject
@@ -151,7 +152,7 @@ extension Registry {
 }
 
 extension LabelSelector {
-    /// An empty selector selects everything here, unlike in a workload.
+    /// Unlike in a workload, an empty selector matches everything.
     func selects(_ labels: [String: String]) -> Bool {
         isEmpty || ((try? selector())?.matches(labels) ?? false)
     }

@@ -1,16 +1,16 @@
 import API
 import Simulation
 
-/// Charges each new object to the quotas of its namespace, and refuses what they do not cover.
+/// Charges each new object to the quotas of its namespace, and rejects objects that would exceed a quota.
 ///
 /// ```
 /// used 2, hard 3     create A ──▶ read used 2 ──▶ write used 3 if unchanged ──▶ stored
 ///                    create B ──▶ read used 2 ──▶ write fails, read used 3 ──▶ 403
 /// ```
 /// The charge is an optimistic update of the quota's status, so two creations at once cannot both
-/// take the last place. The quota controller's next recount releases the charge of objects that
-/// were deleted or never stored. This plugin runs last, so no other plugin rejects a request after
-/// it is charged.
+/// use the last unit of the quota. The quota controller's next recount releases the charge of
+/// objects that were deleted or never stored. This plugin runs last, so no other plugin rejects a
+/// request after it is charged.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/resourcequota/controller.go.
 ///
@@ -39,7 +39,7 @@ struct ResourceQuotaAdmission: AdmissionPlugin {
             delta = delta - usage.amounts(of: old, now: request.now)
         }
         let bill = Bill(request: request, object: object, usage: usage, delta: delta)
-        // All are asked before any is charged.
+        // Check all quotas before charging any of them.
         for quota in present { _ = try bill.charged(quota) }
         for quota in present where !request.isDryRun {
             guard try bill.charged(quota) != quota else { continue }
@@ -49,13 +49,13 @@ struct ResourceQuotaAdmission: AdmissionPlugin {
                     options: WriteOptions(user: .apiServer)
                 ) { (quota: Value) throws(Status) -> Value in try bill.charged(quota) }
             } catch {
-                // A quota that is gone limits nothing.
+                // A quota that was deleted no longer applies.
                 guard error.reason == .notFound else { throw error }
             }
         }
     }
 
-    /// Creations count; of updates only those that can make an object larger.
+    /// Whether the request is charged: all creations, and those updates that can increase usage.
     private static func isCharged(_ request: AdmissionRequest) -> Bool {
         guard request.resource.group.isEmpty else {
             return request.operation == .create && request.subresource.isEmpty
@@ -76,9 +76,9 @@ private struct Bill: Sendable {
     let usage: QuotaUsage
     let delta: ResourceAmounts
 
-    /// The quota with this request on its account; unchanged if it is about other things.
+    /// The quota with this request's usage added; unchanged if the quota does not apply to the request.
     ///
-    /// - Throws: 403 when it does not cover the request.
+    /// - Throws: 403 if the request would exceed the quota.
     func charged(_ quota: Value) throws(Status) -> Value {
         let name = quota["metadata"]["name"].string ?? ""
         let hard = ResourceAmounts(quota["status"]["hard"])
@@ -115,7 +115,7 @@ private struct Bill: Sendable {
         return quota
     }
 
-    /// Names the object as it will be called, also when the server chose its name.
+    /// The error has the object's final name, even if the server generated the name.
     private func refused(_ why: String) -> Status {
         var request = request
         request.name = object["metadata"]["name"].string ?? request.name

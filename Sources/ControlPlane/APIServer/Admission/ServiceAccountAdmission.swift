@@ -25,7 +25,7 @@ struct ServiceAccountAdmission: AdmissionPlugin {
             return
         }
         if pod["metadata"]["annotations"][PodAnnotations.mirror] != nil {
-            // A mirror pod: its static pod runs already, and may not use a service account.
+            // A mirror pod represents a static pod that already runs, and may not use a service account.
             guard pod["spec"]["serviceAccountName"].string ?? "" == "" else {
                 throw request.forbidden("a mirror pod may not reference service accounts")
             }

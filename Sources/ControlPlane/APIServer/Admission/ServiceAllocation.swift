@@ -3,7 +3,7 @@ import Encoding
 import Kinds
 import Simulation
 
-/// Gives services their cluster IPs and node ports on the way to the store.
+/// Allocates the cluster IPs and node ports of a Service before it is stored.
 ///
 /// Cluster IPs are allocated by the last mutating admission plugin and recorded in the
 /// Services; `ClusterIPs` creates the IPAddress right after. Upstream allocates in the Service
@@ -33,7 +33,7 @@ struct ServiceAllocation: AdmissionPlugin {
         guard request.isFor("services"), var service = request.object,
             let store = registry.store(Self.services)
         else { return }
-        // What the validation refuses anyway must not be given an address first.
+        // Do not allocate an address for a Service that validation will reject.
         let type = service["spec"]["type"].string ?? "ClusterIP"
         guard ["ClusterIP", "NodePort", "LoadBalancer", "ExternalName"].contains(type),
             store.strategy.validate(service, store.context(WriteOptions(user: request.user)))
@@ -66,7 +66,7 @@ struct ServiceAllocation: AdmissionPlugin {
             }, hasPort: { servicesByNodePort.contains(String($0), where: isOther) })
     }
 
-    /// Whether the validation will refuse the update, as it does a new `clusterIP` for an old one.
+    /// Whether validation will reject the update for changing an immutable field, such as `clusterIP`.
     private static func changesWhatStays(_ service: Value, _ old: Value?) -> Bool {
         guard let old else { return false }
         var service = service
@@ -74,7 +74,7 @@ struct ServiceAllocation: AdmissionPlugin {
         return !ServiceAddressValidation.change(service, old: old).isEmpty
     }
 
-    /// An update that does not mention addresses and ports keeps those that the service has.
+    /// Keeps the Service's addresses and node ports if an update omits them.
     private func keepOld(_ service: inout Value, _ request: AdmissionRequest) {
         guard request.operation == .update, let old = request.oldObject,
             service["spec"]["type"].string ?? "ClusterIP" != "ExternalName"

@@ -1,11 +1,11 @@
 import API
 
-/// Lets everything through. Off by default, and of no use.
+/// Admits every request, so it has no effect. Off by default.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/admit.
 struct AlwaysAdmit: AdmissionPlugin { let name = "AlwaysAdmit" }
 
-/// Lets nothing through: for trying out what then still works. Off by default.
+/// Rejects every request, which is useful only for experiments. Off by default.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/deny.
 struct AlwaysDeny: AdmissionPlugin {

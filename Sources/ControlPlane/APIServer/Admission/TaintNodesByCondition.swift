@@ -1,6 +1,6 @@
 import API
 
-/// A new node takes no pods until its kubelet has said that it is ready.
+/// Taints a new node, so that it gets no pods until its kubelet reports that it is ready.
 ///
 /// Upstream: kubernetes plugin/pkg/admission/nodetaint.
 struct TaintNodesByCondition: AdmissionPlugin {

@@ -2,12 +2,12 @@ import API
 import Encoding
 import Simulation
 
-/// Finds out whether the servers behind APIServices answer, and what they serve.
+/// Checks whether the servers behind APIServices are available, and which resources they serve.
 ///
 /// ```
 ///   Service there? ─▶ its port? ─▶ somebody behind it? ─▶ GET /apis/GROUP/VERSION ─▶ Available
 /// ```
-/// What they list joins this server's own discovery.
+/// Their resources are added to this server's discovery documents.
 ///
 /// Upstream: kubernetes kube-aggregator/pkg/controllers/status/remote/remote_available_controller.go.
 final class APIServiceAvailability: ServerController {
@@ -15,9 +15,9 @@ final class APIServiceAvailability: ServerController {
     private let aggregator: Aggregator
     private let follower: Follower
 
-    /// How often a server is asked though nothing has changed.
+    /// How often a server is checked even without a change.
     private static let recheck = Duration.seconds(30)
-    /// How long a server has for its answer. Source: upstream's discovery client.
+    /// The timeout for a server's response. Source: upstream's discovery client.
     private static let answerLimit = Duration.seconds(5)
     /// The pause before a second try. A new endpoint is in the API before it is in kube-proxy's rules.
     private static let retryPause = Duration.seconds(2)
@@ -42,7 +42,7 @@ final class APIServiceAvailability: ServerController {
         follower = Follower(registry.simulation)
     }
 
-    /// Follows whatever a verdict depends on; call it once the built-in resources are registered.
+    /// Watches the objects that affect availability. Call it after the built-in resources are registered.
     func follow() {
         for resource in [Aggregator.resource, Self.core("services"), Self.core("endpoints")] {
             registry.store(resource)?.cache.onChange { [follower, aggregator] _ in
@@ -73,7 +73,7 @@ final class APIServiceAvailability: ServerController {
         _ = try await checkAll()
     }
 
-    /// Judges each APIService and writes its condition; returns the conditions' reasons.
+    /// Checks each APIService and writes its condition; returns the conditions' reasons.
     private func checkAll() async throws(Status) -> [String] {
         var reasons: [String] = []
         var resources: [APIResource] = []

@@ -2,15 +2,15 @@ import API
 import Encoding
 import Simulation
 
-/// Passes requests for the groups of other API servers on to them.
+/// Forwards requests to the extension API servers that serve their API groups.
 ///
 /// ```
 /// client ─▶ authentication, authorization ─▶ Aggregator ─▶ Service ─▶ extension API server (a pod)
 ///                                             X-Remote-User: alice, X-Remote-Group: dev
 ///                                             and the front proxy's client certificate
 /// ```
-/// The other server believes the headers because of the certificate, so the user's own credentials
-/// stay here.
+/// The extension server trusts the headers because of the certificate, so the user's own
+/// credentials are not forwarded.
 ///
 /// Upstream: kubernetes kube-aggregator/pkg/apiserver/handler_proxy.go.
 final class Aggregator: Sendable {
@@ -27,7 +27,7 @@ final class Aggregator: Sendable {
         services = Confined(registry.simulation, [:])
     }
 
-    /// Follows the registrations; call it once the built-in resources are registered.
+    /// Watches the APIServices. Call it after the built-in resources are registered.
     func follow() {
         registry.store(Self.resource)?.cache.onChange { [weak self] _ in
             guard let self else { return }
@@ -37,12 +37,12 @@ final class Aggregator: Sendable {
         }
     }
 
-    /// Those that other servers serve, in the order of their names.
+    /// The APIServices that other servers serve, sorted by name.
     var remoteServices: [RemoteAPIService] {
         services.value.values.sorted { $0.name < $1.name }
     }
 
-    /// What the other server answers; nil if the request is not for one.
+    /// The extension server's response; nil if no extension server serves the request's path.
     func respond(_ context: RequestContext) async throws(Status) -> APIResponse? {
         guard !services.value.isEmpty,
             let service = services.value[Self.groupVersion(of: context.info.path)]
@@ -55,7 +55,7 @@ final class Aggregator: Sendable {
         return try await ask(service, context.request, as: context.user)
     }
 
-    /// Asks the server behind `service`, whether it is known to be available or not.
+    /// Sends a request to the server behind `service`, even if it is not marked as available.
     func ask(
         _ service: RemoteAPIService, _ request: APIRequest, as user: UserInfo
     ) async throws(Status) -> APIResponse {

@@ -7,7 +7,7 @@ enum ExtensionResources {
     static func register(_ definitions: [Value], in registry: Registry) {
         let definitions = definitions.map { value in
             var value = value
-            // Nobody else is there to claim the names.
+            // No other definition can conflict with these names, so they are accepted immediately.
             value["status"] = [
                 "acceptedNames": value["spec"]["names"] ?? .null,
                 "conditions": [["type": "Established", "status": "True"]],

@@ -9,8 +9,8 @@ struct RemoteAPIService: Hashable, Sendable {
     let namespace: String
     let service: String
     let port: Int
-    /// PEM text of the authorities that its certificate is checked against; nil if verification is
-    /// skipped.
+    /// The PEM certificates of the CAs that verify the server's certificate; nil to skip
+    /// verification.
     let authorities: String?
     let isAvailable: Bool
 
@@ -33,7 +33,7 @@ struct RemoteAPIService: Hashable, Sendable {
         }
     }
 
-    /// The path below which everything is the other server's.
+    /// The path prefix that is forwarded to the other server.
     var path: String { "/apis/\(groupVersion)" }
     /// The name that its certificate must be valid for.
     var serverName: String { "\(service).\(namespace).svc" }

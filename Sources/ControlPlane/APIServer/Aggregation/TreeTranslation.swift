@@ -4,13 +4,12 @@ import Simulation
 
 /// Lets the cluster's components talk to another API server as they talk to this one.
 ///
-/// Inside the process objects travel as value trees; over the network to another server they are
-/// JSON, and on the way back trees again. Requests that came as bytes pass unchanged.
+/// Inside the process, objects are passed as value trees. They are encoded as JSON for the other
+/// server, and its response is decoded into trees. Requests that came as bytes pass unchanged.
 struct TreeTranslation: Sendable {
     private let simulation: Simulation
     private let wantsTrees: Bool
     private let isWatch: Bool
-    /// The request as it goes out.
     let request: APIRequest
 
     init(simulation: Simulation, _ request: APIRequest) {
@@ -28,7 +27,7 @@ struct TreeTranslation: Sendable {
         self.request = encoded
     }
 
-    /// The answer as the client wants it.
+    /// Converts the response to the format that the client accepts.
     ///
     /// - Throws: 500 if the response is not JSON.
     func response(_ response: APIResponse) async throws(Status) -> APIResponse {
@@ -46,7 +45,7 @@ struct TreeTranslation: Sendable {
         return translated
     }
 
-    /// One event a line.
+    /// Decodes a watch stream, which has one event per line.
     private func events(of source: any ByteSource) -> WatchStream {
         let stream = WatchStream(simulation) { source.closeReading() }
         simulation.spawn("watch of an extension API server") {

@@ -2,7 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// Writes who asked for what, and the outcome, as lines of JSON.
+/// Writes each request, its user and its outcome as a line of JSON.
 ///
 /// Upstream: kubernetes apiserver/pkg/endpoints/filters/audit.go.
 /// Differs: all audit events of a request are written when its response starts, so a watch has no

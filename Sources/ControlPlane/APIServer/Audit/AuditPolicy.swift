@@ -71,7 +71,7 @@ package struct AuditPolicy: Sendable {
             }
     }
 
-    /// An empty list admits everything.
+    /// An empty list matches everything.
     private static func admits(_ list: Value?, _ words: [String]) -> Bool {
         let list = list.array ?? []
         return list.isEmpty || words.contains { list.contains(.string($0)) }

@@ -4,7 +4,7 @@ import Encoding
 import PKI
 import Simulation
 
-/// Finds out who sends a request: the first stage of every request.
+/// Identifies the user of a request. This is the first stage of every request.
 ///
 /// ```
 ///   front proxy ──▶ client certificate ──▶ bearer token ──▶ anonymous
@@ -12,8 +12,8 @@ import Simulation
 ///                                           bootstrap token,
 ///                                           service account
 /// ```
-/// A certificate of the cluster's CA decides; else a bearer token must be good. A bad certificate or
-/// token is 401, not anonymous; any other `Authorization` is ignored.
+/// A certificate from the cluster's CA takes precedence over a bearer token. An invalid certificate or token
+/// gives 401 instead of anonymous access. Any other kind of `Authorization` header is ignored.
 struct Authenticator: Sendable {
     private let configuration: APIServerProcess.Configuration
     private let certificates: CertificateAuthenticator
@@ -71,7 +71,7 @@ struct Authenticator: Sendable {
 final class CertificateAuthenticator: Sendable {
     private let simulation: Simulation
     private let verifier: CertificateVerifier
-    /// Shape: leaf certificate (DER) to who it is; verifying costs as much as a hundred reads.
+    /// A cache from leaf certificate (DER) to user. A verification costs as much as a hundred reads.
     private let known: Confined<[Leaf: Holder]>
 
     private struct Holder {
@@ -79,7 +79,7 @@ final class CertificateAuthenticator: Sendable {
         var validity: ClosedRange<SimulatedInstant>
     }
 
-    /// Hashed by its end, the signature, which tells certificates apart as well as the whole.
+    /// Only the last bytes are hashed. They are part of the signature, so they differ between certificates.
     private struct Leaf: Hashable {
         let bytes: [UInt8]
 
@@ -94,7 +94,7 @@ final class CertificateAuthenticator: Sendable {
         known = Confined(simulation, [:])
     }
 
-    /// What is wrong with a certificate; nil without one.
+    /// The verification error of a certificate; nil if it is valid or there is no certificate.
     func failure(of chain: [[UInt8]]) -> CertificateVerifier.Failure? {
         if chain.isEmpty { return nil }
         do { _ = try verifier.verifyClient(chain: chain, now: simulation.now) } catch {
@@ -103,7 +103,8 @@ final class CertificateAuthenticator: Sendable {
         return nil
     }
 
-    /// Nil without a certificate, and for one that the CA has not signed or that is not valid now.
+    /// The certificate's user; nil if there is no certificate, the CA did not sign it, or it is not
+    /// valid now.
     func user(of chain: [[UInt8]]) -> UserInfo? {
         guard let leaf = chain.first.map(Leaf.init) else { return nil }
         let now = simulation.now

@@ -13,7 +13,7 @@ struct BootstrapTokenAuthenticator: Sendable {
 
     private static let groupPrefix = "system:bootstrappers:"
 
-    /// Nil for anything but a bootstrap token that is good now.
+    /// The token's user; nil unless the token is a currently valid bootstrap token.
     func user(of token: String) -> UserInfo? {
         guard token.utf8.count == 6 + 1 + 16 else { return nil }
         let parts = token.split(separator: ".", omittingEmptySubsequences: false).map(String.init)

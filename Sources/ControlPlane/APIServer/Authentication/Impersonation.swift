@@ -3,10 +3,10 @@ import Encoding
 
 /// Handles the `Impersonate-*` headers, with which an authorized user acts as another user.
 ///
-/// There are two ways to be allowed. The old one is the verb `impersonate` on each thing that is
-/// taken on: user, groups, uid, extra. The newer one is narrower: a verb that names the mode
-/// (`impersonate:user-info`) on the user, and one that names the mode and the action
-/// (`impersonate-on:user-info:list`) on what is asked for.
+/// A user can be authorized in two ways. The older way needs the verb `impersonate` on each
+/// impersonated attribute: user, groups, uid and extra. The newer, narrower way needs a verb for
+/// the mode (`impersonate:user-info`) on the user, and a verb for the mode and the action
+/// (`impersonate-on:user-info:list`) on the requested resource.
 ///
 /// Upstream: kubernetes apiserver/pkg/endpoints/filters/impersonation.
 ///
@@ -19,7 +19,7 @@ struct Impersonation: Sendable {
 
     /// The user to impersonate; nil if the request names none.
     ///
-    /// - Throws: 403 if it may not.
+    /// - Throws: 403 if the impersonation is not authorized.
     func user(_ context: RequestContext) async throws(Status) -> UserInfo? {
         let headers = context.request.headers
         guard Self.mayBeAsked(headers), let wish = Self.wish(headers) else { return nil }
@@ -28,14 +28,14 @@ struct Impersonation: Sendable {
         return Self.completed(wish)
     }
 
-    // MARK: - The wish
+    // MARK: - The headers
 
-    /// False for nearly every request: no header begins with the letter I.
+    /// A fast check that is false for nearly every request, because no header begins with the letter I.
     private static func mayBeAsked(_ headers: HTTPHeaders) -> Bool {
         headers.fields.contains { ($0.name.utf8.first ?? 0) | 0x20 == UInt8(ascii: "i") }
     }
 
-    /// Nil where nobody is named.
+    /// The user that the headers ask to impersonate; nil if they name no user.
     private static func wish(_ headers: HTTPHeaders) -> UserInfo? {
         let wish = parts(headers)
         return wish.username.isEmpty ? nil : wish
@@ -52,8 +52,8 @@ struct Impersonation: Sendable {
             groups: headers.all("Impersonate-Group"), extra: extra)
     }
 
-    /// What is wrong with a request for groups, a uid or more without a user; nil if nothing is.
-    /// Each thing that is asked for is shown as Go prints an ObjectReference.
+    /// The error for headers that impersonate groups, a uid or extra fields without a user;
+    /// otherwise nil. The message formats each of them as Go prints an ObjectReference.
     static func problem(_ headers: HTTPHeaders) -> String? {
         guard mayBeAsked(headers) else { return nil }
         let parts = parts(headers)

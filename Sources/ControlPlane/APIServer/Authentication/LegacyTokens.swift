@@ -4,8 +4,8 @@ import Simulation
 
 /// Service-account tokens from before the TokenRequest API: stored in a Secret, never expiring.
 ///
-/// One is good as long as its account is there and its Secret still holds it. The Secret shows the
-/// day on which it was last used, so that forgotten ones can be found.
+/// Such a token is valid as long as its account exists and its Secret still holds it. The Secret
+/// records the day of the token's last use, so that unused tokens can be found.
 ///
 /// Upstream: kubernetes pkg/serviceaccount/legacy.go.
 struct LegacyTokens: Sendable {
@@ -16,7 +16,7 @@ struct LegacyTokens: Sendable {
     private static let invalidSince = "kubernetes.io/legacy-token-invalid-since"
     private static let secrets = GroupVersionResource(group: "", version: "v1", resource: "secrets")
 
-    /// What a token says of its account and its Secret.
+    /// The claims that identify a token's account and Secret.
     struct Claims: Sendable {
         var namespace: String
         var secret: String
@@ -68,7 +68,7 @@ struct LegacyTokens: Sendable {
         }
     }
 
-    /// `2023-03-15`
+    /// Formats a date as `2023-03-15`.
     private static func day(_ instant: SimulatedInstant) -> String {
         String(CivilTime(instant).rfc3339.prefix(10))
     }

@@ -4,10 +4,10 @@ import Simulation
 
 /// Authenticates by service-account token.
 ///
-/// A token is good as long as its signature and time are, its audience is the API server, and what
-/// it is bound to still exists with the same uid: the service account always, its pod, secret or
-/// node if it names one. An object that is being deleted counts until a minute after its
-/// `deletionTimestamp`.
+/// A token is valid if its signature is correct, it has not expired, its audience is the API
+/// server, and the objects that it is bound to still exist with the same uid. These objects are the
+/// service account and, optionally, a pod, secret or node. An object that is being deleted counts
+/// until a minute after its `deletionTimestamp`.
 ///
 /// Upstream: kubernetes pkg/serviceaccount/claims.go.
 final class TokenAuthenticator: Sendable {
@@ -21,7 +21,7 @@ final class TokenAuthenticator: Sendable {
         self.issuer = issuer
     }
 
-    /// Nil for a token that is not good here and now.
+    /// The token's user; nil if the token is not currently valid for this server.
     func user(of token: String) async -> UserInfo? {
         guard let claims = claims(of: token) else { return nil }
         return try? await user(of: claims, audiences: [issuer.issuer])
@@ -35,7 +35,7 @@ final class TokenAuthenticator: Sendable {
         claims["aud"].array?.compactMap(\.string) ?? [issuer.issuer]
     }
 
-    /// Why a token with a valid signature does not count. A TokenReview reports it.
+    /// Why a token with a valid signature is rejected. A TokenReview reports it.
     struct Rejection: Error {
         let reason: String
 
@@ -77,7 +77,7 @@ final class TokenAuthenticator: Sendable {
         } else if let secret = bound["secret"] {
             try await check(secret, "secrets", in: namespace)
         } else if let node = bound["node"] {
-            // The node of a pod may go before the pod; one that the token is bound to may not.
+            // A token that is bound to a node needs that node. A token that is bound to a pod does not.
             try await check(node, "nodes", in: "")
         }
         return Self.user(claims)
@@ -107,7 +107,7 @@ final class TokenAuthenticator: Sendable {
             await exists(
                 "serviceaccounts", named.namespace, named.account, uid: named.accountUID,
                 leeway: .zero),
-            // Tokens with equal claims are equal: they contain nothing random.
+            // Comparing the claims is enough, because tokens contain nothing random.
             await LegacyTokens(registry: registry).isKept(
                 named, isSame: { self.claims(of: $0) == claims })
         else { return nil }

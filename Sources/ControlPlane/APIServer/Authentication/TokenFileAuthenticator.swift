@@ -19,7 +19,7 @@ package struct TokenFileAuthenticator: Sendable {
         for (index, line) in text.split(whereSeparator: \.isNewline).enumerated() {
             let fields = Self.fields(of: line)
             guard fields.count >= 3 else { throw TokenFileError(line: index + 1, fields.count) }
-            // Upstream passes over lines without a token, and takes the last of equal ones.
+            // Like upstream, skip lines without a token, and let the last line win if a token is repeated.
             guard !fields[0].isEmpty else { continue }
             let groups = fields.count > 3 ? fields[3].split(separator: ",").map(String.init) : []
             users[fields[0]] = UserInfo(
@@ -29,7 +29,7 @@ package struct TokenFileAuthenticator: Sendable {
 
     func user(of token: String) -> UserInfo? { users[token] }
 
-    /// Parts a line at its commas, but for those between quotes.
+    /// Splits a line at its commas, except those inside quotes.
     private static func fields(of line: Substring) -> [String] {
         var fields = [""]
         var isQuoted = false

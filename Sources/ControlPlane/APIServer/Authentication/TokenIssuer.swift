@@ -11,10 +11,10 @@ struct TokenIssuer: Sendable {
     let key: SignedTokenKey
     /// The `iss` claim, and the audience of tokens for the API server.
     let issuer: String
-    /// Shape: token to its claims; checking a signature costs as much as several requests.
+    /// A cache from token to claims. Checking a signature costs as much as several requests.
     private let known: Confined<[String: Value]>
 
-    /// Those whose signatures count.
+    /// The public keys whose signatures are accepted.
     private let publicKeys: [[UInt8]]
     /// `--service-account-extend-token-expiration`.
     private let extendsExpiration: Bool
@@ -36,17 +36,15 @@ struct TokenIssuer: Sendable {
         var namespace: String
         var serviceAccount: String
         var serviceAccountUID: String
-        /// The pod that the token is bound to.
         var pod: (name: String, uid: String)?
-        /// Where that pod is, whether there is such a node or not.
+        /// The name of the pod's node, even if no such Node object exists.
         var podNode: String?
-        /// The secret that the token is bound to.
         var secret: (name: String, uid: String)?
         /// The node of that pod or, without a pod, the node that the token is bound to.
         var node: (name: String, uid: String)?
     }
 
-    /// A token, and the end of `lifetime`, before which its holder should ask for the next one.
+    /// Returns a token and the end of its `lifetime`, before which the holder should renew it.
     ///
     /// The token that admission mounts into pods stays valid for a year, for the sake of programs
     /// that read it only once. Its claim `warnafter` has the end of `lifetime`.

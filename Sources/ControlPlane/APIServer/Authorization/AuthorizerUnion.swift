@@ -7,7 +7,7 @@ package struct AuthorizerUnion: Authorizer {
     package init(_ authorizers: [any Authorizer]) { self.authorizers = authorizers }
 
     package func decide(_ request: AccessRequest) -> AccessDecision {
-        // The group that needs no permission, so that a cluster cannot lock its owner out.
+        // This group is always allowed, so that the administrator cannot be locked out of the cluster.
         if request.user.groups.contains("system:masters") { return AccessDecision(.allow) }
         var reasons: [String] = []
         for authorizer in authorizers {

@@ -7,7 +7,7 @@ import Simulation
 ///
 /// The node authorizer searches the node's pods on each request; upstream keeps a graph.
 struct NodeAuthorizer: Authorizer {
-    /// By their node.
+    /// An index of pods by node.
     private let pods: CacheIndex
     private let registry: Registry
 
@@ -76,7 +76,7 @@ struct NodeAuthorizer: Authorizer {
         AccessDecision(.noOpinion, "no relationship found between node '\(node)' and this object")
     }
 
-    /// Whether a volume of a pod of the node is mounted with the help of the secret.
+    /// Whether the secret is needed to mount a volume of a pod on the node.
     private func isNeededByVolume(_ request: AccessRequest, node: String) -> Bool {
         pods.contains(node) { pod in
             volumes(of: pod).contains {
@@ -87,7 +87,6 @@ struct NodeAuthorizer: Authorizer {
         }
     }
 
-    /// The volumes that the claims of a pod are bound to.
     private func volumes(of pod: Value) -> [Value] {
         let view = Pod(pod)
         return view.spec.volumes.compactMap { volume in
@@ -100,7 +99,7 @@ struct NodeAuthorizer: Authorizer {
         }
     }
 
-    /// A volume concerns the nodes that have a pod with the claim that it is bound to.
+    /// A node may access a volume if a pod on the node uses the claim that the volume is bound to.
     private func volume(_ request: AccessRequest, node: String) -> AccessDecision {
         guard request.verb == "get", request.subresource.isEmpty else {
             return AccessDecision(
@@ -145,7 +144,7 @@ struct NodeAuthorizer: Authorizer {
         return isUsed ? AccessDecision(.allow) : Self.unrelated(to: node)
     }
 
-    /// A kubelet reads its own node only; which one it writes is for `NodeRestriction` to judge.
+    /// A kubelet may read only its own Node. `NodeRestriction` limits its writes.
     private func ownNode(_ request: AccessRequest, node: String) -> AccessDecision {
         switch (request.subresource, request.verb) {
         case ("", "create"), ("", "update"), ("", "patch"), ("status", "update"),
@@ -160,7 +159,7 @@ struct NodeAuthorizer: Authorizer {
         }
     }
 
-    /// A kubelet reads the pods of its node only; which ones it writes is for `NodeRestriction`.
+    /// A kubelet may read only the pods on its node. `NodeRestriction` limits its writes.
     private func pod(_ request: AccessRequest, node: String) -> AccessDecision {
         switch (request.subresource, request.verb) {
         case ("", "get"), ("", "list"), ("", "watch"):
@@ -177,7 +176,7 @@ struct NodeAuthorizer: Authorizer {
         }
     }
 
-    /// Allows what is limited to one node by a field selector.
+    /// Allows a request that a field selector restricts to the kubelet's own node.
     private static func limited(
         _ request: AccessRequest, to node: String, by field: String
     ) -> AccessDecision? {
@@ -199,7 +198,7 @@ struct NodeAuthorizer: Authorizer {
                 ? .allow : .noOpinion)
     }
 
-    /// What every kubelet may do, whatever its pods.
+    /// The permissions of every kubelet, regardless of its pods.
     ///
     /// Upstream: kubernetes plugin/pkg/auth/authorizer/rbac/bootstrappolicy NodeRules.
     private static let rules: [String: [String]] = [
@@ -230,7 +229,7 @@ struct NodeAuthorizer: Authorizer {
 ///
 /// Upstream: kubernetes pkg/api/v1/persistentvolume/util.go VisitPVSecretNames.
 enum VolumeSecrets {
-    /// Whether `volume` names the secret; one that says no namespace means its claim's.
+    /// Whether `volume` refers to the secret. A reference without a namespace uses the claim's namespace.
     static func contains(
         _ volume: Value, _ name: String, namespace: String, claimNamespace: String
     ) -> Bool {

@@ -4,9 +4,8 @@ import Simulation
 
 /// RBAC: allows a request if a role that is bound to the user has a matching rule.
 ///
-/// There are no rules that forbid. Roles and bindings are read as they are now, from the watch
-/// cache; `RBACIndex` keeps the bindings by subject so that a question looks only at the user's
-/// own.
+/// There are no deny rules. Roles and bindings are read from the watch cache. `RBACIndex` indexes
+/// the bindings by subject, so that a check reads only the user's own bindings.
 ///
 /// Upstream: kubernetes plugin/pkg/auth/authorizer/rbac/rbac.go.
 struct RBACAuthorizer: Authorizer {
@@ -69,7 +68,7 @@ struct AccessRule: Sendable {
 
     private func allowsResource(_ resource: String, _ subresource: String) -> Bool {
         if subresource.isEmpty { return Self.lists(resources, resource) }
-        // `*/scale` stands for that part of every resource.
+        // `*/scale` matches that subresource of every resource.
         return Self.lists(resources, resource + "/" + subresource)
             || resources.contains("*/" + subresource)
     }

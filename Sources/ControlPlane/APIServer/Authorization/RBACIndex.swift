@@ -4,21 +4,21 @@ import Simulation
 
 /// Bindings by subject and roles by name, kept up to date by the watch cache.
 ///
-/// Built for the first question. After that, a change of a role or a binding updates only its own
-/// entries.
+/// The index is built at the first authorization check. After that, a change of a role or a binding
+/// updates only its own entries.
 final class RBACIndex: Sendable {
     /// One subject of a binding.
     final class Binding: Sendable {
         /// The binding's key in etcd, by which a subject's bindings are sorted.
         fileprivate let key: String
-        /// Keys of the index's tables.
+        /// The keys of the subject and of the role in the index's tables.
         fileprivate let holder: String
         fileprivate let role: String
         /// Empty for a ClusterRoleBinding.
         let namespace: String
-        /// Why a request that it allows is allowed.
+        /// The reason that is reported when this binding allows a request.
         let reason: String
-        /// What is reported if its role does not exist.
+        /// The message that is reported if the binding's role does not exist.
         let missingText: String
 
         fileprivate init(_ binding: Value, key: String, _ subject: Subject) {
@@ -47,11 +47,11 @@ final class RBACIndex: Sendable {
         }
     }
 
-    /// What one binding gives; the rules are nil if its role does not exist.
+    /// A binding and its role's rules. The rules are nil if the role does not exist.
     typealias Grant = (binding: Binding, rules: [AccessRule]?)
 
     private struct Tables: Sendable {
-        /// By the user or group that they name, and their own namespace.
+        /// The bindings, keyed by their subject and their namespace.
         var bindings = NameTable<[Binding]>()
         var roles = NameTable<[AccessRule]>()
 
@@ -99,7 +99,7 @@ final class RBACIndex: Sendable {
         tables = Confined(registry.simulation, nil)
     }
 
-    /// Has the index follow the caches; call it once the resources are registered.
+    /// Subscribes the index to the caches. Call it after the resources are registered.
     func follow() {
         for name in Self.resources {
             registry.store(Self.resource(name))?.cache.onChange { [tables] change in
@@ -110,7 +110,7 @@ final class RBACIndex: Sendable {
         }
     }
 
-    /// What `user` has been given cluster-wide and in `namespace`.
+    /// The grants of `user`, both cluster-wide and in `namespace`.
     func grants(of user: UserInfo, namespace: String) -> [Grant] {
         var grants: [Grant] = []
         _ = firstGrant(of: user, namespace: namespace) {
@@ -120,7 +120,7 @@ final class RBACIndex: Sendable {
         return grants
     }
 
-    /// The first of `grants` that `fits`; the bindings of the user's further groups are not looked up.
+    /// The first grant for which `fits` is true. The bindings of the user's remaining groups are not read.
     func firstGrant(of user: UserInfo, namespace: String, where fits: (Grant) -> Bool) -> Grant? {
         let tables = current()
         func first(_ kind: String, _ name: String, in namespace: String) -> Grant? {
@@ -160,7 +160,8 @@ final class RBACIndex: Sendable {
     }
 }
 
-/// `7/default/User/alice`. It starts with the length, because a review's namespace may have slashes.
+/// A key such as `7/default/User/alice`. It starts with the namespace's length, because a review's
+/// namespace may have slashes.
 private func tableKey(_ kind: String, _ name: String, in namespace: String) -> String {
     String(joining: [String(namespace.utf8.count), "/", namespace, "/", kind, "/", name])
 }

@@ -3,14 +3,14 @@ import Kinds
 
 /// The objects that an API server of a kubeadm cluster creates at startup if they are missing.
 ///
-/// They have no uid, version or time yet: the registry gives them these as to any new object, in
-/// this order, skipping what exists.
+/// They have no uid, resourceVersion or timestamp yet. The registry creates them in this order,
+/// like any new object, and skips those that already exist.
 package enum BootstrapPolicy {
-    /// All of them: namespaces first, since others are created inside.
+    /// All bootstrap objects. Namespaces come first, because other objects are created in them.
     package static let objects: [Value] =
         namespaces + priorityClasses + roles + FlowControlData.objects
 
-    /// Which part of the API server makes the object, as `managedFields` call it.
+    /// The name in `managedFields` of the API server component that creates the object.
     static func manager(of object: Value) -> String {
         object["apiVersion"].string?.hasPrefix("flowcontrol.") == true
             ? FlowControlData.manager : "kube-apiserver"

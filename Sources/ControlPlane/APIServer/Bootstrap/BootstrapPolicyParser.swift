@@ -13,7 +13,7 @@ import API
 ///   to ServiceAccount kube-system/example     a subject, as many as there are lines
 /// ```
 struct BootstrapPolicyParser {
-    /// Objects as the API server creates them carry its label and annotation; kubeadm's do not.
+    /// Whether to add the label and annotation of the API server's default objects, which kubeadm's lack.
     let marksDefaults: Bool
     private var drafts: [Draft] = []
     /// Lists that occur again and again (`get,list,watch`) are made once and shared.
@@ -31,7 +31,7 @@ struct BootstrapPolicyParser {
         var subjects: [Value] = []
     }
 
-    /// A rule and the line that says it: two rules are the same if their lines are.
+    /// A rule and its source line. Two rules are equal if their lines are equal.
     private struct Rule {
         var text: Substring
         var value: Value
@@ -106,8 +106,8 @@ struct BootstrapPolicyParser {
 
     /// Gives aggregated roles the rules that the aggregation controller would find for them.
     ///
-    /// A role that is collected may collect itself (`admin` contains `edit`, which contains
-    /// `view`), so it is repeated until nothing is added.
+    /// Aggregation can be nested (`admin` contains `edit`, which contains `view`), so it is
+    /// repeated until no rule is added.
     private mutating func aggregate() {
         var isSettled = drafts.allSatisfy { $0.collects.isEmpty }
         while !isSettled {
@@ -167,7 +167,7 @@ struct BootstrapPolicyParser {
 
     private static let group = "rbac.authorization.k8s.io"
 
-    /// `kube-system/name` is in a namespace; a cluster role's name may hold a slash nowhere.
+    /// Splits a name such as `kube-system/name`. A name without a slash is cluster-scoped.
     private static func namespaced(_ text: Substring) -> (namespace: String?, name: String) {
         guard let slash = text.utf8.firstIndex(of: UInt8(ascii: "/")) else {
             return (nil, String(text))

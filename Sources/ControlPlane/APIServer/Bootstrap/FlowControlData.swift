@@ -6,7 +6,8 @@ import API
 enum FlowControlData {
     static let objects: [Value] = levels.map(\.object) + schemas.map(\.object)
 
-    /// How a priority level shares the server's seats; `queues` is nil where it rejects at once.
+    /// A priority level's share of the server's seats. `queues` is nil if the level rejects instead
+    /// of queuing.
     fileprivate struct Level {
         var name: String
         var shares: Int64
@@ -25,7 +26,8 @@ enum FlowControlData {
         Level(name: "workload-low", shares: 100, lendablePercent: 90, queues: (128, 6, 50)),
     ]
 
-    /// Which requests belong to a level. `rules` are of resources; `urls` adds all other paths.
+    /// The requests that belong to a level. `rules` match resource requests; `urls` adds all
+    /// non-resource paths.
     fileprivate struct Schema {
         var name: String
         var level: String
@@ -145,7 +147,7 @@ extension FlowControlData.Schema {
 }
 
 extension FlowControlData {
-    /// What `managedFields` call the part of the API server that keeps these objects.
+    /// The name in `managedFields` of the API server component that maintains these objects.
     static let manager = "api-priority-and-fairness-config-producer-v1"
 
     fileprivate static func object(_ kind: String, _ name: String, _ spec: Value) -> Value {

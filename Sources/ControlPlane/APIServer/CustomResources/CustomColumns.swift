@@ -32,7 +32,7 @@ struct CustomColumns: Sendable {
         }
     }
 
-    /// Null where there is nothing, or nothing of the column's type.
+    /// The cell's value; null if the field is missing or does not have the column's type.
     private static func cell(
         _ type: String, _ path: JSONPath?, _ object: Value, _ now: SimulatedInstant
     ) -> Value {

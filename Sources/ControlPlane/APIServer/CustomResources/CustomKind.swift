@@ -17,11 +17,11 @@ final class CustomKind: Sendable {
     let hasStatus: Bool
     let scale: ScalePaths?
     let columns: CustomColumns
-    /// As field selectors name them: `spec.color`.
+    /// The fields that field selectors may use, such as `spec.color`.
     let selectableFields: [String]
-    /// What a client of a deprecated version is told; nil for others.
+    /// The warning for clients of a deprecated version; nil for other versions.
     let deprecationWarning: String?
-    /// While the definition is being deleted nothing new is taken.
+    /// Whether the definition is being deleted. No new objects can be created then.
     let isTerminating: Bool
 
     /// `version` is a member of `spec.versions` of `definition`.
@@ -51,8 +51,8 @@ final class CustomKind: Sendable {
 
     // MARK: - Objects on their way in and out
 
-    /// An object as it was received: of this kind, with metadata in canonical form, without
-    /// unknown fields, all members sorted.
+    /// Decodes a received object: checks its kind, normalizes its metadata, removes unknown fields,
+    /// and sorts all fields.
     ///
     /// - Throws: 400 if the value is not an object of this version.
     func decode(_ value: Value, duplicates: [String] = []) throws(Status) -> DecodedObject {
@@ -84,12 +84,12 @@ final class CustomKind: Sendable {
 
     /// An object from the store as this version serves it.
     ///
-    /// The definition may have changed since it was stored: what is unknown now goes, what has a
-    /// default now has it.
+    /// The definition may have changed since the object was stored, so unknown fields are pruned
+    /// and defaults are applied again.
     func served(_ stored: Value) -> Value {
         var object = stored
         object["apiVersion"] = .string(resource.groupVersion.description)
-        // A bookmark has nothing but its version.
+        // A bookmark has only a resourceVersion, so it is not pruned or defaulted.
         guard stored["metadata"]["name"] != nil else { return object }
         object = schema.pruned(object).value
         schema.setDefaults(&object)
@@ -117,7 +117,7 @@ struct CustomNames: Hashable, Sendable {
         categories = list("categories")
     }
 
-    /// In the order of the schema, without what is empty.
+    /// The names as a value, in schema order and without empty fields.
     var value: Value {
         var value = Object([("plural", .string(plural))])
         if !singular.isEmpty { value["singular"] = .string(singular) }
@@ -137,13 +137,13 @@ struct CustomDefinition: Sendable {
 
     static let resource = GroupVersionResource(
         group: "apiextensions.k8s.io", version: "v1", resource: "customresourcedefinitions")
-    /// Keeps a definition until its objects are gone.
+    /// The finalizer that keeps a definition until all its objects are deleted.
     static let finalizer = "customresourcecleanup.apiextensions.k8s.io"
 
     var name: String { value["metadata"]["name"].string ?? "" }
     var group: String { value["spec"]["group"].string ?? "" }
     var isNamespaced: Bool { value["spec"]["scope"].string == "Namespaced" }
-    /// Those that have been accepted.
+    /// The accepted names.
     var names: CustomNames { CustomNames(value["status"]["acceptedNames"]) }
     var requestedNames: CustomNames { CustomNames(value["spec"]["names"]) }
     var versions: [Value] { value["spec"]["versions"].array ?? [] }
@@ -158,7 +158,7 @@ struct CustomDefinition: Sendable {
             .flatMap { $0["status"].string }
     }
 
-    /// One for each version that has any.
+    /// The schemas of the versions that have one.
     var schemas: [StructuralSchema] {
         versions.compactMap { $0["schema"]["openAPIV3Schema"].map(StructuralSchema.init) }
     }

@@ -2,8 +2,8 @@ import API
 
 /// A custom resource as its definition describes it, for server-side apply.
 ///
-/// `x-kubernetes-list-type` and `x-kubernetes-map-type` decide what may have an owner of its own,
-/// as they do for built-in types; a list that says nothing is replaced as a whole.
+/// As for built-in types, `x-kubernetes-list-type` and `x-kubernetes-map-type` decide which parts
+/// can have their own owner. A list without a list type is replaced as a whole.
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/managedfields/internal/typeconverter.go.
 struct CustomMergeType: MergeType {

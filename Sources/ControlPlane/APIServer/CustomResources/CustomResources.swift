@@ -11,9 +11,9 @@ import Simulation
 ///                    └─▶ queue ─▶ reconcile: names, conditions, end ─▶ etcd ─────────┘
 /// ```
 /// **Invariants**
-/// 1. What is served is a function of the definitions in the cache, so that a restarted server
-///    serves the same.
-/// 2. A definition ends only when no object of it is left in etcd.
+/// 1. The served resources depend only on the cached definitions, so a restarted server serves the
+///    same resources.
+/// 2. A definition is removed only when none of its objects remain in etcd.
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apiserver and pkg/controller.
 final class CustomResources: Sendable {
@@ -21,20 +21,20 @@ final class CustomResources: Sendable {
     private let simulation: Simulation
     private let webhooks: any WebhookTransport
     private struct State {
-        /// By definition: what it was compiled from, and what it became.
+        /// For each definition, the fields that were compiled and the resulting kinds.
         var served: [String: (source: Value, kinds: [CustomKind], listed: [APIResource])] = [:]
-        /// The group of each definition that does not have all the names that it asks for.
+        /// The group of each definition that has a requested name that is not accepted yet.
         var wantingNames: [String: String] = [:]
-        /// When each definition is to be looked at.
+        /// When each definition is due to be reconciled.
         var due: [String: SimulatedInstant] = [:]
     }
     private let state: Confined<State>
     private let wake: WaitQueue
 
-    /// How long until a definition is looked at again whose objects have not gone.
+    /// The delay before a deleted definition that still has objects is checked again.
     private static let recheck = Duration.seconds(5)
 
-    /// `webhooks` is the way to servers that convert between versions.
+    /// `webhooks` is used to call conversion webhooks.
     init(_ registry: Registry, webhooks: any WebhookTransport) {
         self.registry = registry
         self.webhooks = webhooks
@@ -74,7 +74,7 @@ final class CustomResources: Sendable {
 
     // MARK: - What is served
 
-    /// Makes the registry serve what the definition called `name` says, or nothing if it is gone.
+    /// Updates the registry to serve the definition `name`, or to stop serving it if it was deleted.
     ///
     /// Returns whether that has changed what is served.
     private func sync(_ name: String, _ definition: CustomDefinition?) -> Bool {
@@ -107,7 +107,8 @@ final class CustomResources: Sendable {
         registry.setCustomCatalog(CustomCatalog.sorted(listed))
     }
 
-    /// What the served kinds depend on: a change of conditions alone makes no new ones.
+    /// The fields that the served kinds depend on. A change of only the conditions does not rebuild
+    /// the kinds.
     private static func source(_ definition: CustomDefinition) -> Value {
         [
             "spec": definition.value["spec"] ?? .null,
@@ -124,7 +125,6 @@ final class CustomResources: Sendable {
         wake.wakeAll()
     }
 
-    /// Reconciles definitions until the task is cancelled.
     func run() async {
         while !Task.isCancelled {
             do {
@@ -165,7 +165,7 @@ final class CustomResources: Sendable {
         if status != value["status"] { try await write(definition, status: status) }
     }
 
-    /// Deletes all objects; when none is left the definition may go.
+    /// Deletes all objects of the definition, and removes its finalizer when none remain.
     private func finish(_ definition: CustomDefinition) async throws(Status) {
         let finalizers = (definition.value["metadata"]["finalizers"].array ?? [])
         guard finalizers.contains(.string(CustomDefinition.finalizer)) else { return }
@@ -214,7 +214,7 @@ final class CustomResources: Sendable {
 }
 
 extension ServedResource {
-    /// How one version of a definition is served.
+    /// Creates the served resource for one version of a definition.
     convenience init(
         _ kind: CustomKind, _ definition: CustomDefinition, webhook: ConversionWebhook? = nil
     ) {
@@ -230,7 +230,7 @@ extension ServedResource {
     }
 }
 
-/// What discovery says of custom resources.
+/// Builds the discovery entries of custom resources.
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apiserver/customresource_discovery_controller.go.
 enum CustomCatalog {

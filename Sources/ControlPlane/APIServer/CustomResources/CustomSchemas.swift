@@ -45,7 +45,7 @@ struct CustomSchemas {
     private func object(_ kind: CustomKind) -> Value {
         let source = kind.schema.source
         if version == .v2, Self.isOpen(source) {
-            // With any property listed, kubectl would forbid all others.
+            // List no properties: if any were listed, kubectl would reject all others.
             return [
                 "type": "object", "x-kubernetes-group-version-kind": identity(kind, kind.kind),
             ]
@@ -94,7 +94,7 @@ struct CustomSchemas {
             case "items", "properties": if !isOpen { result[name] = parts(value, of: name) }
             case "additionalProperties": result[name] = published(value)
             case "required":
-                // What may be null may be missing, too.
+                // A nullable field must not be published as required.
                 let names = (value.array ?? []).filter { name in
                     schema["properties"][name.string ?? ""]["nullable"] != true
                 }

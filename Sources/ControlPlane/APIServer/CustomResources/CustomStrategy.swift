@@ -14,10 +14,11 @@ struct CustomStrategy: Strategy {
     var allowsUnconditionalUpdate: Bool { false }
     var selectableFields: [String] { kind.selectableFields }
     var metadataKeptByStatus: [String] { Metadata.ofClients }
-    /// Every custom resource has a generation, whatever its members are called.
+    /// Every custom resource has a generation, even if it has no field `spec`.
     var generationMembers: [String] { ["spec"] }
 
-    /// Any change outside of metadata counts, and of status where that is part of the object.
+    /// Any change outside `metadata` increases the generation. A change of `status` does so only if
+    /// there is no status subresource.
     func makesNewGeneration(_ object: Value, old: Value) -> Bool {
         func counted(_ object: Value) -> Value {
             var object = object

@@ -4,7 +4,8 @@ import API
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apiserver/schema/defaulting/validation.go.
 enum DefaultRules {
-    /// What all members of a map share is not asked for: there is no member to have a default.
+    /// Checks the defaults in `schema`, its properties and its items. `additionalProperties` is
+    /// skipped, because it names no field that could be defaulted.
     static func problems(_ schema: StructuralSchema, at path: FieldPath) -> [FieldError] {
         var errors = schema.defaultValue.map { problems($0, schema, path.child("default")) } ?? []
         for (name, property) in schema.properties {
@@ -21,7 +22,7 @@ enum DefaultRules {
         if errors.isEmpty, let rules = RuleTree(schema, isRoot: false) {
             errors = RuleValidator.problems(value, rules, old: nil, warning: nil)
         }
-        // Their paths are those of a value by itself.
+        // The errors' paths are relative to the default value, so prefix them with `path`.
         for index in errors.indices {
             let inner = errors[index].path.description
             errors[index].path = ["", "<nil>"].contains(inner) ? path : path.child(inner)

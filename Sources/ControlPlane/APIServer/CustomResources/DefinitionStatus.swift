@@ -10,7 +10,7 @@ import Simulation
 ///      │    names taken    Established=False (Installing)
 ///      └─────────────────▶ NamesAccepted=False, Established=False (NotAccepted)
 /// ```
-/// A definition that is established stays so, whatever becomes of a name that it asks for later.
+/// An established definition stays established, even if a name that it requests later has a conflict.
 ///
 /// Upstream: naming_controller.go, establishing_controller.go, apiapproval_controller.go of
 /// kubernetes apiextensions-apiserver/pkg/controller.
@@ -18,7 +18,7 @@ struct DefinitionStatus: Sendable {
     private(set) var value: Value
     private let timestamp: String
 
-    /// One step from where `definition` is; nothing changes at the end of the way.
+    /// The status after one more step. Once the final state is reached, the status no longer changes.
     static func next(
         _ definition: CustomDefinition, others: [CustomNames], now: SimulatedInstant
     ) -> Value {
@@ -80,7 +80,7 @@ struct DefinitionStatus: Sendable {
         }
     }
 
-    /// A condition's time is that of its last change of status.
+    /// Sets a condition. Its `lastTransitionTime` changes only if its status changes.
     private mutating func set(
         _ type: String, _ status: String, _ reason: String, _ message: String
     ) {

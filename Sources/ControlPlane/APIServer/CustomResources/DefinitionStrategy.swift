@@ -39,14 +39,14 @@ struct DefinitionStrategy: Strategy {
         }
     }
 
-    /// A status that names no stored version has at least the one that objects are kept in.
+    /// If `status.storedVersions` is empty, adds the current storage version.
     private func noteStorage(_ object: inout Value) {
         guard object["status"] != nil, (object["status"]["storedVersions"].array ?? []).isEmpty
         else { return }
         recordStorage(&object)
     }
 
-    /// The version in which objects are kept is on record before the first of them.
+    /// Records the storage version in the status before any object can be stored.
     func prepareForCreate(_ object: inout Value, _ context: StrategyContext) {
         object["status"] = ["conditions": .null, "acceptedNames": ["plural": "", "kind": ""]]
         recordStorage(&object)
@@ -97,26 +97,26 @@ struct DefinitionStrategy: Strategy {
         let new = CustomDefinition(object)
         let old = CustomDefinition(old)
         guard context.subresource.isEmpty else {
-            // Names that are missing are yet to be accepted.
+            // Missing names are allowed, because they may not have been accepted yet.
             return DefinitionValidation.namesProblems(new.names, "status.acceptedNames")
                 .filter { $0.kind != .required }
         }
-        // What was accepted once is not judged again.
+        // An unchanged spec is not validated again.
         let problems =
             new.value["spec"] == old.value["spec"] ? [] : DefinitionValidation.problems(new)
         return problems + DefinitionValidation.changes(new, old: old)
     }
 
-    /// Formats that nobody checks, each once; those that were there before are known to the author.
+    /// Warns once about each unrecognized format, unless the old definition already used it.
     func warnings(for object: Value, old: Value?, _ context: StrategyContext) -> [String] {
-        // The schemas of large definitions take long to read, and most writes are of the status.
+        // Most writes change only the status, and parsing a large schema is slow.
         guard object["spec"] != old["spec"] else { return [] }
         var seen = Set(old.map { CustomDefinition($0).foreignFormats } ?? [])
         return CustomDefinition(object).foreignFormats.filter { seen.insert($0).inserted }
             .map { "unrecognized format \(GoText.quoted($0))" }
     }
 
-    /// The name also has to be made of plural and group, which leaves nothing to generate.
+    /// The name must also be `PLURAL.GROUP`, so `generateName` cannot be used.
     func nameProblems(_ name: String, isPrefix: Bool) -> [String] {
         Names.dns1123Subdomain(NamePrefix.masked(name, isPrefix: isPrefix))
     }

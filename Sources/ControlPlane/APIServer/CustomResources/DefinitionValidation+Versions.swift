@@ -12,7 +12,7 @@ import Kinds
 /// ```
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apis/apiextensions/v1/conversion.go.
 extension DefinitionValidation {
-    /// The members of a version that all may share, and where the spec then has them.
+    /// The fields that all versions can share, and their paths in the spec when they are shared.
     private static let sharedPlaces = [
         "schema": "validation", "subresources": "subresources",
         "additionalPrinterColumns": "additionalPrinterColumns",
@@ -23,7 +23,8 @@ extension DefinitionValidation {
         versions.allSatisfy { $0[member] == versions[0][member] }
     }
 
-    /// One member of the versions wherever upstream has it: once, or in each version.
+    /// The places where upstream validates `member`: once in the spec if it is shared, or else in
+    /// each version.
     private static func parts(
         _ member: String, _ versions: [Value]
     ) -> [(version: Value, path: FieldPath)] {
@@ -53,7 +54,7 @@ extension DefinitionValidation {
             }
         }
         let names = versions.map { $0["name"].string ?? "" }
-        // Inside, the first version has a field of its own, from before there were several.
+        // Upstream's internal type also has the first version's name in the legacy field `spec.version`.
         if let first = names.first, !first.isEmpty {
             errors += Field(.string(first), spec.child("version")).mustObey(Names.dns1035Label)
         }
@@ -69,7 +70,7 @@ extension DefinitionValidation {
         return errors
     }
 
-    /// The versions as upstream's own types have them, without what they share.
+    /// The versions as upstream's error messages show them, without the shared fields.
     private static func shown(_ definition: CustomDefinition) -> Value {
         let versions = definition.versions
         guard !versions.isEmpty else { return definition.value["spec"]["versions"] ?? .null }
@@ -123,7 +124,8 @@ extension DefinitionValidation {
                 errors += columnProblems(column, path.index(index))
             }
         }
-        // Upstream looks for the schema only where it has the fields: in the spec, or in the version.
+        // Upstream finds the schema only at the same level as `selectableFields`: in the spec or in
+        // the version.
         let areShared = isShared("selectableFields", versions)
         let isBeside = areShared == isShared("schema", versions)
         for (version, path) in parts("selectableFields", versions) {

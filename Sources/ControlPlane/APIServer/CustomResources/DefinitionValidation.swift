@@ -5,7 +5,7 @@ import Kinds
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go.
 enum DefinitionValidation {
-    /// Names who approved a definition in a group of Kubernetes' own.
+    /// The annotation that records the approval of a definition in one of Kubernetes' own groups.
     static let approval = "api-approved.kubernetes.io"
 
     static let spec: FieldPath = "spec"
@@ -13,7 +13,7 @@ enum DefinitionValidation {
     @Findings
     static func problems(_ definition: CustomDefinition) -> [FieldError] {
         let spec = Field(definition.value)["spec"]
-        // Before schemas, unknown fields were kept. `v1` has the field, but it must be false.
+        // Older definitions could keep unknown fields. `v1` still has this field, but it must be false.
         let preserves = spec["preserveUnknownFields"]
         groupProblems(definition)
         spec["scope"].mustBeOneOf("Cluster", "Namespaced")
@@ -36,7 +36,7 @@ enum DefinitionValidation {
         storageProblems(definition)
     }
 
-    /// Objects are only ever kept in versions that are on record.
+    /// `status.storedVersions` must include the current storage version.
     private static func storageProblems(_ definition: CustomDefinition) -> [FieldError] {
         let stored = Field(definition.value)["status"]["storedVersions"]
         let current = definition.versions.last { $0["storage"].bool == true }
@@ -50,7 +50,7 @@ enum DefinitionValidation {
             ? [] : [stored.invalid("must have the storage version \(version)")]
     }
 
-    /// What may not change once objects may exist.
+    /// Checks the fields that are immutable once objects may exist.
     static func changes(_ new: CustomDefinition, old: CustomDefinition) -> [FieldError] {
         var errors: [FieldError] = []
         let spec = Field(new.value)["spec"]
@@ -77,7 +77,7 @@ enum DefinitionValidation {
 
     // MARK: - Names
 
-    /// A new definition is named after what it defines.
+    /// The name of a new definition must be `PLURAL.GROUP`.
     static func nameProblems(_ definition: CustomDefinition) -> [FieldError] {
         let wanted = "\(definition.requestedNames.plural).\(definition.group)"
         let metadata = Field(definition.value)["metadata"]
@@ -165,7 +165,7 @@ enum DefinitionValidation {
         let conversion = spec["conversion"]
         let webhook = conversion["webhook"]
         var errors = Field(conversion, path)["strategy"].mustBeOneOf("None", "Webhook")
-        // The paths are those of the form that upstream keeps inside, which has no `webhook`.
+        // The error paths follow upstream's internal type, which has no field `webhook`.
         let client = path.child("webhookClientConfig")
         let versions = path.child("conversionReviewVersions")
         let isWebhook = conversion["strategy"].string == "Webhook"

@@ -54,7 +54,7 @@ enum MergeRules {
         case "array" where listType.isSet && listType.text != "atomic": wrong = listType
         default: return []
         }
-        // Upstream shows the list type of either.
+        // Upstream's error shows the list type, even if the map type is the wrong one.
         return [
             wrong.invalid(
                 "must be atomic as item of a list with x-kubernetes-list-type=set",
@@ -87,7 +87,7 @@ enum MergeRules {
         }
     }
 
-    /// Every item has a value under each key.
+    /// Checks that every item is guaranteed to have a value for each key.
     @Findings
     private static func keyValues(_ items: Field, _ keys: Field) -> [FieldError] {
         for key in keys.texts where items["properties"].entry(key).isSet {

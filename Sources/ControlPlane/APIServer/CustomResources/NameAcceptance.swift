@@ -3,14 +3,14 @@ import Encoding
 
 /// Accepts those requested names of a definition that no other definition in its group has.
 ///
-/// A pure function of the definition and of the names that others have been given, so that two
-/// servers come to the same result.
+/// The result depends only on the definition and on the accepted names of the other definitions, so
+/// two servers compute the same result.
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/controller/status/naming_controller.go.
 struct NameAcceptance: Sendable {
-    /// What the definition has from now on.
+    /// The definition's new accepted names.
     let names: CustomNames
-    /// Reason and message of the last name that is taken; nil if none is.
+    /// The reason and message for the last name that is already in use; nil if there is no conflict.
     let conflict: (reason: String, message: String)?
 
     init(_ definition: CustomDefinition, others: [CustomNames]) {

@@ -1,13 +1,13 @@
 import API
 
-/// Where an object keeps its replicas, so that `scale` can find them: `.spec.replicas`.
+/// The paths of an object's replica fields, such as `.spec.replicas`, for the `scale` subresource.
 struct ScalePaths: Sendable {
     let specReplicas: [String]
     let statusReplicas: [String]
-    /// A selector as text, in spec or status; nil if the definition names none.
+    /// The path of the label selector string in spec or status; nil if the definition has no such path.
     let selector: [String]?
 
-    /// Of the kinds that are built in.
+    /// The paths for built-in kinds.
     static let builtIn = ScalePaths(spec: ["spec", "replicas"], status: ["status", "replicas"])
 
     private init(spec: [String], status: [String]) {
@@ -32,7 +32,7 @@ struct ScalePaths: Sendable {
         return value
     }
 
-    /// `object` with `value` at `path`, and the objects on the way to it.
+    /// Returns `object` with `value` at `path`. Missing parent objects are created.
     static func set(_ value: Value, at path: ArraySlice<String>, in object: Value?) -> Value {
         guard let first = path.first else { return value }
         var changed = object ?? .object(Object())

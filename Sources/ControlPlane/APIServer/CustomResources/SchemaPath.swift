@@ -4,12 +4,12 @@ import API
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go ValidFieldPath.
 enum SchemaPath {
-    /// Why a path leads nowhere, in upstream's words.
+    /// Why a path does not refer to a field, in upstream's words.
     struct Problem: Error, CustomStringConvertible {
         let description: String
     }
 
-    /// The schema of the field at `path`; `allowsKeys` for those that may name an entry of a map.
+    /// The schema of the field at `path`. `allowsKeys` lets the path refer to an entry of a map.
     static func find(
         _ path: String, in schema: StructuralSchema, allowsKeys: Bool = false
     ) -> Result<StructuralSchema, Problem> {

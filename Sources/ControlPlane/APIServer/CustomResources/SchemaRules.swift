@@ -7,7 +7,7 @@ import Kinds
 /// SupportRules      what JSON Schema has, and custom resources have not
 /// StructureRules    a type for every field                  ("structural")
 /// DefaultRules      defaults that the schema itself accepts
-/// RuleRules         expressions that can be run
+/// CELRules          expressions that can be run
 /// ```
 /// Defaults are checked only if the schema is structural, expressions only if the defaults are
 /// valid.
@@ -15,7 +15,6 @@ import Kinds
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go
 /// ValidateCustomResourceDefinitionOpenAPISchema.
 enum SchemaRules {
-    /// Everything wrong with the schema of a whole object.
     static func problems(
         _ schema: Value, at path: FieldPath, hasStatus: Bool = false
     ) -> [FieldError] {
@@ -27,7 +26,7 @@ enum SchemaRules {
         let support = SupportRules(schema, at: path)
         guard support.canBeStructural else {
             errors += support.errors
-            // Only `$schema` gets here unnoticed.
+            // `$schema` is the only keyword that makes a schema non-structural without an error of its own.
             return errors.isEmpty
                 ? [.invalid(path, "", "OpenAPIV3Schema 'schema' is not supported")] : errors
         }
@@ -36,7 +35,7 @@ enum SchemaRules {
         if problems.isEmpty { problems = DefaultRules.problems(structure, at: path) }
         errors += problems + support.errors
         if problems.isEmpty {
-            errors += RuleRules.problems(structure, at: path, except: support.flawed)
+            errors += CELRules.problems(structure, at: path, except: support.flawed)
         }
         return errors
     }

@@ -11,7 +11,7 @@ import Encoding
 struct SchemaValidator {
     private(set) var errors: [FieldError] = []
 
-    /// Everything wrong with `value`; `path` is where it stands, empty for a whole object.
+    /// All validation errors of `value`. `path` is its location, and is empty for a whole object.
     static func problems(
         _ value: Value, _ schema: StructuralSchema, at path: FieldPath = "", old: Value? = nil
     ) -> [FieldError] {
@@ -24,7 +24,7 @@ struct SchemaValidator {
         _ value: Value, _ schema: StructuralSchema, _ path: FieldPath, old: Value?
     ) {
         if let old, old == value { return }
-        // A value of another type is judged by the rest, too, as far as that speaks of values like it.
+        // After a type error, the checks that apply to the value's actual type still run.
         checkType(value, schema, path)
         if value.isNull { return schema.isNullable ? checkEnum(value, schema, path) : () }
         checkJunctors(value, schema, path)
@@ -55,7 +55,7 @@ struct SchemaValidator {
         let isNumeric = schema.type == "integer" || schema.type == "number"
         switch (value, schema.knownFormat) {
         case (.string, _?) where !isNumeric, (.array, _?) where !isNumeric:
-            // The format has its own opinion of texts; lists get by.
+            // Strings are left to the format check, and lists are accepted.
             return
         case (.string, _), (.array, _), (_, nil):
             if !fits { wrongType(path, wanted.joined(separator: ","), given) }
@@ -83,7 +83,7 @@ struct SchemaValidator {
         }
     }
 
-    /// What a value's Go type is called beside formats.
+    /// The name of a value's Go type in error messages about formats.
     private static func formatName(_ value: Value) -> String {
         switch value {
         case .int: "int64"
@@ -92,7 +92,7 @@ struct SchemaValidator {
         }
     }
 
-    /// Whether a number with a point stands for an integer, as far as it can be exact.
+    /// Whether a floating-point number is an integer within the range that it can represent exactly.
     private static func isWhole(_ number: Double) -> Bool {
         number == number.rounded() && number.magnitude < 9_007_199_254_740_992
     }
@@ -113,7 +113,7 @@ struct SchemaValidator {
     ) {
         let source = schema.source
         let length = text.unicodeScalars.count
-        // Only the first of these is told.
+        // Only the first of these errors is reported.
         if let most = source["maxLength"].int, length > most {
             errors.append(.tooLong(path, limit: most))
         } else if let least = source["minLength"].int, length < least {
@@ -146,8 +146,8 @@ struct SchemaValidator {
             }
         }
         if let factor = Self.number(source["multipleOf"]), factor != 0 {
-            let turns = number / factor
-            if turns != turns.rounded() {
+            let quotient = number / factor
+            if quotient != quotient.rounded() {
                 invalid(path, value, "should be a multiple of \(Self.shown(source["multipleOf"]))")
             }
         }
@@ -196,7 +196,7 @@ struct SchemaValidator {
         checkUnique(items, schema, path)
     }
 
-    /// The item that was there under the same keys; only lists of type `map` have such.
+    /// The item of the old list that has the same keys. Only lists of type `map` have keys.
     static func counterpart(
         of item: Value, in old: [Value]?, _ schema: StructuralSchema
     ) -> Value? {
@@ -206,7 +206,7 @@ struct SchemaValidator {
         }
     }
 
-    /// Sets hold each item once, maps each key once.
+    /// Checks that a set has no duplicate items, and a map list has no duplicate keys.
     private mutating func checkUnique(
         _ items: [Value], _ schema: StructuralSchema, _ path: FieldPath
     ) {
@@ -272,7 +272,7 @@ struct SchemaValidator {
 
     // MARK: - allOf, anyOf, oneOf, not
 
-    /// Upstream says these of no field in particular, which it writes as `<nil>`.
+    /// Adds an error about `allOf`, `anyOf`, `oneOf` or `not`. Upstream gives it the field path `<nil>`.
     private mutating func junctor(_ path: FieldPath, _ text: String) {
         errors.append(.invalid("<nil>", "", "\(GoText.quoted(path.description)) must \(text)"))
     }
@@ -314,7 +314,7 @@ struct SchemaValidator {
         }
     }
 
-    /// The alternative that failed least, the first of several.
+    /// The errors of the alternative with the fewest errors. A tie goes to the first alternative.
     private static func nearest(_ results: [[FieldError]]) -> [FieldError] {
         results.min { $0.count < $1.count } ?? []
     }

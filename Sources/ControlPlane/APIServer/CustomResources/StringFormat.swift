@@ -2,11 +2,11 @@ import API
 import Encoding
 import Simulation
 
-/// The formats of strings that the API server checks in custom resources; others it lets pass.
+/// The formats of strings that the API server checks in custom resources; other formats are not checked.
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apiserver/validation/formats.go.
 enum StringFormat {
-    /// Whether a schema may name the format for values of a type; its author is warned of others.
+    /// Whether `format` is recognized for values of `type`. Other formats cause a warning.
     static func isKnown(_ format: String, for type: String) -> Bool {
         switch type {
         case "integer": ["int32", "int64"].contains(format)
@@ -16,7 +16,7 @@ enum StringFormat {
         }
     }
 
-    /// Those that `patterns` does not have. The last five are never checked.
+    /// The known formats that are not in `patterns`. The last five are never checked.
     private static let parsed: Set<String> = [
         "date-time", "datetime", "date", "ipv4", "ipv6", "cidr", "byte", "duration", "host-name",
         "isbn", "creditcard", "ssn", "rgbcolor", "bsonobjectid", "password",
@@ -66,7 +66,7 @@ enum StringFormat {
         "k8s-long-name": #"^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$"#,
     ].compactMapValues { try? LinearPattern($0) }
 
-    /// Upstream's pattern takes any letter and any symbol of the world.
+    /// Upstream's pattern accepts any Unicode letter or symbol.
     private static let hostLetters = "a-zA-Z0-9$+<=>^`|~\u{80}-\u{10FFFF}"
     private static let hostLetter = "[\(hostLetters)]"
 
@@ -81,7 +81,7 @@ enum StringFormat {
             }
     }
 
-    /// As Go writes durations: `1h30m`, `0`, `-1.5s`.
+    /// Whether `text` is a Go duration, such as `1h30m`, `0` or `-1.5s`.
     private static func isDuration(_ text: String) -> Bool {
         durationPattern?.matches(text) ?? false
     }

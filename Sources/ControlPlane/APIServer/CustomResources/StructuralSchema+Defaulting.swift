@@ -1,12 +1,12 @@
 import API
 
-/// Defaulting: what was left out and has a default is filled in, at every depth that is there.
+/// Defaulting: fills in omitted fields that have a default, in every nested object that exists.
 ///
-/// A default of `spec.replicas` needs a `spec`; a default of `spec` itself may bring one.
+/// The default of `spec.replicas` applies only if `spec` exists, or if `spec` has a default too.
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apiserver/schema/defaulting/algorithm.go.
 extension StructuralSchema {
-    /// Fills in defaults, then drops nulls that may not be null and have no default.
+    /// Fills in defaults, then drops null fields that are not nullable and have no default.
     func setDefaults(_ object: inout Value) { object = defaulted(object) }
 
     private func defaulted(_ value: Value) -> Value {

@@ -1,6 +1,6 @@
 import API
 
-/// Pruning: what a schema does not name is not stored.
+/// Pruning: removes the fields that a schema does not declare before an object is stored.
 ///
 /// ```
 /// schema {spec: {replicas}}    {"spec": {"replicas": 1, "foo": 2}}
@@ -8,8 +8,8 @@ import API
 /// ```
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apiserver/schema/pruning.
 extension StructuralSchema {
-    /// The object without unknown fields, and their paths in the order of the object. A resource has
-    /// a kind and metadata, whatever the schema says.
+    /// The object without unknown fields, and their paths in the order of the object. A resource
+    /// keeps its kind and metadata even if the schema omits them.
     func pruned(_ object: Value, isResource: Bool = true) -> (value: Value, unknown: [String]) {
         var pruner = Pruner()
         let value = pruner.prune(object, self, at: "", isResource: isResource)
@@ -22,7 +22,7 @@ private struct Pruner {
 
     private static let resourceFields: Set<String> = ["apiVersion", "kind", "metadata"]
 
-    /// No schema means that nothing is known here.
+    /// Without a schema, every field is unknown.
     mutating func prune(
         _ value: Value, _ schema: StructuralSchema?, at path: String, isResource: Bool = false
     ) -> Value {
@@ -60,8 +60,8 @@ private struct Pruner {
         return Object(uniqueMembers: members)
     }
 
-    /// The metadata of an embedded resource has the fields of any; that of the object itself was
-    /// decoded before.
+    /// Prunes the metadata of an embedded resource to the standard fields. The top-level metadata
+    /// has already been decoded.
     ///
     /// Upstream: kubernetes apiextensions-apiserver/pkg/apiserver/schema/objectmeta Coerce.
     private mutating func pruneResourceField(_ member: Object.Member, at path: String) -> Value {

@@ -1,6 +1,6 @@
 import API
 
-/// One level of the schema in a CustomResourceDefinition: what a value may be at one place.
+/// One level of the schema in a CustomResourceDefinition: the constraints on the value at one path.
 ///
 /// ```
 /// definition ──read once──▶ StructuralSchema ──▶ prune      unknown fields go
@@ -8,20 +8,19 @@ import API
 ///                                            └─▶ validate   what is left is judged
 /// ```
 /// "Structural" means that every field has a type outside of `allOf`, `anyOf`, `oneOf` and `not`,
-/// which may only restrict further. `SchemaRules` refuses what is not; `JSONSchemaProps` has no
+/// which may only restrict further. `SchemaRules` rejects other schemas; `JSONSchemaProps` has no
 /// references, so the tree is finite.
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apiserver/schema Structural.
 final class StructuralSchema: Sendable {
-    /// What a map may hold beside its named properties.
+    /// The schema's `additionalProperties`.
     enum Additional: Sendable {
         case any
         case only(StructuralSchema)
     }
 
-    /// As it stands in the definition.
     let source: Value
-    /// `object`, `array`, `string`, `integer`, `number` or `boolean`; empty where any will do.
+    /// `object`, `array`, `string`, `integer`, `number` or `boolean`; empty if any type is allowed.
     let type: String
     let isNullable: Bool
     let preservesUnknownFields: Bool
@@ -75,12 +74,12 @@ final class StructuralSchema: Sendable {
         not = source["not"].object.map { StructuralSchema(.object($0)) }
     }
 
-    /// The format that values are judged by; nil for one that the API server does not know.
+    /// The format that values are validated against; nil if the API server does not know the format.
     var knownFormat: String? {
         source["format"].string.flatMap { StringFormat.isKnown($0, for: type) ? $0 : nil }
     }
 
-    /// The formats of it and of all below it that the API server does not know.
+    /// The unrecognized formats in this schema and its nested schemas.
     var foreignFormats: [String] {
         var formats: [String] = []
         if let format = source["format"].string, !format.isEmpty, knownFormat == nil {
@@ -89,7 +88,7 @@ final class StructuralSchema: Sendable {
         return formats + below.flatMap(\.foreignFormats)
     }
 
-    /// Whether it or any below it has a default.
+    /// Whether this schema or a nested schema has a default.
     var hasDefaults: Bool { defaultValue != nil || below.contains(where: \.hasDefaults) }
 
     private var below: [StructuralSchema] {
@@ -102,7 +101,7 @@ final class StructuralSchema: Sendable {
         positions[name].map { properties[$0].schema }
     }
 
-    /// The schema of a member: its own, or the one that all other members share.
+    /// The schema of a field: its entry in `properties`, or else `additionalProperties`.
     func member(_ name: String) -> StructuralSchema? {
         if let own = property(name) { return own }
         if case .only(let schema) = additional { return schema }
@@ -111,8 +110,8 @@ final class StructuralSchema: Sendable {
 }
 
 extension Value {
-    /// The members of every object in the order of their names: as upstream keeps and writes what
-    /// it has no Go type for.
+    /// The value with the fields of every object sorted by name, as upstream writes data that has
+    /// no Go type.
     var sortedThroughout: Value {
         switch self {
         case .object(let object):

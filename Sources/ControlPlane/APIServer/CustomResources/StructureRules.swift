@@ -19,7 +19,7 @@ struct StructureRules {
         case item = "for specified array items"
     }
 
-    /// Sorted, as upstream's are.
+    /// The errors, sorted as upstream sorts them.
     static func problems(_ schema: Value, at path: FieldPath) -> [FieldError] {
         var rules = StructureRules()
         rules.check(Field(schema, path), .root)
@@ -125,8 +125,8 @@ struct StructureRules {
 
     // MARK: - Inside of allOf, anyOf, oneOf and not
 
-    /// These two alternatives may name their types: they stand beside `x-kubernetes-int-or-string`, for
-    /// clients that do not know it.
+    /// The only alternatives that may specify types. They accompany `x-kubernetes-int-or-string`
+    /// for clients that do not support it.
     private static let intOrString: Value = [["type": "integer"], ["type": "string"]]
 
     private static func withoutIntOrString(_ schema: Field) -> Value {
@@ -139,7 +139,8 @@ struct StructureRules {
         return rest
     }
 
-    /// What only the schema outside may say, by how it must be here.
+    /// The keywords that are forbidden inside `allOf`, `anyOf`, `oneOf` and `not`, keyed by the
+    /// word in their error message.
     private static let outside: KeyValuePairs = [
         "empty": [
             "type", "title", "description", "x-kubernetes-list-map-keys",
@@ -177,7 +178,7 @@ struct StructureRules {
         }
     }
 
-    /// What is restricted at the root must also be there, outside.
+    /// Checks that each field in a root-level `allOf`, `anyOf`, `oneOf` or `not` is also declared outside it.
     private mutating func checkCounterparts(
         of schema: Value, _ path: FieldPath, in structure: Field
     ) {

@@ -7,7 +7,7 @@ import Kinds
 /// ValidateCustomResourceDefinitionOpenAPISchema, specStandardValidatorV3.
 struct SupportRules {
     private(set) var errors: [FieldError] = []
-    /// Whether all that the schema says has a place in a `StructuralSchema`.
+    /// Whether a `StructuralSchema` can represent every keyword of the schema.
     private(set) var canBeStructural = true
     /// The paths of schemas that have an error, in themselves or in a nested schema.
     private(set) var flawed: Set<FieldPath> = []

@@ -2,7 +2,7 @@
 ///
 /// Upstream: kubernetes apimachinery/pkg/version/helpers.go CompareKubeAwareVersionStrings.
 struct VersionOrder: Comparable {
-    /// 2 for stable, 1 for beta, 0 for alpha; nil for names of no such form.
+    /// 2 for stable, 1 for beta, 0 for alpha; nil for other names.
     private let stage: Int?
     private let major: Int
     private let minor: Int

@@ -2,7 +2,7 @@ import Digests
 import Encoding
 import API
 
-/// All groups with all their resources in one document, which spares kubectl a request per group.
+/// All groups with all their resources in one document, which saves kubectl a request per group.
 ///
 /// Upstream: kubernetes api/apidiscovery/v2.
 enum AggregatedDiscovery {
@@ -53,7 +53,8 @@ enum AggregatedDiscovery {
         return entry
     }
 
-    /// `place` is what is said of the resource's own kind, which a subresource shares as a rule.
+    /// `place` is the group and version that are reported for the resource's kind. Most
+    /// subresources share them.
     private static func subresource(
         _ subresource: APIResource.Subresource, _ place: GroupVersion
     ) -> Value {
@@ -74,7 +75,7 @@ enum AggregatedDiscovery {
         ]
     }
 
-    /// A tag that differs when the document does.
+    /// An ETag that changes when the document changes.
     static func entityTag(_ document: Value) -> String {
         "\"\(Digest.sha512.hex(JSONWriter.compact(document)).uppercased())\""
     }

@@ -29,7 +29,7 @@ package enum Discovery {
     ) -> Answer? {
         var steps = path.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
         if steps.first == "" { steps.removeFirst() }
-        // One slash may follow, but not another one the first.
+        // Allow one trailing slash, unless the path consists only of slashes.
         if steps.count > 1, steps.first != "", steps.last == "" { steps.removeLast() }
         let wantsAggregated = accept.map(asksForAggregated) ?? false
         switch (steps.first ?? "", steps.count) {
@@ -55,7 +55,7 @@ package enum Discovery {
         }
     }
 
-    /// Whether the first form that the client accepts and that we know is the aggregated one.
+    /// Whether the first supported media type in `accept` is the aggregated form.
     static func asksForAggregated(_ accept: String) -> Bool {
         for range in accept.split(separator: ",") {
             let parts = range.split(separator: ";").map { part in
@@ -190,7 +190,7 @@ package enum Discovery {
 
     static func strings(_ texts: [String]) -> Value { .array(texts.map(Value.string)) }
 
-    /// Every path that answers something, for `GET /`.
+    /// The list of all served paths, which is the response to `GET /`.
     private static func rootPaths(_ catalog: ResourceCatalog) -> Value {
         var paths = otherPaths
         for group in catalog.groups {

@@ -20,7 +20,7 @@ final class DiscoveryCache: Sendable {
 
     /// The document at `path`, or nil if `path` is not a discovery path.
     func respond(path: String, accept: String?) -> Discovery.Answer? {
-        // Each client may word its `Accept` differently.
+        // Limit the cache's size, because each client may send a different `Accept` header.
         if kept.value.generation != registry.catalogGeneration || kept.value.answers.count > 16 {
             kept.value = (registry.catalogGeneration, [:])
         }

@@ -19,7 +19,7 @@ package enum HealthChecks: String, CaseIterable, Sendable {
     private static let common =
         hooks.map { $0.hasPrefix("/") ? String($0.dropFirst()) : "poststarthook/" + $0 }
 
-    /// Hooks that run once the server has started; the one with a slash is not a hook.
+    /// The post-start hooks. The entry with a slash is an ordinary check, not a hook.
     private static let hooks = [
         "start-apiserver-admission-initializer",
         "generic-apiserver-start-informers",

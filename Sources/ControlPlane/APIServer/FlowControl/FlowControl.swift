@@ -22,14 +22,14 @@ final class FlowControl: Sendable {
         }
     }
     private let registry: Registry
-    /// How many requests there have been.
+    /// The number of requests of each flow so far.
     private let dispatched: Confined<[Flow: Int]>
     private let rejected: Confined<[Flow: Int]>
     let seats: Seats
-    /// In the order in which they are tried; nil after a change.
+    /// The flow schemas in matching order; nil after a change, until they are sorted again.
     private let routes: Confined<[Route]?>
 
-    /// A flow schema, with what is reported of each request that it takes.
+    /// A flow schema, with the data that is reported for each request that it matches.
     private struct Route: Sendable {
         let schema: Value
         let flow: Flow
@@ -58,7 +58,6 @@ final class FlowControl: Sendable {
             group: "flowcontrol.apiserver.k8s.io", version: "v1", resource: name)
     }
 
-    /// The priority levels in the order of their names.
     var levels: [Value] { registry.cachedList(Self.levels) }
 
     private var allRoutes: [Route] {
@@ -90,11 +89,11 @@ final class FlowControl: Sendable {
         return route(of: context)?.limit
     }
 
-    /// The flow of a request; nil where no schema takes it.
+    /// The flow of a request; nil if no schema matches it.
     func flow(of context: RequestContext) -> Flow? { route(of: context)?.flow }
 
-    /// Counts a request that has been answered, and says in its headers what it counted for. Streams
-    /// count for nothing.
+    /// Counts a completed request, and names its flow schema and priority level in the response
+    /// headers. Streams are not counted.
     func count(_ context: RequestContext, _ headers: inout HTTPHeaders) {
         guard !context.info.isStream, let route = route(of: context), let level = route.levelUID
         else { return }
@@ -103,19 +102,19 @@ final class FlowControl: Sendable {
         headers.append("X-Kubernetes-Pf-Prioritylevel-Uid", level)
     }
 
-    /// How many requests of a priority level there have been.
+    /// The number of requests that a priority level has dispatched.
     func dispatched(in level: String) -> Int {
         dispatched.value.reduce(0) { $0 + ($1.key.level == level ? $1.value : 0) }
     }
 
-    /// How many requests of a priority level have got no seat.
+    /// The number of requests that a priority level has rejected for lack of a seat.
     func rejected(in level: String) -> Int {
         rejected.value.reduce(0) { $0 + ($1.key.level == level ? $1.value : 0) }
     }
 
     // MARK: - Metrics
 
-    /// `asking` is the flow of the request for the metrics, which is being carried out.
+    /// `asking` is the flow of the `/metrics` request itself, which is still running.
     func metrics(asking: Flow?) -> [MetricFamily] {
         let labels = ["flow_schema", "priority_level"]
         var requests = MetricFamily(
@@ -146,8 +145,8 @@ final class FlowControl: Sendable {
             + seatMetrics
     }
 
-    /// How many requests of each priority level may be carried out at once: its share of all seats.
-    /// Nobody lends seats here, so what is allowed now is what is nominal.
+    /// The concurrency limit of each priority level, which is its share of all seats. Seats are not
+    /// lent here, so the current limit equals the nominal limit.
     ///
     /// Upstream: kubernetes apiserver/pkg/util/flowcontrol/apf_controller.go.
     private var seatMetrics: [MetricFamily] {

@@ -66,7 +66,7 @@ struct FlowControlDump {
     private var requests: [[String]] {
         var head = [
             "PriorityLevelName", "FlowSchemaName", "QueueIndex", "RequestIndexInQueue",
-            // Upstream's spelling.
+            // The misspelling is the same as upstream's.
             "FlowDistingsher", "ArriveTime", "InitialSeats", "FinalSeats", "AdditionalLatency",
             "StartTime",
         ]

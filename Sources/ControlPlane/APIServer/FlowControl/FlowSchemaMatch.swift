@@ -7,7 +7,7 @@ struct FlowSchemaMatch {
     let user: UserInfo
     let info: RequestInfo
 
-    /// By precedence, then by name: a request counts for the first that matches.
+    /// Sorts by precedence, then by name. A request belongs to the first schema that matches.
     static func sorted(_ schemas: [Value]) -> [Value] { schemas.sorted { order($0) < order($1) } }
 
     private static func order(_ schema: Value) -> (Int, String) {

@@ -5,9 +5,9 @@ import Kinds
 ///
 /// Upstream: kubernetes apiserver/pkg/endpoints/handlers/patch.go applyPatcher.
 struct ApplyPatch: Sendable {
-    /// What is applied, as the client sent it: without defaults.
+    /// The applied configuration as the client sent it, without defaults.
     private(set) var config: Value
-    /// What is wrong with the body's text though it can be read; nil if nothing is, or nobody asks.
+    /// The error about a duplicate key in the body; nil if there is none or validation ignores duplicates.
     private let repeatedKey: String?
     private let validation: BodyDecoder.Validation
     private let warnings: WarningRecorder
@@ -17,7 +17,7 @@ struct ApplyPatch: Sendable {
     private let isForced: Bool
     private let now: String
 
-    /// `kind` is what the body must be, where that is not the resource's own: a Scale.
+    /// `kind` is the expected kind of the body if it differs from the resource's, as for a Scale.
     ///
     /// - Throws: 400 for a body that is not an object of the kind, 500, as upstream does, for
     ///   fields that the schema does not have.
@@ -60,7 +60,7 @@ struct ApplyPatch: Sendable {
         return patch
     }
 
-    /// The same request without some members of the metadata, which nobody can own through it.
+    /// A copy without the metadata fields `names`, so that this request cannot own them.
     func without(metadata names: [String]) -> ApplyPatch {
         var patch = self
         for name in names where config["metadata"][name] != nil {
@@ -69,10 +69,10 @@ struct ApplyPatch: Sendable {
         return patch
     }
 
-    /// The object that comes of `live`, its `managedFields` settled; nil stands for none yet.
+    /// Applies the configuration to `live` and updates `managedFields`. `live` is nil for a new object.
     ///
-    /// - Throws: 409 when others own what would change, 400 when strict validation was asked for
-    ///   and finds a key twice.
+    /// - Throws: 409 if other managers own fields that would change, 400 when strict validation was
+    ///   asked for and finds a key twice.
     func apply(to live: Value?) async throws(Status) -> Value {
         let kind = resource.groupVersionKind
         var live =
@@ -154,7 +154,7 @@ struct ApplyPatch: Sendable {
         return value
     }
 
-    /// The complaint about a name that is given twice.
+    /// The error message for a duplicate key in the body.
     private static func repeatedKey(_ request: APIRequest) -> String? {
         guard case .bytes(let bytes) = request.body else { return nil }
         do {

@@ -14,7 +14,7 @@ struct BodyDecoder: Sendable {
     }
     let kind: GroupVersionKind
     let validation: Validation
-    /// Where unknown and duplicate fields go that do not make the body a bad one.
+    /// Collects the warnings about unknown and duplicate fields that do not cause a rejection.
     let warnings: WarningRecorder
     /// Set for a custom resource, which is read by its definition's schema.
     var custom: CustomKind?
@@ -84,7 +84,6 @@ struct BodyDecoder: Sendable {
                 + "\(why) (\(Self.summary(bytes)))")
     }
 
-    /// The beginning of a body for an error text.
     private static func summary(_ bytes: [UInt8]) -> String {
         let limit = 30
         if bytes.isEmpty { return "<empty>" }
@@ -98,8 +97,8 @@ struct BodyDecoder: Sendable {
 
     // MARK: - From any tree to the kind's
 
-    /// Checks version and kind, then puts the fields in order and judges them.
-    /// `problems` are what strict decoding has against the text already.
+    /// Checks the version and kind, then orders and validates the fields. `problems` are the strict
+    /// decoding errors that were already found in the text.
     func canonical(
         _ value: Value, duplicates: [String], problems: [String] = []
     ) throws(Status) -> Value {
@@ -116,7 +115,7 @@ struct BodyDecoder: Sendable {
         return decoded.value
     }
 
-    /// The tree with the kind and version of the path, which a body may leave out.
+    /// Adds the kind and version from the request path, which a body may omit.
     private func named(_ value: Value) throws(Status) -> Value {
         var value = value
         let given = GroupVersionKind(

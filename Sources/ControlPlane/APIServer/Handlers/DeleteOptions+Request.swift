@@ -51,7 +51,6 @@ extension DeleteOptions {
         for name in ["kind", "apiVersion", "dryRun"] { operationOptions[name] = nil }
     }
 
-    /// The query in the form of a body.
     private static func query(_ request: APIRequest) throws(Status) -> Value {
         var given: Value = [:]
         if let seconds = try ListOptions.integer(request.parameter("gracePeriodSeconds")) {
@@ -66,7 +65,6 @@ extension DeleteOptions {
         return given
     }
 
-    /// Nil without one.
     private static func body(_ request: APIRequest) throws(Status) -> Value? {
         switch request.body {
         case .none: return nil
@@ -96,7 +94,8 @@ extension DeleteOptions {
 }
 
 extension BodyDecoder {
-    /// A body of a kind that is the same in every group, such as `DeleteOptions`: only parsed.
+    /// Parses a body without checking it against a schema. Used for kinds that are the same in
+    /// every group, such as `DeleteOptions`.
     fileprivate static func plain(_ bytes: [UInt8], media: String) throws(Status) -> Value {
         do {
             switch media {

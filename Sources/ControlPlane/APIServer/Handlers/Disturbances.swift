@@ -1,9 +1,9 @@
 package import API
 import Simulation
 
-/// What a client meets rarely on a real cluster, made to happen on request.
+/// Triggers, on demand, situations that clients rarely meet on a real cluster.
 package final class Disturbances: Sendable {
-    /// Writes an object just before somebody else does.
+    /// Writes an object just before a client's write, to cause a conflict.
     package typealias Rival = @Sendable () async -> Void
 
     private struct Target: Hashable {
@@ -20,12 +20,13 @@ package final class Disturbances: Sendable {
         rivals = Confined(registry.simulation, [:])
     }
 
-    /// The served resource that kubectl knows by `word`.
+    /// The served resource that kubectl would select for the name `word`.
     package func resource(called word: String) -> APIResource? {
         registry.catalog.resource(called: word)
     }
 
-    /// Ends the watches of `resource` with 410 Gone, as if they had fallen too far behind; returns how many.
+    /// Ends the watches of `resource` with 410 Gone, as if they had fallen too far behind; returns
+    /// their number.
     package func expireWatches(of resource: APIResource) -> Int {
         registry.store(resource.groupVersionResource)?.cache.expireWatches(
             at: registry.feed.revision) ?? 0
@@ -39,7 +40,6 @@ package final class Disturbances: Sendable {
         rivals.value[Target(resource: resource, namespace: namespace, name: name)] = rival
     }
 
-    /// The rival that has waited for `request`.
     func takeRival(of request: RequestInfo) -> Rival? {
         guard !rivals.value.isEmpty, request.verb == "update" || request.verb == "patch" else {
             return nil

@@ -16,14 +16,13 @@ struct Health: Sendable {
         return report.answer(parts.count == 2 ? parts[1] : "", request)
     }
 
-    /// Every check of every endpoint.
     var checks: [(name: String, type: String, isOK: Bool)] {
         HealthChecks.allCases.flatMap { endpoint in
             endpoint.names.map { ($0, endpoint.rawValue, isOK($0)) }
         }
     }
 
-    /// Only etcd can be missing; everything else is part of this process.
+    /// Only the etcd check can fail, because everything else is part of this process.
     private func isOK(_ check: String) -> Bool {
         switch check {
         case "etcd", "etcd-readiness": feed.isStoreHealthy

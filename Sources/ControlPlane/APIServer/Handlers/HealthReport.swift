@@ -20,7 +20,8 @@ package struct HealthReport: Sendable {
         self.checks = checks
     }
 
-    /// About the check called `name`, or about all if that is empty; nil if there is no such check.
+    /// The response for the check `name`, or for all checks if `name` is empty; nil if there is no
+    /// such check.
     package func answer(_ name: String, _ request: APIRequest) -> Answer? {
         guard !name.isEmpty else { return all(request) }
         guard let check = checks.first(where: { $0.name == name }) else { return nil }

@@ -2,11 +2,11 @@ package import API
 import Encoding
 package import Simulation
 
-/// The way from the API server to the nodes: for logs, exec, attach, forwarded ports and proxies.
+/// The API server's connection to the nodes, for logs, exec, attach, forwarded ports and proxies.
 ///
-/// The cluster gives an implementation that finds the kubelet on the simulated network.
+/// The cluster provides an implementation that finds the kubelet on the simulated network.
 package protocol KubeletConnection: Sendable {
-    /// Looks whether the kubelet can be reached, before a client is told that streams may begin.
+    /// Checks that the kubelet is reachable, before the client's connection is upgraded.
     ///
     /// - Throws: 500 if it cannot.
     func dial(node: String) async throws(Status)
@@ -19,35 +19,35 @@ package protocol KubeletConnection: Sendable {
     /// Starts a command in a container.
     func exec(node: String, _ request: ContainerExecRequest) async throws(Status) -> RemoteSession
 
-    /// Joins the streams of a container's main process; `command` is empty.
+    /// Attaches to the streams of a container's main process; `command` is empty.
     func attach(node: String, _ request: ContainerExecRequest) async throws(Status) -> RemoteSession
 
     /// The ports of a pod, through the node's kubelet.
     func ports(node: String, namespace: String, pod: String) -> any PodPorts
 
-    /// Passes a request on to a server in the cluster's network and gives what it answers.
+    /// Forwards a request to a server in the cluster's network, and returns its response.
     ///
-    /// - Throws: 503 if nobody answers there.
+    /// - Throws: 503 if the server is unreachable.
     func proxy(_ request: APIRequest, to backend: ProxyBackend) async throws(Status) -> APIResponse
 }
 
 /// A server somewhere in the cluster's network.
 package struct ProxyBackend: Hashable, Sendable {
-    /// `https`, or `http`.
+    /// True for `https`, false for `http`.
     package var isSecure: Bool
     /// An IPv4 address.
     package var address: String
     package var port: Int
-    /// The client certificate that the API server shows there.
+    /// The client certificate that the API server presents to that server.
     package var identity: Identity = .none
     /// How its certificate is verified; nil to skip verification.
     package var verification: Verification?
 
     package enum Identity: Sendable {
         case none
-        /// To a node's kubelet.
+        /// The certificate for connections to a kubelet.
         case kubeletClient
-        /// To an extension API server, which then trusts the user headers.
+        /// The certificate for an extension API server, which then trusts the user headers.
         case frontProxy
     }
 
@@ -65,13 +65,13 @@ package struct ProxyBackend: Hashable, Sendable {
     }
 }
 
-/// Which log, and how much of it.
+/// The parameters of a request for a container's log.
 package struct ContainerLogRequest: Sendable {
     package var namespace: String
     package var pod: String
     package var container: String
     package var follow = false
-    /// The container before its last restart.
+    /// Whether to return the log from before the container's last restart.
     package var previous = false
     package var timestamps = false
     package var tailLines: Int?
@@ -87,7 +87,7 @@ package struct ContainerLogRequest: Sendable {
     }
 }
 
-/// Which command, where, and which streams.
+/// The parameters of an exec or attach request: the command, the container and the streams.
 package struct ContainerExecRequest: Sendable {
     package var namespace: String
     package var pod: String
@@ -110,7 +110,7 @@ package struct ContainerExecRequest: Sendable {
 
 /// A failed connection to a kubelet, with the error text for each of the three kinds of request.
 package struct UnreachableKubelet: Error {
-    /// An address and a port, or the name that has none.
+    /// The kubelet's `ADDRESS:PORT`, or `NODE:PORT` if the node's address is unknown.
     private let host: String
     /// Go's words: `dial tcp 192.168.2.205:10250: connect: connection refused`.
     private let failure: String
@@ -125,7 +125,7 @@ package struct UnreachableKubelet: Error {
             host: "\(node):\(Node.kubeletPort)", failure: "dial tcp: lookup \(node): no such host")
     }
 
-    /// No streams can begin.
+    /// The error for a failure before the streams are opened.
     package var dialing: Status { .plainInternal("error dialing backend: \(failure)") }
 
     package func asking(_ log: ContainerLogRequest) -> Status {
@@ -202,7 +202,7 @@ package struct NoKubelets: KubeletConnection {
 }
 
 extension Registry {
-    /// The node, from the cache if that knows it already.
+    /// The Node object, read from the cache if it is there.
     func node(_ name: String) async throws(Status) -> Node? {
         if let node = cached(Node.self, name: name) { return node }
         return try await newest(Node.resource, name: name).map { Node($0) }

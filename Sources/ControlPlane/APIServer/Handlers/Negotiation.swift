@@ -14,7 +14,7 @@ struct Negotiation: Sendable {
         case metadata(version: String)
         case metadataList(version: String)
 
-        /// Whether this can be sent in protobuf; `ofObject` says it of the object itself.
+        /// Whether this form can be sent as protobuf. `ofObject` is true if the object itself can.
         func hasProtobuf(ofObject: Bool) -> Bool {
             switch self {
             case .object: ofObject
@@ -90,7 +90,8 @@ struct Negotiation: Sendable {
             ?? Negotiation(encoding: .json, representation: .object, isPretty: true)
     }
 
-    /// Passes upstream's router, which looks at the types' names alone, and knows no range but `*/*`.
+    /// Applies the check of upstream's router, which compares only type names and supports no
+    /// wildcard except `*/*`.
     ///
     /// - Throws: 406 if the client accepts none of the types that are offered.
     static func route(_ request: APIRequest, to offered: [String]) throws(Status) {
@@ -98,7 +99,7 @@ struct Negotiation: Sendable {
         try route(clauses, to: offered)
     }
 
-    /// The one of the types offered that the client likes best; nil if it accepts none of them.
+    /// The offered type that the client prefers; nil if the client accepts none of them.
     static func best(of offered: [String], for request: APIRequest) -> String? {
         guard let clauses = wishes(request) else { return offered.first }
         for clause in clauses {
@@ -108,7 +109,7 @@ struct Negotiation: Sendable {
         return nil
     }
 
-    /// Nil if the client takes anything, as one in this process does.
+    /// The clauses of `Accept`; nil if the client accepts anything, as an in-process client does.
     private static func wishes(_ request: APIRequest) -> [Clause]? {
         let accept = request.headers["Accept"] ?? ""
         return accept.isEmpty || accept == MediaType.valueTree ? nil : clauses(accept)
@@ -119,7 +120,7 @@ struct Negotiation: Sendable {
         else { throw .notAcceptable(offered) }
     }
 
-    /// People at curl, wget and browsers get lines; programs get one.
+    /// Whether to indent the JSON. By default, curl, wget and browsers get indented output.
     private static func wantsPretty(_ request: APIRequest) -> Bool {
         if let asked = request.parameter("pretty"), !asked.isEmpty {
             return GoText.bool(asked) == true
@@ -139,7 +140,7 @@ struct Negotiation: Sendable {
 
     private struct Clause {
         let type: String
-        /// What follows the first semicolon. Few clauses are looked at further than their type.
+        /// The unparsed parameters after the first semicolon. For most clauses only the type is needed.
         private let rest: String
 
         init(_ text: String) {
@@ -154,7 +155,7 @@ struct Negotiation: Sendable {
             return Dictionary(pairs.map { ($0.lowercased(), $1) }) { _, last in last }
         }
 
-        /// Its quality; then what is named before what only fits: `application/json` before `*/*`.
+        /// The sort key: first the quality, then specificity, so `application/json` comes before `*/*`.
         var rank: (Double, Int) {
             let quality = rest.hasPart("q=") || rest.hasPart("Q=") ? parameters["q"] : nil
             return (
@@ -186,7 +187,7 @@ struct Negotiation: Sendable {
     private static func representation(_ clause: Clause) -> Representation? {
         let parameters = clause.parameters
         guard let kind = parameters["as"] else {
-            // A group or version without a kind names nothing.
+            // A group or a version without a kind is not valid.
             return parameters["g"] == nil && parameters["v"] == nil ? .object : nil
         }
         let version = parameters["v"] ?? ""

@@ -2,7 +2,7 @@ import API
 import Encoding
 import Kinds
 
-/// PATCH: reads the patch once, applies it to whatever the object is at that moment.
+/// Handles PATCH: parses the patch once, and applies it to the current version of the object.
 ///
 /// Upstream: kubernetes apiserver/pkg/endpoints/handlers/patch.go.
 struct PatchHandler: Sendable {
@@ -67,7 +67,7 @@ struct PatchHandler: Sendable {
 
     /// The patch in a request's body, and the paths of the members that a merge patch has twice.
     ///
-    /// - Throws: 415 for an unsupported patch type, 400 for what cannot be read.
+    /// - Throws: 415 for an unsupported patch type, 400 for a malformed patch.
     static func patch(_ request: APIRequest) throws(Status) -> (Patch, duplicates: [String]) {
         let media = request.bodyType
         let known = [MediaType.jsonPatch, MediaType.mergePatch, MediaType.strategicMergePatch]
@@ -95,16 +95,16 @@ struct PatchHandler: Sendable {
         return (try Patch(mediaType: media, body: body.value), duplicates)
     }
 
-    /// - Throws: 415 for what custom resources do not take. A strategic merge needs to know the Go
-    ///   type, which they lack.
+    /// - Throws: 415 for a patch type that custom resources do not support. A strategic merge patch
+    ///   needs a Go type, which they lack.
     private static func refuseForeign(_ request: APIRequest) throws(Status) {
         let known = [MediaType.jsonPatch, MediaType.mergePatch, MediaType.applyPatch]
         guard !known.contains(request.bodyType) else { return }
         throw .unsupportedMediaType(known)
     }
 
-    /// A patch may not make another kind of the object. It may leave out what kind that is, and what a
-    /// strategic one says of it is not looked at.
+    /// Rejects a patch that changes the object's kind. If the patch removes the kind, or is a
+    /// strategic merge patch, the kind is restored instead.
     private static func settleKind(
         _ patched: inout Value, _ patch: Patch, of old: Value, _ kind: GroupVersionKind
     ) throws(Status) {
@@ -131,7 +131,7 @@ struct PatchHandler: Sendable {
 }
 
 extension BodyDecoder {
-    /// As `canonical`, with the texts that a patched object is refused with, which show `shown`.
+    /// Like `canonical`, but with the error messages for a patched object, which quote `shown`.
     func canonicalPatched(
         _ value: Value, of old: Value, shown: @autoclosure () -> String? = nil,
         duplicates: [String] = [], isTree: Bool = false
@@ -157,7 +157,7 @@ extension BodyDecoder {
         }
         let problems =
             duplicates.map { "duplicate field \(GoText.quoted($0))" }
-            // A patched object is written with its members sorted before it is read.
+            // Upstream sorts a patched object's fields before decoding it, so its errors are sorted.
             + decoded.strictErrors.sorted()
         if problems.isEmpty || validation == .ignore { return decoded.value }
         if validation == .strict {
@@ -177,13 +177,13 @@ extension BodyDecoder {
 extension Patch {
     fileprivate var isStrategic: Bool { if case .strategic = self { true } else { false } }
 
-    /// What an error shows: a strategic patch itself, otherwise what became of the object.
+    /// The text that an error quotes: the patch if it is strategic, otherwise the patched object.
     fileprivate func shown(in patched: Value, of old: Value) -> String {
         if case .strategic(let body) = self { return GoText.plain(.object(body)) }
         return JSONWriter.text(Self.sorted(patched, unlike: old, isRoot: true))
     }
 
-    /// The members of what a patch has changed come in the order of their names, the others as before.
+    /// Sorts the fields of each object that the patch changed by name. Unchanged objects keep their order.
     private static func sorted(_ new: Value, unlike old: Value?, isRoot: Bool = false) -> Value {
         guard isRoot || new != old, let object = new.object else { return new }
         return .object(

@@ -51,8 +51,8 @@ struct PathHandler: Sendable {
         return response
     }
 
-    /// Some paths have a route of upstream's router, which takes nothing but GET and looks at what the
-    /// client accepts. The others answer whatever the method.
+    /// Upstream serves some paths through its router, which allows only GET and checks `Accept`.
+    /// The other paths answer any method.
     private static func route(_ request: APIRequest, to type: String) throws(Status) {
         guard request.method == "GET" else { throw .methodNotAllowed }
         try Negotiation.route(request, to: [type])
@@ -73,7 +73,7 @@ struct PathHandler: Sendable {
     private func discovered(
         _ answer: Discovery.Answer, _ request: APIRequest
     ) throws(Status) -> APIResponse {
-        // A browser gets the list of paths though it cannot read JSON.
+        // A browser gets the list of paths even if it does not accept JSON.
         if request.path == "/" { return json(answer.value, isPretty: true) }
         let isRouted = Self.isRouted(request)
         guard !isRouted || request.method == "GET" else { throw .methodNotAllowed }
@@ -84,7 +84,7 @@ struct PathHandler: Sendable {
                 ? .forError(request)
                 : try Negotiation(request, isWhole: true, isRouted: isRouted))
         guard isAggregated, case .bytes = response.body else { return response }
-        // The aggregated form is one that caches may keep.
+        // Clients may cache the aggregated form, so it supports `If-None-Match`.
         if let tag = answer.entityTag, request.headers["If-None-Match"] == tag {
             response.status = 304
             response.body = .bytes([])
@@ -97,15 +97,15 @@ struct PathHandler: Sendable {
         return response
     }
 
-    /// Whether upstream has a router of its own for a document of discovery: for what is in a version
-    /// of a built-in group, and for the versions of the core group.
+    /// Whether upstream serves this discovery document through its router. It does so for the paths
+    /// under `/api`, and for each version of a built-in group.
     private static func isRouted(_ request: APIRequest) -> Bool {
         let steps = request.path.split(separator: "/").map(String.init)
         return steps.first == "api"
             || steps.count > 2 && ResourceCatalog.shared.group(named: steps[1]) != nil
     }
 
-    /// `isPretty` nil for one line without a newline.
+    /// If `isPretty` is nil, the JSON is one line without a final newline.
     private func json(_ value: Value, isPretty: Bool?) -> APIResponse {
         var response = writer.text("")
         response.headers["X-Content-Type-Options"] = nil
@@ -115,7 +115,7 @@ struct PathHandler: Sendable {
         return response
     }
 
-    /// Two kinds of 404: inside a group that is served it is a Status, elsewhere a text.
+    /// The 404 response: a Status for a path inside a served group, and plain text for other paths.
     private func unknown(_ context: RequestContext) throws(Status) -> APIResponse {
         let parts = context.info.path.split(separator: "/", omittingEmptySubsequences: false)
             .dropFirst().map(String.init)

@@ -2,7 +2,7 @@ import API
 import Kinds
 import Simulation
 
-/// Turns objects and lists into what the client accepts: themselves, a Table, or metadata only.
+/// Converts objects and lists to the form that the client accepts: unchanged, a Table, or only metadata.
 struct Representer: Sendable {
     let resource: ServedResource
     let representation: Negotiation.Representation
@@ -10,7 +10,8 @@ struct Representer: Sendable {
     let includeObject: String
     let simulation: Simulation
 
-    /// - Throws: 406 if the metadata of one object is wanted of a list, or that of a list of one.
+    /// - Throws: 406 if the client asks for single-object metadata of a list, or for list metadata
+    ///   of a single object.
     func check(isList: Bool) throws(Status) {
         var type: String { "*\(GoStruct.package(of: resource.resource.group)).\(resource.kind)" }
         switch representation {
@@ -26,7 +27,7 @@ struct Representer: Sendable {
         }
     }
 
-    /// A single object, as a get or a write answers.
+    /// Converts the single object that a get or a write returns.
     func object(_ value: Value) -> Value {
         switch representation {
         case .object, .metadataList: return Self.shown(value, resource)
@@ -39,7 +40,6 @@ struct Representer: Sendable {
         }
     }
 
-    /// The items of a list with the list's own metadata.
     func list(_ items: [Value], metadata: Value) -> Value {
         switch representation {
         case .object, .metadata:
@@ -64,7 +64,7 @@ struct Representer: Sendable {
         }
     }
 
-    /// For the events of a watch; only the first table names its columns.
+    /// The conversion for watch events. Only the first table includes the column definitions.
     func eventTransform() -> (@Sendable (Value) -> Value)? {
         switch representation {
         case .object:
@@ -98,7 +98,7 @@ struct Representer: Sendable {
                 version: version))
     }
 
-    /// The scale of any kind has one table.
+    /// The table definition for `items`. All kinds share one definition for their Scale.
     private func definition(of items: [Value]) -> TableDefinition {
         if items.first["kind"].string == "Scale" { return WorkloadRows.scale }
         return resource.custom?.columns.table
@@ -110,7 +110,7 @@ struct Representer: Sendable {
         resource.custom == nil ? value : value.sortedThroughout
     }
 
-    /// A list of custom resources: its items keep their kind, and `continue` is there though empty.
+    /// A list of custom resources. Its items keep their kind, and `continue` is present even if it is empty.
     private static func list(
         _ items: [Value], of custom: CustomKind, _ metadata: Value
     ) -> Value {

@@ -39,7 +39,7 @@ package struct RequestContext: Sendable {
     var decision: AccessDecision?
     /// Whether flow control has rejected the request.
     var hasNoSeat = false
-    /// Where each stage notes what it decided; nil for requests that nobody will ask about.
+    /// Records the decision of each stage; nil if the request is not traced.
     package var trace: RequestTrace?
     package let warnings: WarningRecorder
     /// Nil if the server writes no audit log.
@@ -68,7 +68,8 @@ package struct RequestContext: Sendable {
     /// The user agent up to its first blank: `kubectl/v1.36.4`.
     package var agentName: String { String(Substring(userAgent.utf8.prefix { $0 != 0x20 })) }
 
-    /// What `managedFields` call the client: the query says, else the user agent up to its slash.
+    /// The client's name in `managedFields`: the `fieldManager` parameter, or else the user agent
+    /// up to the slash.
     package var fieldManager: String {
         if let manager = request.parameter("fieldManager"), !manager.isEmpty { return manager }
         let agent = userAgent.withBytes { bytes in

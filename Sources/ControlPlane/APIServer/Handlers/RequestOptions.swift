@@ -6,7 +6,7 @@ struct RequestOptions: Sendable {
     var isDryRun = false
     var validation = BodyDecoder.Validation.warn
     var force = false
-    /// What webhooks and policies are told beside the kind and the dry run:
+    /// The options that webhooks and policies receive in addition to the kind and `dryRun`:
     /// `{"fieldManager":"kubectl"}`.
     var operationOptions: Value = [:]
 
@@ -79,7 +79,7 @@ extension APIRequest {
     /// The type of the body, without parameters.
     var bodyType: String {
         let header = headers["Content-Type"] ?? ""
-        // Hardly any client sends parameters or capitals.
+        // A fast path: clients rarely send parameters or upper-case letters.
         if header.withBytes({ $0.allSatisfy { 0x2b...0x39 ~= $0 || 0x61...0x7a ~= $0 } }) {
             return header
         }

@@ -2,7 +2,7 @@ import API
 import Kinds
 import Simulation
 
-/// Carries out requests for resources: finds out what the path means, then calls the verb.
+/// Handles resource requests: resolves the path, then calls the handler of the verb.
 ///
 /// Upstream: kubernetes apiserver/pkg/endpoints/installer.go registerResourceHandlers.
 final class ResourceHandler: Sendable {
@@ -49,7 +49,7 @@ final class ResourceHandler: Sendable {
         guard let store = registry.store(info.groupVersionResource) else {
             return try await subresources.handleUnstored(context, resource: resource)
         }
-        // What a stream carries is not for the API server to choose.
+        // The content type of a stream is not negotiated.
         let negotiation =
             info.isStream
             ? .json
@@ -105,7 +105,7 @@ final class ResourceHandler: Sendable {
             throw .noSuchResource
         }
         if info.parts.count > 2, resource.subresources[info.parts[2]] == nil {
-            // Upstream has a handler of its own for custom resources, which says it so.
+            // Upstream's separate handler for custom resources returns this error.
             if resource.custom != nil { throw .notFound(resource.groupResource, info.name) }
             throw .noSuchResource
         }
@@ -118,7 +118,7 @@ final class ResourceHandler: Sendable {
         context.warnings.add([warning])
     }
 
-    /// Subresources that are read and written as the object itself; its strategy knows what of it.
+    /// The subresources whose body is the whole object. The kind's strategy decides which fields they change.
     private static let wholeObjects = ["status", "approval", "ephemeralcontainers", "resize"]
 
     private func checkMethod(
@@ -126,7 +126,7 @@ final class ResourceHandler: Sendable {
         _ subresource: String
     ) throws(Status) {
         if !subresource.isEmpty, let sub = resource.subresources[subresource] {
-            // A proxy passes on whatever it is asked.
+            // A proxy forwards every HTTP method.
             guard subresource == "proxy" || method != "HEAD" && sub.verbs.contains(info.verb) else {
                 throw .methodNotAllowed
             }
@@ -140,7 +140,7 @@ final class ResourceHandler: Sendable {
             default: false
             }
         guard isAllowed, resource.verbs.contains(info.verb) else { throw .methodNotAllowed }
-        // Across namespaces one can only look.
+        // A request across all namespaces can only read.
         if ["create", "deletecollection"].contains(info.verb), resource.isNamespaced,
             info.namespace.isEmpty
         {
@@ -213,7 +213,7 @@ final class ResourceHandler: Sendable {
                 namespace: target.namespace, options: options,
                 transform: transform)
         } catch {
-            // The answer has begun already: the error comes as the only event.
+            // The response has already begun, so the error is sent as the only watch event.
             guard error.reason == .expired else { throw error }
             stream = WatchStream(simulation)
             stream.send(WatchEvent(type: .error, object: error.value))
@@ -343,7 +343,7 @@ func mayCreate(
 }
 
 extension RequestInfo {
-    /// The namespace that the objects are in; none for a Namespace itself.
+    /// The namespace of the requested objects; empty if the object is itself a Namespace.
     func namespaceOfObject(_ resource: ServedResource) -> String {
         resource.isNamespaced ? namespace : ""
     }

@@ -55,7 +55,6 @@ struct ResponseWriter: Sendable {
         return APIResponse(status: status, headers: headers, body: .bytes(Array(text.utf8)))
     }
 
-    /// An answer that says nothing.
     func nothing(status: Int = 204) -> APIResponse {
         var headers = headers(contentType: "")
         headers["Content-Type"] = nil
@@ -83,15 +82,15 @@ struct ResponseWriter: Sendable {
         isPretty ? JSONWriter.pretty(value) : JSONWriter.line(value)
     }
 
-    /// As objects are written outside: kind and apiVersion first, and none on a list's items.
+    /// The form that is sent to clients: kind and apiVersion come first, and list items omit them.
     static func wireForm(_ value: Value) -> Value {
         guard let object = value.object else { return value }
         if let items = object["items"]?.array, object["kind"].string?.hasSuffix("List") == true,
             object["kind"].string?.hasSuffix("ResourceList") != true
         {
-            // Custom resources, which have no Go type, say in a list too what they are.
+            // Custom resources have no Go type, so they keep their kind inside a list.
             if let first = items.first, isCustom(first) { return value }
-            // Metadata alone says so in each item.
+            // Items of a metadata-only list also keep their kind.
             if object["kind"].string == "PartialObjectMetadataList" { return value }
             var list = value
             list["items"] = .array(items.map(withoutKind))

@@ -29,7 +29,7 @@ extension FieldSet {
         let named = zip(shape.itemNames(items), items).compactMap { name, item in
             name.map { ($0, item) }
         }
-        // In the order of their names, so that each is appended.
+        // Sorted by name, so that each field can simply be appended.
         for (name, item) in named.sorted(by: { $0.0.precedesByBytes($1.0) }) {
             var fields = FieldSet(of: item, shape.item)
             fields.isMember = true
@@ -37,7 +37,7 @@ extension FieldSet {
         }
     }
 
-    /// The set with the structs on the way to its fields: `spec` too, if it has `spec.replicas`.
+    /// The set plus the parent structs of its fields. For example, `spec.replicas` adds `spec`.
     ///
     /// Upstream: sigs.k8s.io/structured-merge-diff fieldpath/set.go EnsureNamedFieldsAreMembers.
     func withStructs(_ shape: MergeShape) -> FieldSet {
@@ -66,7 +66,7 @@ extension MergeShape {
 }
 
 extension Value {
-    /// Null where a container is wanted, or one without anything in it.
+    /// Whether the value is an empty container, or null in place of a container.
     fileprivate var isEmptyContainer: Bool {
         switch self {
         case .null: true
@@ -78,9 +78,10 @@ extension Value {
 }
 
 extension Value {
-    /// The value without the fields of `fields`, each with all that is below it.
+    /// The value without the fields in `fields` and their descendants.
     ///
-    /// What is left empty by it goes too. Upstream: sigs.k8s.io/structured-merge-diff typed/remove.go.
+    /// Containers that become empty are also removed. Upstream: sigs.k8s.io/structured-merge-diff
+    /// typed/remove.go.
     func removing(_ fields: FieldSet, _ shape: MergeShape) -> Value {
         guard !fields.children.isEmpty, shape.isContainer(self) else { return self }
         if let object {

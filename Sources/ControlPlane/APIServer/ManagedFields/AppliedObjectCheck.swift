@@ -10,7 +10,6 @@ struct AppliedObjectCheck {
 
     init(_ object: Value, _ shape: MergeShape) { check(object, shape, at: "", depth: 0) }
 
-    /// All problems in one text; nil if there are none.
     var text: String? {
         switch problems.count {
         case 0: nil
@@ -89,6 +88,6 @@ struct AppliedObjectCheck {
         }
     }
 
-    /// Deeper than any object of the API.
+    /// A nesting limit that no valid API object reaches.
     private enum EncodingDepth { static let max = 400 }
 }

@@ -3,10 +3,10 @@ import Encoding
 
 /// Remembers the `managedFields` of the last few new objects of one resource.
 ///
-/// The creator owns every field that is set, whatever its text. So objects that differ only in
-/// texts, as Events and the pods of a ReplicaSet do, get the same fields.
+/// The creator owns every field that is set, regardless of its value. So objects that differ only
+/// in string values, such as Events or the pods of a ReplicaSet, have the same set of managed fields.
 struct CreatedFields {
-    /// The scheduler's Events alternate with those of kubelets and controllers.
+    /// Several entries are needed, because Events from the scheduler, kubelets and controllers alternate.
     private static let capacity = 4
     private var recent: [(object: Value, manager: String, entry: Value?)] = []
 

@@ -9,21 +9,20 @@ import Encoding
 struct FieldComparison {
     /// Fields that are new or have another value.
     private(set) var changed = FieldSet()
-    /// Fields that were removed.
     private(set) var removed = FieldSet()
-    /// Whether an item has none of the keys by which its list tells items apart.
+    /// Whether a list item has none of the keys that identify the items of its list.
     private(set) var hasNamelessItem = false
 
     var isSame: Bool { changed.isEmpty && removed.isEmpty }
 
-    /// Metadata that the server decides; nobody is its manager.
+    /// The metadata fields that the server sets, and that have no manager.
     private static let unmanaged = [
         "name", "namespace", "creationTimestamp", "selfLink", "uid", "generation",
         "managedFields", "resourceVersion", "deletionTimestamp", "deletionGracePeriodSeconds",
     ].reduce(into: NameTable<Bool>()) { $0[$1] = true }
 
     init(from old: Value?, to new: Value, shape: MergeShape) {
-        // Most updates leave all that has no manager as it is, so it need not be taken out.
+        // Most updates do not change the unmanaged fields, so those need not be removed before comparing.
         let isOnlyManaged =
             old.object != nil && new.object != nil && old["metadata"] == new["metadata"]
             && old["kind"] == new["kind"] && old["apiVersion"] == new["apiVersion"]
@@ -58,7 +57,7 @@ struct FieldComparison {
         for (name, value) in after {
             let past = before[name]
             if past != nil { keptCount += 1 }
-            // Nearly everything is as it was, and shares its memory with what was.
+            // Most values are unchanged and share storage with the old value, so this check is fast.
             if past == value { continue }
             let member = shape.member(name) ?? MergeMember(.untyped)
             let isWritten = member.isAlwaysWritten || depth == 0 && name == "metadata"
@@ -74,7 +73,7 @@ struct FieldComparison {
     ) -> Difference {
         var difference: Difference = (FieldSet(), FieldSet())
         if shape.arePaired(old, new) {
-            // As for a pod's conditions: only the items that have changed need their names.
+            // The items line up, as a pod's conditions do, so only changed items need their names computed.
             for (past, item) in zip(old, new) where past != item {
                 guard case let name?? = shape.itemNames([item]).first else { continue }
                 compare(name, past, item, shape.item, false, &difference, depth)
@@ -101,7 +100,7 @@ struct FieldComparison {
         _ difference: inout Difference, _ depth: Int
     ) {
         if old == new { return }
-        // What is always written was there before, with nothing in it.
+        // A field that is always serialized already existed with its zero value.
         if old == nil, isWritten, new == "" || new == 0 || new == false { return }
         // An empty list differs from null.
         let isNewList = old == .null && new == []
@@ -130,7 +129,7 @@ struct FieldComparison {
         return set
     }
 
-    /// For each name the list of the items that have it; several are compared as a whole.
+    /// Groups the items by name. Items with the same name are compared as one list.
     private mutating func named(_ items: [Value], _ names: [String?]) -> Object {
         var groups: [(name: String, items: [Value])] = []
         var positions = NameTable<Int>()

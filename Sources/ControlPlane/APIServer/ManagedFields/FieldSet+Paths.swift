@@ -1,11 +1,11 @@
 import API
 import Encoding
 
-/// Fields as people read them in conflicts: `.spec.containers[name="web"].image`.
+/// Formats fields for conflict messages: `.spec.containers[name="web"].image`.
 ///
 /// Upstream: sigs.k8s.io/structured-merge-diff fieldpath/element.go PathElement.String.
 extension FieldSet {
-    /// The path of every member; those of one place come before what is below any of them.
+    /// The path of every member. The members at one level come before their descendants.
     var paths: [String] {
         var result: [String] = []
         if isMember { result.append("") }

@@ -8,13 +8,13 @@ import Encoding
 /// {"f:data": {"f:n": {}}}                 only data.n
 /// {"f:data": {}}                          only data itself
 /// ```
-/// Names are prefixed by what they are: `f:` a member, `k:` an item of a list by its keys, `v:` an
-/// item of a set by its value.
+/// The prefix of a name gives its meaning: `f:` is a field, `k:` is a list item identified by its
+/// keys, and `v:` is a set item identified by its value.
 struct FieldSet: Sendable, Equatable {
-    /// Whether the field at this place belongs to the set itself.
+    /// Whether the field at this node is itself a member of the set.
     var isMember = false
-    /// In the order of their names, as they are written: every change of an object merges sets, and
-    /// two sorted lists are merged in one walk.
+    /// Sorted by name, as in `fieldsV1`. Every write merges sets, and sorted lists can be merged in
+    /// one pass.
     private(set) var children: [Child] = []
 
     struct Child: Sendable, Equatable {
@@ -55,7 +55,7 @@ struct FieldSet: Sendable, Equatable {
         return place < children.count && children[place].name.hasSameBytes(as: name) ? place : nil
     }
 
-    /// Where the child called `name` is or would be.
+    /// The index of the child `name`, or the index at which to insert it.
     private func place(of name: String) -> Int {
         // Sets are mostly built in the order of their names.
         if children.isEmpty || children[children.count - 1].name.precedesByBytes(name) {
@@ -85,13 +85,13 @@ struct FieldSet: Sendable, Equatable {
         }
     }
 
-    /// Removes the fields that `other` has, and places that are left without any.
+    /// Removes the fields that `other` has, and any nodes that become empty.
     mutating func subtract(_ other: FieldSet) {
         if other.isMember { isMember = false }
         shrinkChildren(by: other) { $0.subtract($1) }
     }
 
-    /// Removes every field at and below the members of `other`, which no longer exist.
+    /// Removes the members of `other` and all their descendants. Used for fields that no longer exist.
     mutating func subtractWhole(_ other: FieldSet) {
         shrinkChildren(by: other) { own, gone in
             if gone.isMember { own = FieldSet() } else { own.subtractWhole(gone) }
@@ -111,7 +111,6 @@ struct FieldSet: Sendable, Equatable {
         if hasEmptied { children.removeAll { $0.set.isEmpty } }
     }
 
-    /// The fields that both have.
     func intersection(_ other: FieldSet) -> FieldSet {
         var result = FieldSet(isMember: isMember && other.isMember)
         for child in children {
@@ -140,7 +139,7 @@ struct FieldSet: Sendable, Equatable {
         }
     }
 
-    /// The root is no member, even if it is empty.
+    /// Reads a `fieldsV1` root, which is never a member itself, even if it is empty.
     static func root(_ value: Value?) -> FieldSet {
         var set = FieldSet(value ?? .object(Object()))
         set.isMember = false
@@ -165,7 +164,7 @@ struct FieldSet: Sendable, Equatable {
 
     var value: Value { value(like: nil) }
 
-    /// The `fieldsV1` value; it shares those parts of `old` in memory that stay the same.
+    /// The `fieldsV1` value. Unchanged parts share their storage with `old`.
     func value(like old: Value?) -> Value {
         if children.isEmpty { return .object(Object()) }
         var members: [Object.Member] = []

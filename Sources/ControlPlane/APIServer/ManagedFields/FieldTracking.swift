@@ -10,13 +10,13 @@ import API
 /// A writer becomes the manager of what it changes, and the previous manager loses those fields.
 /// Server-side apply has rules of its own (`ServerSideApply`).
 ///
-/// An object that was created with nothing to own has no managers until somebody applies it.
+/// An object that was created without any ownable field has no managers until its first apply.
 ///
 /// Upstream: sigs.k8s.io/structured-merge-diff merge/update.go;
 /// apimachinery/pkg/util/managedfields.
 enum FieldTracking {
-    /// Brings the list up to date with what the writer has changed. `object` is as it was sent,
-    /// with defaults, before admission: what admission adds has no manager.
+    /// Updates `managedFields` with the writer's changes. `object` is the request's object after
+    /// defaulting and before admission, so fields that admission adds have no manager.
     ///
     /// `inVersions` is the result of `changesInOtherVersions`.
     static func record(
@@ -39,7 +39,7 @@ enum FieldTracking {
         let comparison = FieldComparison(
             from: part(of: old ?? resource.emptyObject, resource, subresource),
             to: part(of: object, resource, subresource), shape: resource.mergeShape)
-        // Where an item cannot be told from the others nobody owns anything.
+        // If a list item cannot be identified, the object loses all its `managedFields`.
         if comparison.hasNamelessItem {
             object["metadata"]["managedFields"] = nil
             return
@@ -99,7 +99,7 @@ enum FieldTracking {
     ) -> ManagedFields {
         var result = before
         var writer = writer
-        // Events are served by two groups, and neither knows the other's fields.
+        // Events are served by two groups with different fields, so drop the entries of the other group.
         let group = writer.group
         result.entries.removeAll { $0.group != group }
         if !writer.isEmpty, let own = result.remove(writer) {
@@ -107,7 +107,7 @@ enum FieldTracking {
             writer.lose(changed: FieldSet(), removed: comparison.removed)
         }
         for index in result.entries.indices {
-            // Somebody else has changed or removed these fields.
+            // The writer has changed or removed these fields, so their previous manager loses them.
             let change = inVersions[result.entries[index].apiVersion] ?? comparison
             result.entries[index].lose(changed: change.changed, removed: change.removed)
         }

@@ -14,7 +14,7 @@ import Kinds
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/managedfields/internal/versionconverter.go.
 struct FieldVersions: Sendable {
-    /// By `apiVersion`. Empty if the versions differ in name only.
+    /// The shape of each other version, by `apiVersion`. Empty if the versions differ only in name.
     private(set) var shapes: [String: MergeShape] = [:]
     /// Nil for a built-in kind.
     private var webhook: ConversionWebhook?
@@ -22,7 +22,6 @@ struct FieldVersions: Sendable {
     /// No other versions.
     init() {}
 
-    /// For a built-in kind.
     init(besides kind: GroupVersionKind) {
         guard AutoscalerConversion.kinds.contains(kind) else { return }
         for other in AutoscalerConversion.kinds where other != kind {

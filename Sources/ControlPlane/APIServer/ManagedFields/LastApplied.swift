@@ -6,10 +6,11 @@ import API
 /// lastappliedupdater.go.
 enum LastApplied {
     static let annotation = "kubectl.kubernetes.io/last-applied-configuration"
-    /// Only kubectl under its own name takes over what kubectl has applied before.
+    /// Only the default manager name of kubectl can take over fields from client-side apply.
     static let manager = "kubectl"
 
-    /// The fields that the annotation speaks of and that are still so: kubectl's to change.
+    /// The fields that still have the value recorded in the annotation. kubectl may change them
+    /// without a conflict.
     static func fields(of live: Value, _ shape: MergeShape) -> FieldSet {
         guard let text = live["metadata"]["annotations"][annotation].string,
             let applied = try? JSONParser.parse(text), applied["apiVersion"] == live["apiVersion"]
@@ -21,7 +22,7 @@ enum LastApplied {
         return fields
     }
 
-    /// Keeps the annotation up to date, for a kubectl that goes back to applying by itself.
+    /// Keeps the annotation up to date, so that kubectl can return to client-side apply.
     static func update(_ object: inout Value, with config: Value) {
         guard object["metadata"]["annotations"][annotation] != nil else { return }
         var config = config

@@ -9,14 +9,14 @@ import API
 ///                                                                         a: spec.replicas
 ///                                       scaled to 0                       a: spec.template
 /// ```
-/// Upstream tracks the fields of the Scale, and carries over to the object what comes of it. The
-/// Scale is of another version than the object: so a manager that updates both gets two entries,
-/// while one that applies gets one, because its version is ignored. A Scale that wants no replicas
-/// leaves them out, and one that has no managers gets none.
+/// Upstream tracks the fields of the Scale, and copies the result to the object. The Scale has a
+/// different API version than the object. So a manager that updates both gets two entries, but a
+/// manager that applies gets one, because its version is ignored. A Scale with 0 replicas omits the
+/// field. If no manager owns the replica count, the writer gets no entry.
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/managedfields/scalehandler.go.
 extension ManagedFields {
-    /// `writer` is nil where the number stays; `path` is that of the replicas in the object.
+    /// `writer` is nil if the replica count does not change. `path` is the path of the count in the object.
     mutating func scale(by writer: Entry?, _ path: [String], to count: Int) {
         let replicas = path.reversed().reduce(FieldSet.leaf) { inner, name in
             var outer = FieldSet()

@@ -3,23 +3,24 @@ import Encoding
 
 /// The parsed `metadata.managedFields`: the managers of an object and the fields that each owns.
 ///
-/// A manager is told apart by its name, by what it does (apply or update), by the subresource it
-/// writes through and, if it updates, by the version it writes in.
+/// A manager is identified by its name, its operation (Apply or Update), its subresource and, for
+/// Update, its API version.
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/managedfields/internal/managedfields.go.
 struct ManagedFields: Equatable {
-    /// At most this many managers that update; the oldest share one entry. Upstream: capmanagers.go.
+    /// The maximum number of Update entries. The oldest ones are merged to stay within it.
+    /// Upstream: capmanagers.go.
     static let updatersMax = 10
 
     var entries: [Entry] = []
 
     init() {}
 
-    /// Nil for a list that no server has written, so that a broken one changes nothing.
+    /// Returns nil if an entry is malformed, so that callers can ignore an invalid list.
     init?(_ value: Value?) {
         for item in value.array ?? [] {
             guard let entry = Entry(item) else { return nil }
-            // Of a manager that is there twice, the later word counts.
+            // If a manager appears twice, the later entry is used.
             _ = remove(entry)
             entries.append(entry)
         }
@@ -27,7 +28,7 @@ struct ManagedFields: Equatable {
 
     var isEmpty: Bool { entries.isEmpty }
 
-    /// What a change starts from: the list that the client sent if it sent one, else the present.
+    /// The entries that a write starts from: those that the client sent, or else those of the live object.
     ///
     /// A list of one empty entry is how clients ask to have it cleared. Through a subresource the
     /// list cannot be set at all.
@@ -41,7 +42,7 @@ struct ManagedFields: Equatable {
         return fields
     }
 
-    /// The entry of the same manager as `other`, taken out of the list.
+    /// Removes and returns the entry that has the same manager as `other`.
     mutating func remove(_ other: Entry) -> Entry? {
         guard let place = entries.firstIndex(where: { $0.isSameManager(as: other) }) else {
             return nil
@@ -71,20 +72,20 @@ struct ManagedFields: Equatable {
         }
     }
 
-    /// As it is written; nil if nobody owns anything.
+    /// The value of `managedFields`; nil if no field has an owner.
     var value: Value? {
         let order = entries.indices.sorted { entries[$0].precedes(entries[$1]) }
         return entries.isEmpty ? nil : .array(order.map { entries[$0].value })
     }
 
-    /// One manager's part.
+    /// The entry of one manager.
     struct Entry: Equatable {
         var manager: String
         var operation: String
         var apiVersion: String
         var time: String
         var subresource: String
-        /// As it stands in the object; nil once it is another one.
+        /// The entry's original value in the object; nil after the entry has been changed.
         private var source: Value?
         /// `fieldsV1`. Most updates change no manager's fields, so it is parsed only when asked for.
         private var writtenFields: Value
@@ -111,7 +112,7 @@ struct ManagedFields: Equatable {
             writtenFields = fields.value
         }
 
-        /// What `manager` does now to an object of `resource`.
+        /// Creates the entry for the current write by `manager` to an object of `resource`.
         init(
             _ manager: String, _ operation: String, _ resource: ServedResource,
             subresource: String, now: String, _ fields: FieldSet
@@ -119,7 +120,7 @@ struct ManagedFields: Equatable {
             self.init(
                 manager: manager, operation: operation,
                 apiVersion: resource.resource.groupVersion.description,
-                // Upstream forgets when a Scale was changed, which has no managers of its own.
+                // Upstream records no time for a write through `scale`.
                 time: subresource == "scale" ? "" : now, subresource: subresource, fields: fields)
         }
 
@@ -137,10 +138,9 @@ struct ManagedFields: Equatable {
             writtenFields = value["fieldsV1"] ?? writtenFields
         }
 
-        /// Whether it owns no field.
         var isEmpty: Bool { writtenFields.object?.allSatisfy { $0.name == "." } ?? true }
 
-        /// Takes `changed` away from this manager, and `removed` with all that is below it.
+        /// Removes the `changed` fields, and the `removed` fields with their descendants, from this manager.
         mutating func lose(changed: FieldSet, removed: FieldSet) {
             guard changed.mayOverlap(writtenFields) || removed.mayOverlap(writtenFields) else {
                 return
@@ -168,7 +168,7 @@ struct ManagedFields: Equatable {
 
         var isApply: Bool { operation == "Apply" }
 
-        /// `apps` of `apps/v1`, nothing of `v1`.
+        /// The API group: `apps` for `apps/v1`, and empty for `v1`.
         var group: Substring {
             apiVersion.utf8.lastIndex(of: UInt8(ascii: "/")).map { apiVersion[..<$0] } ?? ""
         }
@@ -179,7 +179,7 @@ struct ManagedFields: Equatable {
                 && (isApply || apiVersion == other.apiVersion)
         }
 
-        /// Applied before updated, then by time, then by name.
+        /// The sort order: Apply before Update, then by time, then by name.
         func precedes(_ other: Entry) -> Bool {
             // Comparing tuples is slow, and the time nearly always decides.
             if operation == other.operation, time != other.time { return time < other.time }
@@ -187,7 +187,7 @@ struct ManagedFields: Equatable {
                 < (other.operation, other.time, other.manager, other.apiVersion, other.subresource)
         }
 
-        /// `"kubectl" with subresource "scale" using apps/v1`.
+        /// The manager in messages: `"kubectl" with subresource "scale" using apps/v1`.
         var text: String {
             var text = GoText.quoted(manager)
             if !subresource.isEmpty { text += " with subresource \(GoText.quoted(subresource))" }
@@ -216,7 +216,7 @@ struct ManagedFields: Equatable {
 }
 
 extension ManagedFields {
-    /// Whether two lists say the same but for their times.
+    /// Whether two lists are equal apart from their timestamps.
     static func areSame(_ left: Value?, _ right: Value?) -> Bool {
         if left == right { return true }
         guard let left = left.array, let right = right.array, left.count == right.count else {

@@ -19,7 +19,7 @@ package indirect enum MergeShape: Sendable {
     case map(MergeShape)
     case list(ItemIdentity, MergeShape)
     case whole(MergeShape)
-    /// Nothing is known: custom resources without a schema, fields that hold anything.
+    /// No type is known, as for a custom resource without a schema or a field that can hold any value.
     case untyped
 
     /// The scalar types that upstream's merge schema distinguishes.
@@ -36,9 +36,10 @@ package indirect enum MergeShape: Sendable {
 /// One member of an object, as its schema has it.
 package struct MergeMember: Sendable {
     package var shape: MergeShape
-    /// A field of a struct rather than an entry of a map: nobody owns the struct for owning it.
+    /// Whether this is a field of a struct, not an entry of a map. Owning it does not imply owning
+    /// the struct.
     package var isNamed: Bool
-    /// Structs that upstream always writes, so that they are never new themselves.
+    /// Whether upstream always serializes this field, so that it never counts as newly added.
     package var isAlwaysWritten: Bool
 
     package init(_ shape: MergeShape, isNamed: Bool = true, isAlwaysWritten: Bool = false) {
@@ -53,12 +54,12 @@ package protocol MergeType: Sendable {
     /// The field called `name`; nil if the schema does not declare it.
     func member(named name: String) -> MergeMember?
 
-    /// What an item of a list counts as having for a key that it leaves out.
+    /// The default value for a key field that a list item omits.
     func keyDefault(_ name: String) -> Value?
 }
 
 extension MergeShape {
-    /// Whether `value` is taken apart rather than owned and replaced as a whole.
+    /// Whether the parts of `value` have separate owners. Otherwise it is owned and replaced as a whole.
     func isContainer(_ value: Value) -> Bool {
         switch self {
         case .scalar, .whole, .list(.position, _): false
@@ -78,7 +79,6 @@ extension MergeShape {
         }
     }
 
-    /// What the items of a list of this shape are.
     var item: MergeShape {
         switch self {
         case .list(_, let item): item
@@ -87,15 +87,14 @@ extension MergeShape {
         }
     }
 
-    /// The shape of what `fieldsV1` calls `name` inside a value of this shape.
+    /// The shape of the child whose `fieldsV1` name is `name`.
     func part(_ name: String) -> MergeShape {
         name.hasPrefix("f:") ? member(String(name.dropFirst(2)))?.shape ?? .untyped : item
     }
 }
 
 extension MergeShape {
-    /// The items of a list by how `fieldsV1` names them, in their order; nil for an item without any
-    /// of its keys.
+    /// The `fieldsV1` name of each list item, in order; nil for an item that has none of its keys.
     func itemNames(_ items: [Value]) -> [String?] {
         guard case .list(let identity, let item) = self else { return [] }
         return items.map { Self.name(of: $0, identity, item) }
@@ -124,7 +123,7 @@ extension MergeShape {
         }
     }
 
-    /// What an object of this shape counts as having for a key that it leaves out.
+    /// The default value for a key field that an object of this shape omits.
     func keyDefault(_ name: String) -> Value? {
         switch self {
         case .object(let type): type.keyDefault(name)

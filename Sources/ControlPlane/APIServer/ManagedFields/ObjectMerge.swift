@@ -23,8 +23,8 @@ enum ObjectMerge {
 
 /// Merges lists whose items have names.
 ///
-/// The order is that of the applied list; items that only the live list has stay before what they
-/// stood before.
+/// The order is that of the applied list; an item that is only in the live list stays in front of
+/// the item that followed it.
 ///
 /// ```
 ///   live a b c d      applied d x a       merged b c d x a
@@ -33,7 +33,7 @@ private struct ListMerge {
     private let live: Side
     private let applied: Side
     private let item: MergeShape
-    /// What both lists have, in the order in which it will come.
+    /// The names that are in both lists, in the order in which they will be merged.
     private var shared: ArraySlice<String>
     private var done: Set<String> = []
     private var result: [Value] = []
@@ -50,7 +50,7 @@ private struct ListMerge {
     private struct Side {
         var items: [Value]
         var names: [String?]
-        /// Of several items with one name the first.
+        /// The items by name. If a name is repeated, the first item is used.
         var byName: [String: Value] = [:]
 
         init(_ items: [Value], _ shape: MergeShape) {
@@ -69,14 +69,14 @@ private struct ListMerge {
             if left < live.items.count {
                 let name = live.names[left]
                 guard let name, applied.byName[name] != nil else {
-                    // Only the live list has it.
+                    // This item is only in the live list.
                     result.append(live.items[left])
                     left += 1
                     continue
                 }
                 let isNext = right < applied.items.count && applied.names[right] == name
                 if done.contains(name) || !isNext && shared.first != name {
-                    // It has come already, or its turn comes later.
+                    // This item was already merged, or will be merged later.
                     left += 1
                     continue
                 }
@@ -88,7 +88,7 @@ private struct ListMerge {
         return result
     }
 
-    /// Takes over an applied item, merged with the live one of its name.
+    /// Appends an applied item, merged with the live item of the same name.
     private mutating func take(_ index: Int) {
         guard let name = applied.names[index] else { return result.append(applied.items[index]) }
         done.insert(name)

@@ -32,7 +32,7 @@ final class SchemaMergeType: MergeType {
         found.load() ?? Schema.shared.type(named: name).map { found.storeIfNil(Fields($0)) }
     }
 
-    /// Structs without a tag that would leave them out when empty.
+    /// The struct fields that Go serializes even when they are empty.
     private static let alwaysThere: Set<String> = [
         "metadata", "spec", "status", "template", "strategy", "updateStrategy", "jobTemplate",
     ]
@@ -47,13 +47,13 @@ final class SchemaMergeType: MergeType {
             Self.shape(field),
             isAlwaysWritten: field.zero.isWritten || field.isRequired && field.zero != .omitted
                 || Self.alwaysThere.contains(field.name)
-                    // The one template that is a pointer.
+                    // In this type the template is a pointer, so it can be omitted.
                     && type.name != "core/v1.ReplicationControllerSpec"
         )
     }
 
-    /// The defaults that upstream's schema gives to fields which are keys of lists: a field that is
-    /// always written has its type's zero.
+    /// The default of a list key in upstream's schema. For a field that is always serialized, it is
+    /// the zero value.
     func keyDefault(_ name: String) -> Value? {
         guard let type = fields?.type else { return nil }
         switch (type.name, name) {
@@ -103,7 +103,7 @@ final class SchemaMergeType: MergeType {
 }
 
 extension MergeShape {
-    /// The shape of objects of a kind; of one without a schema only the metadata is known.
+    /// The shape of a kind's objects. If the kind has no schema, only the metadata is typed.
     init(of kind: GroupVersionKind) { self.init(of: Schema.shared.type(of: kind)) }
 
     /// The shape of a built-in type; untyped for nil.

@@ -1,6 +1,6 @@
 import API
 
-/// Server-side apply: a manager says what it wants, and owns exactly that.
+/// Server-side apply: a manager sends the fields that it wants to set, and then owns exactly those.
 ///
 /// ```
 ///   live              applied by "a"       then                       owned by "a"
@@ -10,9 +10,9 @@ import API
 ///   (of "a" alone)                         (back to the default)
 ///   image: x (of b)   image: x             image: x                   image, shared with "b"
 /// ```
-/// 1. What is applied is merged into the live object.
+/// 1. The applied configuration is merged into the live object.
 /// 2. Fields that the manager no longer applies are removed, unless another manager owns them.
-/// 3. What changed by this and is owned by others is a conflict; by force they lose it.
+/// 3. A changed field that another manager owns is a conflict. With `force`, that manager loses it.
 ///
 /// Steps 2 and 3 look at each manager's fields in that manager's API version (`FieldVersions`).
 ///
@@ -28,7 +28,7 @@ struct ServerSideApply {
         var object: Value
         /// The managers after the others have lost the fields of `conflict`.
         var fields: ManagedFields
-        /// Unless it is empty, only a forced request may store the object.
+        /// The conflicts. If there are any, only a forced request may store the object.
         var conflict: ApplyConflict
         /// Whether the object itself changed; its managers may change even if it did not.
         var hasChanged: Bool
@@ -44,14 +44,15 @@ struct ServerSideApply {
         let last = fields.remove(manager)
         var object = ObjectMerge.merged(live, config, shape)
         if let last, !last.isEmpty {
-            // The whole configuration counts here: its name keeps the metadata alive.
+            // Use the whole configuration here: it includes the name, which keeps `metadata` from
+            // being pruned.
             var applier = manager
             applier.fields = FieldSet(of: config, shape)
             object = try await pruned(
                 object, of: manager.apiVersion, last: last, owners: [applier] + fields.entries)
         }
         let comparison = FieldComparison(from: part(live), to: part(object), shape: shape)
-        // Another name or version in the metadata is nobody's, but must be seen.
+        // A different name or resourceVersion has no manager, but must still count as a change.
         let hasChanged =
             object["metadata"] != live["metadata"]
             || !FieldComparison(from: live, to: object, shape: shape).isSame
@@ -74,7 +75,7 @@ struct ServerSideApply {
         return fields
     }
 
-    /// The entry as it was, where it says the same: its value need not be made again.
+    /// Returns `last` if it equals `own`, so that its serialized value can be reused.
     private func unchanged(
         _ own: ManagedFields.Entry, _ last: ManagedFields.Entry?
     ) -> ManagedFields.Entry {
@@ -93,11 +94,11 @@ struct ServerSideApply {
         let lastShape = versions.shapes[lastVersion] ?? shape
         let lastFields = last.fields.withStructs(lastShape)
         let whole = try await versions.convert(merged, from: applied, to: lastVersion)
-        // 1. Without everything that was applied before...
+        // 1. Remove all fields that this manager applied last time.
         var rest = whole.removing(lastFields, lastShape)
         var restVersion = lastVersion
-        // 2. ...but with what has an owner. The last version comes first, so that a webhook gets
-        // the most complete object.
+        // 2. Add back the fields that have an owner. The version of the last apply comes first, so
+        //    that a webhook gets the most complete object.
         let others = Set(owners.map(version)).subtracting([lastVersion]).sorted()
         for next in [lastVersion] + others {
             let shape = versions.shapes[next] ?? shape
@@ -113,7 +114,7 @@ struct ServerSideApply {
             if unowned.isEmpty, next == lastVersion { return merged }
             rest = all.removing(unowned, shape)
         }
-        // 3. ...and with what never was this manager's.
+        // 3. Add back the fields that this manager never owned.
         rest = try await versions.convert(rest, from: restVersion, to: lastVersion)
         let dropped = Self.fields(of: whole, missingIn: rest, lastShape).intersection(lastFields)
         if dropped.isEmpty { return merged }
@@ -158,7 +159,7 @@ struct ApplyConflict {
         if !fields.isEmpty { parts.append((entry.text, fields)) }
     }
 
-    /// The conflicts about other fields than these.
+    /// The conflicts that remain when `fields` are ignored.
     func subtracting(_ fields: FieldSet) -> ApplyConflict {
         var result = ApplyConflict()
         result.parts = parts.map { ($0.manager, $0.fields.subtracting(fields)) }

@@ -4,7 +4,7 @@ import Simulation
 
 /// The API server's metrics, for `/metrics`.
 ///
-/// Requests of the cluster's components count like everybody's; times are those of the cluster's
+/// Requests of the cluster's components are counted like all others. Durations use the simulated
 /// clock. Gauges of objects and open watches are read on each scrape.
 ///
 /// Differs: the API server has metrics only for requests, etcd, watches, webhooks and stored
@@ -42,7 +42,7 @@ final class ServerMetrics: Sendable {
         "dry_run", "group", "resource", "scope", "subresource", "verb", "version",
     ]
     private static let storageLabels = ["group", "operation", "resource"]
-    /// Unit: seconds, as all bounds here.
+    /// Unit: seconds, like all bucket bounds in this type.
     private static let latencyBounds = [
         0.005, 0.025, 0.05, 0.1, 0.2, 0.4, 0.6, 0.8, 1, 1.25, 1.5, 2, 3, 4, 5, 6, 8, 10, 15, 20,
         30, 45, 60,
@@ -69,7 +69,7 @@ final class ServerMetrics: Sendable {
 
     func begin(_ info: RequestInfo) { addInFlight(1, info) }
 
-    /// `status` is what the request was answered with.
+    /// `status` is the HTTP status code of the response.
     func end(_ context: RequestContext, status: Int) {
         let info = context.info
         addInFlight(-1, info)
@@ -126,7 +126,7 @@ final class ServerMetrics: Sendable {
 
     // MARK: - Text
 
-    /// All families in the order of their names, with those that others measure.
+    /// All metric families, including `others`, sorted by name.
     func text(caches: [WatchCache], besides others: [MetricFamily]) -> String {
         let state = state.value
         let levels = state.durations.renamed(

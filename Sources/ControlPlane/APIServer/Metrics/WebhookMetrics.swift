@@ -9,15 +9,15 @@ struct WebhookMetrics: Sendable {
     struct Question: Sendable {
         var webhook: String
         var operation: String
-        /// `admit` where the webhook may change the object, else `validating`.
+        /// `admit` for a mutating webhook, otherwise `validating`.
         var type: String
     }
     /// The result of a call.
     enum Outcome: Sendable {
         case allowed
-        /// With the status that the client gets.
+        /// The webhook denied the request. The value is the status code that the client gets.
         case denied(Int)
-        /// It did not answer; that is a refusal unless its policy ignores it.
+        /// The call failed, which rejects the request unless the failure policy is `Ignore`.
         case failed(isIgnored: Bool)
     }
 

@@ -5,7 +5,7 @@ import Simulation
 struct AddressRange: Hashable, Sendable {
     private let block: IPv4Block
 
-    /// Nil for anything but a network of IPv4 with room for services.
+    /// Nil unless `cidr` is an IPv4 network that is large enough for Services.
     init?(cidr: String) {
         guard let block = IPv4Block(cidr), (8...30).contains(block.prefixLength) else { return nil }
         self.block = block
@@ -14,17 +14,17 @@ struct AddressRange: Hashable, Sendable {
     private var network: UInt32 { block.base.bits }
     private var size: UInt32 { UInt32(block.count) }
 
-    /// The first address: in the cluster's first range the API server's own.
+    /// The first address. In the cluster's first range, it belongs to the `kubernetes` Service.
     var first: String { block[1].description }
 
     func contains(_ address: UInt32) -> Bool { address > network && address < network + size - 1 }
 
-    /// Where the part begins that addresses are chosen from.
+    /// The offset at which the dynamically allocated part of the range begins.
     ///
     /// Upstream: ipallocator `calculateRangeOffset`: a sixteenth, at least 16 and at most 256.
     private var offset: UInt32 { size < 16 ? 0 : min(256, max(16, size / 16)) }
 
-    /// An address that nobody has; nil if the range is full.
+    /// An unallocated address; nil if the range is full.
     func free(besides isTaken: (UInt32) -> Bool, _ random: RandomStream) -> UInt32? {
         let last = size - 2
         let upper = offset < last ? last - offset : 0
@@ -44,6 +44,6 @@ extension NetworkAddress {
         self.init(bytes: IPv4Address(bits: number).bytes)
     }
 
-    /// An address of IPv4 as a number; nil for one of IPv6.
+    /// An IPv4 address as a number; nil for an IPv6 address.
     var number: UInt32? { isLong ? nil : bytes.reduce(0) { $0 << 8 | UInt32($1) } }
 }

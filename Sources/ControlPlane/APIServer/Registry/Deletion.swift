@@ -2,14 +2,14 @@ import API
 import Kinds
 import Simulation
 
-/// The rules of deleting: what becomes of an object between the request and its end.
+/// The rules for deletion: what happens to an object between the request and its removal.
 ///
 /// ```
 ///             graceful (a pod on a node)          finalizers left          neither
 ///  DELETE ──▶ deletionTimestamp = now + grace ──▶ waits for its owners ──▶ gone
 ///             the kubelet deletes again with 0    each removes its own
 /// ```
-/// Pure: it only says what the object should become.
+/// The functions are pure: they only compute the new object.
 ///
 /// Upstream: kubernetes apiserver/pkg/registry/rest/delete.go BeforeDelete.
 enum Deletion {
@@ -19,13 +19,13 @@ enum Deletion {
     enum Grace: Sendable {
         /// The kind has no graceful deletion.
         case none
-        /// The object has just been marked, or its time was shortened.
+        /// The object has just been marked for deletion, or its grace period was shortened.
         case marked
-        /// It was marked before, and nothing changes.
+        /// The object was already marked for deletion, and nothing changes.
         case pending
     }
 
-    /// Marks `object` as being deleted if its kind does that gracefully.
+    /// Marks `object` as being deleted if its kind supports graceful deletion.
     static func mark(
         _ object: inout Value, options: DeleteOptions, strategy: any Strategy,
         now: SimulatedInstant
@@ -33,7 +33,7 @@ enum Deletion {
         let metadata = object["metadata"]
         if let end = metadata["deletionTimestamp"].string.flatMap({ CivilTime(rfc3339: $0) }) {
             guard let present = metadata["deletionGracePeriodSeconds"].int else { return .none }
-            // The time may only be shortened.
+            // The grace period may only be shortened.
             guard let wanted = options.gracePeriodSeconds, wanted < present else { return .pending }
             let requested = end.instant.advanced(by: .seconds(-present))
             setDeletion(&object, at: requested.advanced(by: .seconds(wanted)), grace: wanted)
@@ -61,7 +61,7 @@ enum Deletion {
 
     /// The finalizers after a request with this propagation policy.
     ///
-    /// Without one the finalizers that are there decide, and without those the kind.
+    /// If the request has no policy, the existing finalizers decide, or else the kind's default.
     static func finalizers(
         _ present: [String], _ propagation: DeleteOptions.Propagation?, orphansByDefault: Bool
     ) -> [String] {
@@ -86,7 +86,7 @@ enum Deletion {
             (metadata["finalizers"].array ?? []).isEmpty
         else { return false }
         if strategy.isHeld(object) { return false }
-        // A pod in its grace period is ended by its kubelet, not by an update.
+        // A pod in its grace period is removed by its kubelet, not by an update.
         return old["metadata"]["deletionGracePeriodSeconds"].int ?? 0 == 0
     }
 

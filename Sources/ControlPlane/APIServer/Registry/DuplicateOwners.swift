@@ -5,7 +5,7 @@ import Kinds
 ///
 /// Upstream: kubernetes apiserver/pkg/endpoints/handlers/rest.go dedupOwnerReferences.
 enum DuplicateOwners {
-    /// Removes all but the first of equal references, and warns if there are such.
+    /// Removes all but the first of equal references, and warns if there were duplicates.
     ///
     /// `when` says at which step they were found: ` after mutating admission happens`.
     static func remove(
@@ -33,6 +33,6 @@ enum DuplicateOwners {
         ])
     }
 
-    /// The step that plugins and webhooks have had their say in.
+    /// The value of `when` for duplicates that admission plugins or webhooks have added.
     static let afterAdmission = " after mutating admission happens"
 }

@@ -4,8 +4,8 @@ import Simulation
 
 /// The lease that events are written under.
 ///
-/// Events of the same minute share one lease, so that etcd has few of them and is not asked for one
-/// with each event. A lease lives a minute longer than its first event needs it.
+/// Events of the same minute share one lease, so that the server does not request a lease for each
+/// event. A lease therefore lives one minute longer than the time to live of an event.
 ///
 /// Upstream: kubernetes apiserver/pkg/storage/etcd3/lease_manager.go.
 final class EventLease: Sendable {
@@ -33,7 +33,7 @@ final class EventLease: Sendable {
 
     /// The id of the lease for an event written now.
     func next() async throws(Status) -> Int64 {
-        // The id follows from the minute, so that a run has the same ids each time.
+        // The ID is derived from the minute, so that every run uses the same IDs.
         let minute = simulation.now.secondsSinceEpoch / Self.reuseSeconds
         var id = minute << 8 | 0x65
         if let known = current.value, known.minute == minute {
@@ -44,13 +44,13 @@ final class EventLease: Sendable {
             id = known.id + 1
         }
         try await grant(id)
-        // Another event may have come for the same lease meanwhile.
+        // A concurrent request may have set up the same lease already.
         if current.value?.id != id { current.value = Current(id: id, minute: minute) }
         current.value?.uses += 1
         return id
     }
 
-    /// Takes note that etcd has no lease `id` any more: it ended, or somebody revoked it.
+    /// Records that the lease `id` no longer exists in etcd, because it expired or was revoked.
     func forget(_ id: Int64) {
         if current.value?.id == id { current.value = nil }
     }
@@ -58,7 +58,7 @@ final class EventLease: Sendable {
     private func grant(_ id: Int64) async throws(Status) {
         let seconds = timeToLive + Self.reuseSeconds
         do { _ = try await store.grantLease(timeToLive: seconds, id: id) } catch {
-            // Granted for an event at the same time, or before this server was started again.
+            // The lease may already exist, from a concurrent request or from before a restart of this server.
             guard error == .leaseExists else { throw Status(error) }
         }
     }

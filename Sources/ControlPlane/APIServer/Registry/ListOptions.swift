@@ -18,14 +18,14 @@ struct ListOptions: Sendable {
     var continueToken: ContinueToken?
     var allowWatchBookmarks = false
     var sendInitialEvents: Bool?
-    /// Unit: seconds; nil for no end.
+    /// Unit: seconds; nil for no timeout.
     var timeoutSeconds: Int?
     /// The watching client, for traces.
     var client = ""
 
     init() {}
 
-    /// - Throws: 400 for a value that cannot be read, 422 for values that do not go together.
+    /// - Throws: 400 for a value that cannot be read, 422 for an invalid combination of values.
     init(
         _ request: APIRequest, resource: ServedResource, isWatch: Bool
     ) throws(Status) {
@@ -143,9 +143,9 @@ struct ListOptions: Sendable {
 ///
 /// Upstream: kubernetes apiserver/pkg/storage/continue.go.
 struct ContinueToken: Sendable {
-    /// -1 for whatever is the newest.
+    /// The revision of the list; -1 means the newest revision.
     var revision: Int64
-    /// The key to go on from, behind the resource's or the namespace's prefix.
+    /// The key at which the list continues, relative to the prefix of the resource or the namespace.
     var start: String
 
     static let expiredText =
@@ -177,12 +177,12 @@ struct ContinueToken: Sendable {
             throw .badRequest(
                 "invalid continue token: continue key is not valid: encoded start key is not valid")
         }
-        // A token of one namespace or of all begins with a slash when it was made for the latter.
+        // The key begins with a slash if the token came from a list across all namespaces.
         self.start = start.hasPrefix("/") ? String(start.dropFirst()) : start
         self.revision = Int64(revision)
     }
 
-    /// As the client gets it: base64url without padding.
+    /// The token as it is sent to the client: base64url without padding.
     var encoded: String {
         let prefix = revision < 0 ? "" : "/"
         let json = JSONWriter.compact([

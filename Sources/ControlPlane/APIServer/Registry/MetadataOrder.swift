@@ -3,8 +3,8 @@ import Encoding
 
 /// Puts the members of `metadata` in the order in which upstream declares them.
 ///
-/// Stages set and clear members one at a time; before an object is stored they are put in order
-/// once, so that everybody reads it as the real server writes it.
+/// The stages of a request add and remove fields in any order. The fields are sorted once before
+/// the object is stored, so that clients see the same order as from a real server.
 enum MetadataOrder {
     private static let names = [
         "name", "generateName", "namespace", "selfLink", "uid", "resourceVersion", "generation",

@@ -11,7 +11,6 @@ enum MetadataRules {
     /// Unit: bytes. Source: `FieldManagerMaxLength`.
     static let managerBytesMax = 128
 
-    /// Everything wrong with the metadata of a new object.
     static func problems(
         _ object: Value, strategy: any Strategy, isNamespaced: Bool
     ) -> FieldErrorList {
@@ -46,7 +45,6 @@ enum MetadataRules {
             .flatMap { $0.mustBeFinalizer() }
     }
 
-    /// Everything wrong with the metadata of a changed object.
     static func updateProblems(
         _ object: Value, old: Value, strategy: any Strategy
     ) -> FieldErrorList {
@@ -93,7 +91,7 @@ enum MetadataRules {
         return errors
     }
 
-    /// Upstream shows the whole path of the map, and the key or the value as what is invalid.
+    /// Upstream's error has the path of the whole map, and shows the invalid key or value.
     static func labelProblems(_ labels: Value?, _ path: FieldPath) -> FieldErrorList {
         var errors: FieldErrorList = []
         for (key, value) in (labels.object ?? Object()).sorted {

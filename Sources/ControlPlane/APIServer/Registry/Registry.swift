@@ -15,21 +15,20 @@ package final class Registry: Sendable {
     let keyValues: any KeyValueStore
     private let eventLease: EventLease
     private struct State {
-        /// By the name of the resource, which few groups and versions have in common.
+        /// The stores by resource name. Few groups and versions share a name, so each list is short.
         var stores = NameTable<[ResourceStore]>()
         var served: [GroupVersionResource: ServedResource] = [:]
         var groupVersions: Set<GroupVersion> = []
         var groups: Set<String> = []
-        /// Which resource serves objects of a kind; of several the first.
+        /// The resource that serves each kind. If there are several, the first one is used.
         var kinds: [GroupVersionKind: GroupVersionResource] = [:]
-        /// Its built-in resources.
         var builtIn = ResourceCatalog.shared
-        /// What this server serves itself.
+        /// The resources that this server serves itself.
         var ownCatalog = ResourceCatalog.shared
-        /// What other servers serve behind this one.
+        /// The group versions that extension API servers serve.
         var remoteVersions: [GroupVersion] = []
         var remoteResources: [APIResource] = []
-        /// What they say of their types, by what follows `/openapi/v3/`.
+        /// The OpenAPI documents of extension API servers, keyed by the path after `/openapi/v3/`.
         var remoteDocuments: [String: Value] = [:]
         /// The local and remote resources together, for discovery.
         var catalog = ResourceCatalog.shared
@@ -85,8 +84,8 @@ package final class Registry: Sendable {
         state.value.stores[resource.resource] = stores.isEmpty ? nil : stores
     }
 
-    /// Serves `resource` no longer; its objects stay in etcd. `keepsObjects` if it will be served
-    /// again at once, so that watches go on.
+    /// Stops serving `resource`; its objects stay in etcd. Set `keepsObjects` if the resource will
+    /// be added again immediately, so that watches continue.
     func remove(_ resource: GroupVersionResource, keepsObjects: Bool) {
         guard let served = state.value.served.removeValue(forKey: resource) else { return }
         setStore(nil, of: resource)
@@ -98,10 +97,10 @@ package final class Registry: Sendable {
         if !keepsObjects { feed.dropCache(for: served) }
     }
 
-    /// What is served, for discovery: built-in and custom resources.
+    /// All served resources, built-in and custom, for discovery.
     package var catalog: ResourceCatalog { state.value.catalog }
 
-    /// The same without the groups of other servers.
+    /// The catalog without the groups of extension API servers.
     var ownCatalog: ResourceCatalog { state.value.ownCatalog }
 
     /// The custom resources that are served, in the order of the catalog.
@@ -133,8 +132,8 @@ package final class Registry: Sendable {
 
     var remoteDocuments: [String: Value] { state.value.remoteDocuments }
 
-    /// Sets what extension API servers serve, for discovery, and their OpenAPI documents. Of a server
-    /// that does not answer only the group and version are known.
+    /// Sets what extension API servers serve, for discovery, and their OpenAPI documents. For an
+    /// unavailable server, only the group and version are known.
     func setRemote(
         _ versions: [GroupVersion], _ resources: [APIResource], documents: [String: Value]
     ) {
@@ -156,7 +155,7 @@ package final class Registry: Sendable {
         state.value.catalogGeneration += 1
     }
 
-    /// Sets what every object of every resource passes.
+    /// Sets the admission plugins, which all resources share.
     package func setAdmission(_ plugins: [any AdmissionPlugin]) { admission.plugins = plugins }
 
     /// Runs admission on a body that is not stored, and returns the mutated body.
@@ -181,9 +180,8 @@ package final class Registry: Sendable {
 
     package func serves(group: String) -> Bool { state.value.groups.contains(group) }
 
-    /// Whether a router handles unknown paths in this group and version: upstream each built-in
-    /// group has a router of its own, and custom resources have one for each version that is
-    /// served.
+    /// Whether a router handles unknown paths in this group and version. Upstream has a router for
+    /// each built-in group, and for each served version of a custom resource.
     func hasRouter(for place: GroupVersion) -> Bool {
         serves(place)
             || serves(group: place.group) && ResourceCatalog.shared.group(named: place.group) != nil
@@ -212,7 +210,7 @@ package final class Registry: Sendable {
             .sorted { $0.resource.description < $1.resource.description }
     }
 
-    /// An object that one resource serves as an equivalent one serves it.
+    /// Converts an object from one resource to an equivalent resource.
     func convert(
         _ object: Value, from source: GroupVersionResource, to target: GroupVersionResource
     ) async throws(Status) -> Value {
@@ -224,7 +222,7 @@ package final class Registry: Sendable {
 
     // MARK: - For the server's own parts
 
-    /// The object as the cache has it; nil if there is none (or not yet).
+    /// The cached object; nil if the object does not exist or has not reached the cache yet.
     package func cached(
         _ resource: GroupVersionResource, namespace: String = "", name: String
     ) -> Value? {
@@ -246,7 +244,6 @@ package final class Registry: Sendable {
         return entries.map(\.object)
     }
 
-    /// Whether the cache has an object of `resource`.
     func hasAny(_ resource: GroupVersionResource) -> Bool { store(resource)?.cache.count ?? 0 > 0 }
 
     /// The newest object, read from etcd; nil if there is none.
@@ -309,7 +306,7 @@ package final class Registry: Sendable {
         }
     }
 
-    /// The same for all custom resources. Order: before the server runs.
+    /// Like `onNewSpec`, but for all custom resources. Order: call this before the server runs.
     package func onNewCustomSpec(_ observe: @escaping @Sendable (Value) -> Void) {
         state.value.customObserver = observe
     }

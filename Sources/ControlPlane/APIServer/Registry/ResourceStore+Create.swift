@@ -8,7 +8,7 @@ extension ResourceStore {
     /// `object` is decoded and in the served version. Order: defaults, names and uid, mutating
     /// admission, the kind's preparation, validation, validating admission, storage.
     ///
-    /// - Throws: 409 AlreadyExists, 422 Invalid, and what admission refuses.
+    /// - Throws: 409 AlreadyExists, 422 Invalid, or an admission plugin's rejection.
     func create(
         _ object: Value, namespace: String, options: WriteOptions
     ) async throws(Status) -> WriteResult {
@@ -68,7 +68,7 @@ extension ResourceStore {
         return status
     }
 
-    /// Checks that there is a place for the object, and that nobody chose what the server chooses.
+    /// Checks that the object can be created here, and that the client has not set a resourceVersion.
     private func placed(_ object: Value, namespace: String) throws(Status) -> Value {
         var object = object
         let metadata = object["metadata"]
@@ -99,7 +99,7 @@ extension ResourceStore {
         if metadata["name"].string ?? "" == "", let base = metadata["generateName"].string,
             !base.isEmpty
         {
-            // A name may have 63 characters, five of which are the server's.
+            // A name may have 63 characters, and the random suffix uses five of them.
             metadata["name"] = .string(String(base.prefix(58)) + random.nameSuffix())
         }
         metadata["creationTimestamp"] = .string(timestamp)

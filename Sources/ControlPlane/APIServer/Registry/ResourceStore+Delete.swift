@@ -12,7 +12,7 @@ extension ResourceStore {
 
     /// Deletes an object, or marks it for deletion if it has finalizers or a grace period.
     ///
-    /// - Throws: 404, 409 when a precondition does not hold, and what admission refuses.
+    /// - Throws: 404, 409 when a precondition does not hold, or an admission plugin's rejection.
     func delete(
         namespace: String, name: String, options: DeleteOptions, user: UserInfo
     ) async throws(Status) -> DeleteResult {
@@ -106,7 +106,7 @@ extension ResourceStore {
     private func checkPreconditions(
         _ object: Value, _ options: DeleteOptions, name: String
     ) throws(Status) {
-        // These texts name the kind where others name the resource.
+        // These error messages name the kind, although most others name the resource.
         let kind = GroupResource(group: resource.resource.group, resource: resource.kind)
         let uid = object["metadata"]["uid"].string ?? ""
         if let wanted = options.preconditionUID, wanted != uid {
@@ -125,7 +125,7 @@ extension ResourceStore {
         }
     }
 
-    /// Deletes everything that `list` selects; answers with what it was.
+    /// Deletes all objects that `list` selects, and returns them.
     func deleteCollection(
         namespace: String, list: ListOptions, options: DeleteOptions, user: UserInfo
     ) async throws(Status) -> ListResult {
@@ -136,7 +136,7 @@ extension ResourceStore {
             do throws(Status) {
                 _ = try await delete(namespace: home, name: name, options: options, user: user)
             } catch {
-                // Somebody else may have been faster.
+                // Another client may have deleted the object already.
                 guard error.reason == .notFound else { throw error }
             }
         }

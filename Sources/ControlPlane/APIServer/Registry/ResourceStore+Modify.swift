@@ -2,12 +2,12 @@ import API
 import Simulation
 
 extension ResourceStore {
-    /// Changes one part of an object that has rules of its own (binding, finalizers): only what
-    /// `change` does, no kind's validation, tried again while others write.
+    /// Applies `change` to a part of an object that has its own rules, such as a binding or
+    /// finalizers. Skips the kind's validation, and retries after a conflict.
     ///
     /// With a `subresource`, the writer that `options` name becomes the manager of what changes.
     ///
-    /// - Throws: 404, what `change` throws, and 409 if it sets an older resourceVersion.
+    /// - Throws: 404, any error of `change`, and 409 if it sets an older resourceVersion.
     func modify(
         namespace: String, name: String, options: WriteOptions, subresource: String? = nil,
         _ change: @Sendable (Value) async throws(Status) -> Value

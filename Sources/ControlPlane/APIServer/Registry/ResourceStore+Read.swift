@@ -6,10 +6,10 @@ import Simulation
 extension ResourceStore {
     /// One object by name.
     ///
-    /// Without a version it is read from etcd; with "0" the cache may answer, with another once it
-    /// has got there.
+    /// Without a resourceVersion, the object is read from etcd. With "0", the cache may answer.
+    /// With any other version, the cache answers once it has reached that version.
     ///
-    /// - Throws: 404; 504 for a version that lies ahead.
+    /// - Throws: 404; 504 for a future resourceVersion.
     func get(
         namespace: String, name: String, resourceVersion: String = ""
     ) async throws(Status) -> Value {
@@ -45,7 +45,7 @@ extension ResourceStore {
             try await feed.wait(for: version)
         }
         let revision = feed.revision
-        // A page gets a continue token if any key follows it, selected or not.
+        // A page gets a continue token if any key follows it, even a key that the selector does not match.
         let entries =
             options.limit == 0
             ? cache.entries(for: selection) : cache.entries(prefix: selection.keyPrefix)
@@ -54,7 +54,7 @@ extension ResourceStore {
         )
     }
 
-    /// The newest list out of etcd itself, where the caches do not catch up in time.
+    /// Lists the newest objects directly from etcd. Used when the caches do not catch up in time.
     ///
     /// Upstream: kubernetes apiserver/pkg/storage/cacher/delegator.go `GetList`.
     private func listFromStore(
@@ -118,7 +118,7 @@ extension ResourceStore {
             continueRevision: version)
     }
 
-    /// The entries as they were at `revision`; nil if that is forgotten.
+    /// The entries as they were at `revision`; nil if that revision is no longer available.
     private func entries(
         _ selection: ListSelection, from start: String? = nil, at revision: Int64
     ) -> ArraySlice<CachedObjects.Entry>? {
@@ -132,7 +132,7 @@ extension ResourceStore {
     ) async throws(Status) -> ListResult {
         let start = selection.keyPrefix + token.start
         if token.revision < 0 {
-            // A token from a 410: the rest, at whatever revision is now.
+            // This token came with a 410 error, so continue the list at the current revision.
             try await feed.waitUntilFresh()
             return try await cut(
                 cache.entries(prefix: selection.keyPrefix, from: start), selection,
@@ -169,14 +169,14 @@ extension ResourceStore {
             return ListResult(
                 items: items, revision: revision,
                 continueToken: ContinueToken(revision: continueRevision, start: next),
-                // With a selector nobody knows how many of the rest will match.
+                // With a selector, the number of remaining matches is unknown.
                 remaining: selection.selectsAll ? left : nil)
         }
         return ListResult(items: items, revision: revision)
     }
 
-    /// The entries with their objects as a webhook converts them, all in one question, so that a
-    /// selector can ask for fields of the served version.
+    /// The entries with their objects converted in a single webhook call, so that a selector can
+    /// use the fields of the served version.
     private func converted(
         _ entries: ArraySlice<CachedObjects.Entry>
     ) async throws(Status) -> ArraySlice<CachedObjects.Entry> {
@@ -196,7 +196,7 @@ extension ResourceStore {
 
     /// Opens a watch on the objects that `options` select.
     ///
-    /// - Throws: 410 for a version that is forgotten.
+    /// - Throws: 410 for a resourceVersion that is no longer available.
     func watch(
         namespace: String, options: ListOptions,
         transform: (@Sendable (Value) -> Value)? = nil
@@ -238,7 +238,7 @@ extension ResourceStore {
     }
 }
 
-/// What a list answers with.
+/// The result of a list request.
 struct ListResult: Sendable {
     var items: [Value]
     var revision: Int64

@@ -14,7 +14,7 @@ extension ResourceStore {
             throw Status(error)
         }
         guard let found = response.keyValues.first else { return nil }
-        // The cache has the same tree with its version set already, nearly always.
+        // The cache almost always has this object already, with its resourceVersion set.
         let cached = cache.entry(for: key).flatMap {
             $0.revision == found.modRevision ? $0.object : nil
         }
@@ -62,8 +62,8 @@ extension ResourceStore {
         try await put(object, key: key, revision: revision, "update")
     }
 
-    /// An object that is too large for etcd is tried once more without `managedFields`, which may
-    /// be what makes it so; a lease that etcd has no longer is replaced by a new one.
+    /// Writes an object. If it is too large for etcd, retries once without `managedFields`. If its
+    /// lease no longer exists, retries with a new lease.
     ///
     /// Upstream: kubernetes apiserver/pkg/endpoints/handlers/rest.go `isTooLargeError`.
     private func put(
@@ -95,7 +95,8 @@ extension ResourceStore {
         return StoredObject.served(served, revision: response.revision)
     }
 
-    /// Removes the object if it is still at `revision`; the revision of the removal, else nil.
+    /// Removes the object if it is still at `revision`. Returns the revision of the removal, or nil
+    /// on a conflict.
     func remove(key: String, revision: Int64) async throws(Status) -> Int64? {
         let key = Key(key)
         let request = TransactionRequest(
@@ -143,7 +144,7 @@ extension ResourceStore {
         return try await store.transaction(request)
     }
 
-    /// Events end by themselves after an hour; nothing else does.
+    /// The lease for a write. Only Events have one, so that they expire.
     private func lease() async throws(Status) -> Int64 {
         guard resource.traits.expires else { return 0 }
         return try await eventLease.next()

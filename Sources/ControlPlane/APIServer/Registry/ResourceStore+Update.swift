@@ -8,12 +8,12 @@ extension ResourceStore {
     /// `nil` stands for an object that does not exist yet.
     typealias Change = @Sendable (Value?) async throws(Status) -> Value
 
-    /// Replaces the object called `name` by what `change` makes of it.
+    /// Replaces the object `name` with the result of `change`.
     ///
     /// For PATCH and the server's own writes, a concurrent write only causes a retry, unless
     /// `change` itself gives an older resourceVersion.
     ///
-    /// - Throws: 404, 409 Conflict, 422 Invalid, and what admission refuses.
+    /// - Throws: 404, 409 Conflict, 422 Invalid, or an admission plugin's rejection.
     func update(
         namespace: String, name: String, subresource: String = "", options: WriteOptions,
         _ change: Change
@@ -27,7 +27,7 @@ extension ResourceStore {
                     current, key: key, namespace: namespace, name: name, subresource: subresource,
                     options: options, change)
             } catch {
-                // What the cache showed may be old: only etcd's own answer makes a failure final.
+                // The cached object may be stale, so a failure is final only after a read from etcd.
                 guard current?.mayBeStale == true else { throw error }
                 current = try await read(key)
                 continue
@@ -88,7 +88,7 @@ extension ResourceStore {
     /// Upstream: kubernetes apiserver/pkg/endpoints/handlers/fieldmanager/equality.go.
     private func keepTimes(_ object: inout Value, of old: Value) {
         let before = old["metadata"]["managedFields"]
-        // Most updates change the spec or the status, which is the quickest to see.
+        // Most updates change the spec or the status, so compare those first.
         guard object["spec"] == old["spec"], object["status"] == old["status"],
             ManagedFields.areSame(object["metadata"]["managedFields"], before)
         else { return }
@@ -97,7 +97,7 @@ extension ResourceStore {
         if other == old { object = other }
     }
 
-    /// The kind's own preparation and the validation, between the two halves of admission.
+    /// Runs the kind's preparation and validation, between mutating and validating admission.
     private func prepare(
         _ object: inout Value, old: Value, _ options: WriteOptions, _ subresource: String
     ) throws(Status) {
@@ -146,8 +146,8 @@ extension ResourceStore {
 
     // MARK: - The steps
 
-    /// An object that a PUT or an apply creates must be the one that the path names, and may not be
-    /// meant for one that is gone.
+    /// Checks an object that a PUT or an apply would create. It must have the name in the path, and
+    /// no uid, which would refer to a deleted object.
     private func checkNew(
         _ object: Value, namespace: String, name: String
     ) throws(Status) {
@@ -218,10 +218,10 @@ extension ResourceStore {
         }
     }
 
-    /// What an update cannot change is taken over from the old object.
+    /// Copies the fields that an update cannot change from the old object.
     ///
-    /// An update of the object keeps its status; an update of the status keeps everything but the
-    /// status and what of the metadata the kind lets change on the way.
+    /// An update of the object keeps the old status. An update of the status keeps everything
+    /// except the status and the metadata that the kind allows it to change.
     private func carryOver(_ object: inout Value, old: Value, subresource: String) {
         var metadata = object["metadata"] ?? .object(Object())
         let before = old["metadata"]
@@ -244,7 +244,7 @@ extension ResourceStore {
         }
     }
 
-    /// A change of what the object should be makes a new generation.
+    /// Increases the generation if the object's desired state has changed.
     private func raiseGeneration(_ object: inout Value, old: Value, subresource: String) {
         guard subresource != "status",
             !strategy.generationMembers.isEmpty, strategy.makesNewGeneration(object, old: old)

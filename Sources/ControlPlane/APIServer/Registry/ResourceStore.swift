@@ -11,8 +11,8 @@ import Simulation
 /// **Invariants**
 /// 1. An object is written only if it has not changed since it was read (compare of modRevision).
 /// 2. A write that would change nothing is not carried out.
-/// 3. etcd holds objects in the storage version without resourceVersion; callers get and give them
-///    in the version that `resource` serves.
+/// 3. etcd holds objects in the storage version without resourceVersion; callers receive and pass
+///    them in the version that `resource` serves.
 ///
 /// Upstream: kubernetes apiserver/pkg/registry/generic/registry/store.go.
 final class ResourceStore: Sendable {
@@ -25,10 +25,10 @@ final class ResourceStore: Sendable {
     let admission: AdmissionChain
     let simulation: Simulation
     let metrics: ServerMetrics
-    /// Uids and generated names are drawn from here.
+    /// The source of random numbers for uids and generated names.
     let random: RandomStream
     let conversion: VersionConversion
-    /// Objects that are created one after another, as the pods of a ReplicaSet, are mostly alike.
+    /// The last created object. Consecutive objects, such as the pods of a ReplicaSet, are usually similar.
     let lastCreated: Confined<Value>
     let createdFields: Confined<CreatedFields>
 
@@ -58,7 +58,7 @@ final class ResourceStore: Sendable {
         var revision: Int64
         /// Whether it comes from the cache and may therefore be old.
         var mayBeStale: Bool
-        /// Whether it lies in etcd in a version that is written no longer.
+        /// Whether the object is stored in a version that is no longer the storage version.
         var isOutdated = false
     }
 
@@ -70,19 +70,19 @@ final class ResourceStore: Sendable {
         return context
     }
 
-    /// Now, as objects carry it.
+    /// The current time in the format of object timestamps.
     var timestamp: String { CivilTime(simulation.now).rfc3339 }
 
     func notFound(_ name: String) -> Status { .notFound(resource.groupResource, name) }
 
-    /// What an optimistic lock that fails is answered with.
+    /// The Conflict error for an update with an outdated resourceVersion.
     func modified(_ name: String) -> Status { .objectModified(resource.groupResource, name) }
 
     /// The object with its fields in the order in which upstream declares them.
     ///
-    /// Stages set and clear fields one at a time; before an object is stored it is put in order
-    /// once, so that everybody reads it as the real server writes it. `known` is what it was made
-    /// from, if that was in order.
+    /// The stages of a request add and remove fields in any order. The fields are sorted once
+    /// before the object is stored, so that clients see the same order as from a real server.
+    /// `known` is an already ordered object that `object` was derived from.
     func arranged(_ object: Value, like known: Value? = nil) -> Value {
         if resource.custom != nil { return object.sortedThroughout }
         let kind = resource.groupVersionKind

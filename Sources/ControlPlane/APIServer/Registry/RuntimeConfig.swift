@@ -1,15 +1,15 @@
 package import API
 import Encoding
 
-/// What `--runtime-config` leaves of the built-in resources.
+/// The built-in resources that remain enabled after `--runtime-config` is applied.
 ///
 /// Upstream: kubernetes apiserver/pkg/server/resourceconfig/helpers.go.
 package struct RuntimeConfig: Sendable {
     package private(set) var catalog = ResourceCatalog.shared
-    /// The keys that turn on what Kubarium does not have.
+    /// The keys that enable APIs that Kubarium does not have.
     package private(set) var missing: [String] = []
 
-    /// Upstream's message for a value that is no boolean.
+    /// Upstream's message for a value that is not a boolean.
     package struct Failure: Error, CustomStringConvertible { package let description: String }
 
     /// `items` are `api/all`, `GROUP/VERSION` or `GROUP/VERSION/RESOURCE`, each with its value.

@@ -10,28 +10,27 @@ package final class ServedResource: Sendable {
     package let kind: String
     package let isNamespaced: Bool
     package let verbs: [String]
-    /// By name, without the resource's: `status`, `scale`, `log`.
+    /// The subresources by name, such as `status`, `scale` and `log`.
     package let subresources: [String: ServedSubresource]
     /// Whether `status` is one of the subresources.
     package let hasStatus: Bool
-    /// The version in which objects are stored; others are converted on the way.
+    /// The version in which objects are stored; other versions are converted on each read and write.
     package let storageVersion: GroupVersion
-    /// `/registry/pods/`: begins the key of every object. Ends in a slash.
+    /// The prefix of every object's key, such as `/registry/pods/`. It ends in a slash.
     package let keyPrefix: String
-    /// What an object of the kind is before anything is set: only what is always written.
+    /// An empty object of the kind, which has only the fields that are always serialized.
     let emptyObject: Value
     let traits: ResourceTraits
-    /// The strategy's `unmanagedMembers`.
     let unmanagedMembers: [String]
     /// The built-in type of its objects; nil for most custom resources.
     let type: TypeSchema?
-    /// How server-side apply takes objects apart.
+    /// The structure that server-side apply uses to merge objects.
     let mergeShape: MergeShape
-    /// What a definition says of a custom resource; nil for built-in ones.
+    /// The compiled definition of a custom resource; nil for a built-in resource.
     let custom: CustomKind?
     /// Converts between the versions of a custom resource; nil where they differ in name only.
     let conversionWebhook: ConversionWebhook?
-    /// The versions in which managers may know its fields by other names.
+    /// The other API versions, in which managers may know the fields by different names.
     let fieldVersions: FieldVersions
 
     init(
@@ -73,7 +72,7 @@ package final class ServedResource: Sendable {
         String(joining: isNamespaced ? [keyPrefix, namespace, "/", name] : [keyPrefix, name])
     }
 
-    /// What the keys of a namespace's objects, or of all objects, begin with.
+    /// The key prefix of a namespace's objects, or of all objects if `namespace` is empty.
     package func keyPrefix(namespace: String) -> String {
         isNamespaced && !namespace.isEmpty ? "\(keyPrefix)\(namespace)/" : keyPrefix
     }

@@ -1,10 +1,10 @@
 import API
 import Kinds
 
-/// What this server serves: the built-in catalog with each kind's rules, and the objects that it
-/// begins with.
+/// The resources of this server: the built-in catalog with each kind's rules, and the initial
+/// objects.
 ///
-/// The one place where the generic machinery meets what is known of single kinds.
+/// This is the only place that connects the generic registry to kind-specific code.
 enum ServedResources {
     static func register(_ catalog: ResourceCatalog = .shared, in registry: Registry) {
         registry.setBuiltIn(catalog)

@@ -9,12 +9,12 @@ import Simulation
 ///   10.96.0.0/12   first part (dynamic last)   rest: chosen at random
 ///   30000-32767    first 86 (dynamic last)     rest: chosen at random
 /// ```
-/// As upstream, the lower part of a range is left to those who ask for a fixed one, and used only
-/// when the rest is full. What is taken is read from the services themselves.
+/// As upstream, the lower part of a range is reserved for Services that request a specific value,
+/// and used only when the rest is full. The allocated values are read from the Services.
 ///
 /// Upstream: kubernetes pkg/registry/core/service/ipallocator, portallocator.
 struct ServiceAddresses: Sendable {
-    /// Where cluster IPs come from: the first that has a free one.
+    /// The ranges for cluster IPs. The first range with a free address is used.
     var ranges: [AddressRange]
     let nodePorts: ClosedRange<Int>
 
@@ -31,13 +31,13 @@ struct ServiceAddresses: Sendable {
         var hasPort: (Int) -> Bool
     }
 
-    /// Gives a service its addresses and ports; returns what is wrong with those that it asks for.
+    /// Allocates a Service's addresses and ports. Returns errors for requested values that cannot
+    /// be allocated.
     func allocate(_ service: inout Value, taken: Taken, random: RandomStream) -> FieldErrorList {
         allocateIP(&service, taken: taken, random: random)
             + allocatePorts(&service, taken: taken, random: random)
     }
 
-    /// All ports that `service` holds on the nodes.
     static func nodePorts(of service: Value) -> [Int] {
         let ports = (service["spec"]["ports"].array ?? []).map { $0["nodePort"] }
         return (ports + [service["spec"]["healthCheckNodePort"]]).compactMap(\.int)
@@ -89,7 +89,7 @@ struct ServiceAddresses: Sendable {
             ? "failed to allocate IP \(asked): provided IP is already allocated" : nil
     }
 
-    /// Writes the address where upstream writes it: behind the selector.
+    /// Sets `clusterIP` and `clusterIPs` in the Service's spec.
     private func place(_ service: inout Value, clusterIP: String) {
         var spec = service["spec"].object ?? Object()
         spec["clusterIP"] = .string(clusterIP)
@@ -113,9 +113,9 @@ struct ServiceAddresses: Sendable {
             }
         }
         var errors: FieldErrorList = []
-        // By `port`: the protocols of one port share its number on the nodes.
+        // The node port for each `port`. Entries that differ only in protocol share one node port.
         var own: [Int: Int] = [:]
-        // Those that are asked for go first, so that a chosen one does not take their place.
+        // Reserve the requested node ports first, so that a random choice cannot take one of them.
         for (index, port) in ports.enumerated() {
             guard let asked = port["nodePort"].int, asked != 0 else { continue }
             let path = FieldPath("spec.ports").index(index).child("nodePort")

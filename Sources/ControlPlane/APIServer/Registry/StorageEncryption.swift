@@ -6,7 +6,7 @@ import Simulation
 
 /// Encrypts objects on their way to etcd, as `--encryption-provider-config` says.
 ///
-/// The first provider of a resource writes; all of them read.
+/// A resource's first provider encrypts new data. All of its providers are tried for decryption.
 ///
 /// Upstream: kubernetes apiserver/pkg/server/options/encryptionconfig, pkg/storage/value.
 /// Differs: of the encryption providers only `aescbc`, `aesgcm` and `identity` exist; the API server
@@ -87,7 +87,7 @@ package struct StorageEncryption: Sendable {
 
     func covers(_ resource: ServedResource) -> Bool { transformers(of: resource) != nil }
 
-    /// What etcd gets for `object`.
+    /// The payload to store in etcd for `object`.
     func payload(
         _ object: StoredObject, of resource: ServedResource, key: String, _ random: RandomStream
     ) throws(Status) -> any StoredPayload {
@@ -116,7 +116,7 @@ package struct StorageEncryption: Sendable {
         ).flatMap { StoredObject.value(of: BytesPayload($0)) }
     }
 
-    /// Whether another key writes by now, so that even an update without a change must be stored.
+    /// Whether the record was not written with the current key, so that even a no-op update must rewrite it.
     func isStale(_ record: KeyValue, _ resource: ServedResource) -> Bool {
         transformers(of: resource)?.first?.wrote(record.value.bytes) == false
     }

@@ -6,8 +6,8 @@ package import Etcd
 /// for bytes (a disk, or `etcdctl get`).
 final class StoredObject: StoredPayload {
     let value: Value
-    /// Exact only near etcd's limit on a request, where it matters; else an upper bound. Counted once:
-    /// etcd asks for it when it checks a request and again when it keeps the record.
+    /// The size in bytes. It is exact near etcd's request limit, and otherwise an upper bound. It
+    /// is computed once, because etcd reads it both to check a request and to store the record.
     package let byteCount: Int
 
     init(_ value: Value) {
@@ -30,7 +30,7 @@ final class StoredObject: StoredPayload {
     /// Unit: bytes; half of what etcd accepts in one request.
     private static let exactFrom = 750_000
 
-    /// The tree in `payload`, decoded if it comes from a disk; nil if it is no object at all.
+    /// The tree in `payload`, decoded if it comes from a disk; nil if the payload is not an object.
     static func value(of payload: any StoredPayload) -> Value? {
         if let object = payload as? StoredObject { return object.value }
         let bytes = payload.bytes
@@ -39,7 +39,7 @@ final class StoredObject: StoredPayload {
         guard let value = try? ProtobufCodec.decode(bytes) else { return nil }
         let kind = GroupVersionKind(
             apiVersion: value["apiVersion"].string ?? "", kind: value["kind"].string ?? "")
-        // What is stored is canonical; protobuf leaves out the zeros that JSON writes.
+        // Decode with the schema to restore the zero values that protobuf omits and JSON includes.
         return (try? Schema.shared.decode(value, as: kind).value) ?? value
     }
 
@@ -60,7 +60,7 @@ final class StoredObject: StoredPayload {
         return value
     }
 
-    /// Whether both would be stored as the same.
+    /// Whether both objects would be stored identically.
     static func areSame(_ left: Value, _ right: Value) -> Bool {
         left["metadata"]["resourceVersion"] == right["metadata"]["resourceVersion"]
             ? left == right : stripped(left) == stripped(right)
@@ -74,7 +74,7 @@ extension APIServerProcess {
     }
 }
 
-/// The members of metadata that stand before the version.
+/// The metadata fields that come before `resourceVersion`.
 private let namesBeforeVersion = ["name", "generateName", "namespace", "selfLink", "uid"]
 
 extension Value? {

@@ -3,10 +3,10 @@ import Kinds
 
 /// Turns objects of the stored version into the served one and back.
 ///
-/// Nearly every kind is stored as it is served; where versions differ, they mostly differ in name
-/// only. Events of `events.k8s.io/v1` and autoscalers of `autoscaling/v1` are the exceptions, and
-/// custom resources whose definition names a webhook: that is asked first (`bring`), and `toServed`
-/// does the rest.
+/// Nearly every kind is stored in its served version, or in a version that differs only in name.
+/// The exceptions are Events of `events.k8s.io/v1`, autoscalers of `autoscaling/v1`, and custom
+/// resources with a conversion webhook. The webhook is called first (`bring`), and `toServed` does
+/// the rest.
 struct VersionConversion: Sendable {
     private enum Rule: Sendable {
         case same
@@ -15,7 +15,6 @@ struct VersionConversion: Sendable {
         case custom(CustomKind, stored: GroupVersion)
     }
     private let rule: Rule
-    /// The version that is served.
     private let served: GroupVersion
     private let stored: GroupVersion
     private let webhook: ConversionWebhook?
@@ -48,29 +47,27 @@ struct VersionConversion: Sendable {
     /// Whether a webhook must be asked before `toServed`.
     var needsWebhook: Bool { webhook != nil }
 
-    /// Stored objects, as far as a webhook makes them what is served.
+    /// Converts stored objects to the served version with the webhook, if there is one.
     ///
-    /// - Throws: 500 if it does not.
+    /// - Throws: 500 if the webhook fails.
     func bring(_ objects: [Value]) async throws(Status) -> [Value] {
         guard let webhook else { return objects }
         return try await webhook.convert(objects, to: served)
     }
 
-    /// One stored object as it is served.
     func served(_ object: Value) async throws(Status) -> Value {
         guard webhook != nil else { return toServed(object) }
         return toServed(try await bring([object])[0])
     }
 
-    /// One served object as it is to be stored, and as its writer gets it back from there: a webhook
-    /// may change it both ways, and `autoscaling/v1` puts into annotations what only `v2` has fields
-    /// for.
+    /// Converts a served object for storage, and back again for the response. The round trip can
+    /// change it: a webhook may edit it, and `autoscaling/v1` moves `v2`-only fields into
+    /// annotations.
     func written(_ object: Value) async throws(Status) -> (stored: Value, served: Value) {
         let stored = try await stored(object)
         return (stored, try await served(stored))
     }
 
-    /// One served object as it is to be stored.
     func stored(_ object: Value) async throws(Status) -> Value {
         guard let webhook else { return toStored(object) }
         return try await webhook.convert([object], to: stored)[0]

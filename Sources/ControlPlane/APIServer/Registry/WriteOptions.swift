@@ -5,19 +5,19 @@ package import Kinds
 package struct WriteOptions: Sendable {
     package var user: UserInfo
     package var isDryRun: Bool
-    /// What `managedFields` call the writer; nil to leave them alone.
+    /// The writer's name in `managedFields`; nil to leave `managedFields` unchanged.
     package var fieldManager: String?
-    /// Server-side apply, which settles `managedFields` itself and may create the object.
+    /// Whether this is a server-side apply, which updates `managedFields` itself and may create the object.
     package var isApply = false
-    /// What webhooks and policies are told beside the dry run.
+    /// The options that webhooks and policies receive in addition to `dryRun`.
     var operationOptions: Value = [:]
-    /// - Throws: If the writer may not create what it may update; asked where an update creates.
+    /// Called when an update would create the object. Throws if the user lacks `create` permission.
     var mayCreate: @Sendable () async throws(Status) -> Void = {}
-    /// Where the stages warn the client; nil for a write of the server's own.
+    /// Collects warnings for the client; nil for the server's own writes.
     package var warnings: WarningRecorder?
     /// Nil if the request is not audited.
     var audit: AuditAnnotations?
-    /// Where the stages note what they do; nil for most requests.
+    /// Records what each stage does; nil for most requests.
     package var trace: RequestTrace?
 
     package init(user: UserInfo, isDryRun: Bool = false, fieldManager: String? = nil) {
@@ -38,37 +38,36 @@ package struct WriteResult: Sendable {
     }
 }
 
-/// How something is to be deleted: the members of `meta/v1.DeleteOptions` and of the query.
+/// The options of a deletion, from `meta/v1.DeleteOptions` and from the query.
 package struct DeleteOptions: Sendable {
     package enum Propagation: String, Sendable, CaseIterable {
         case foreground = "Foreground"
         case background = "Background"
         case orphan = "Orphan"
     }
-    /// Unit: seconds; nil for the kind's own choice.
+    /// Unit: seconds; nil to use the kind's default.
     package var gracePeriodSeconds: Int?
     package var propagation: Propagation?
-    /// Whether this was asked for in the old way, by `orphanDependents: false`: then 202 says that
-    /// the object lives on for a while.
+    /// Whether the client sent the deprecated `orphanDependents: false`. The response is then 202
+    /// if the object is not removed at once.
     package var wantsDependentsGone = false
     package var preconditionUID: String?
     package var preconditionResourceVersion: String?
     package var isDryRun = false
-    /// What webhooks and policies are told beside the dry run.
+    /// The options that webhooks and policies receive in addition to `dryRun`.
     var operationOptions: Value = [:]
-    /// Whether admission has judged already: it is asked about an eviction, not about the deletion
-    /// that follows from it.
+    /// Whether admission has already run. It runs for an eviction, but not again for the resulting
+    /// deletion.
     var isAdmitted = false
-    /// Where the stages warn the client; nil for a write of the server's own.
+    /// Collects warnings for the client; nil for the server's own writes.
     package var warnings: WarningRecorder?
     /// Nil if the request is not audited.
     var audit: AuditAnnotations?
-    /// Where the stages note what they do; nil for most requests.
+    /// Records what each stage does; nil for most requests.
     package var trace: RequestTrace?
 
     package init() {}
 
-    /// What a deletion has in common with other writes.
     func write(by user: UserInfo) -> WriteOptions {
         var write = WriteOptions(user: user, isDryRun: isDryRun)
         write.operationOptions = operationOptions

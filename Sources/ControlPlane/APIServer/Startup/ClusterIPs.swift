@@ -12,7 +12,7 @@ final class ClusterIPs: ServerController {
     private let registry: Registry
     private let follower: Follower
     private let servicesByAddress: CacheIndex
-    /// Addresses that may have come, gone or changed hands since the last look.
+    /// Addresses that may have been allocated, released or reassigned since the last pass.
     private let pending: Confined<Set<String>>
 
     static let resource = GroupVersionResource(
@@ -29,7 +29,6 @@ final class ClusterIPs: ServerController {
         pending = Confined(registry.simulation, [])
     }
 
-    /// A new index of the Services by their cluster IP.
     static func servicesByAddress(in registry: Registry) -> CacheIndex {
         CacheIndex(services, in: registry) { address(of: $0).map { [$0] } ?? [] }
     }
@@ -69,7 +68,6 @@ final class ClusterIPs: ServerController {
         follower.wake()
     }
 
-    /// Nil for a service without one.
     private static func address(of service: Value) -> String? {
         guard let address = service["spec"]["clusterIP"].string, !address.isEmpty,
             address != "None"

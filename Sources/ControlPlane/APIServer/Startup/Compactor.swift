@@ -5,13 +5,13 @@ import Simulation
 /// Compacts etcd's history that is older than five minutes.
 ///
 /// Every five minutes it compacts to the revision of five minutes ago, so that a watcher that was
-/// away for less can still resume.
+/// disconnected for less time can still resume.
 ///
 /// Upstream: kubernetes apiserver/pkg/storage/etcd3/compact.go.
 struct Compactor: Sendable {
     let simulation: Simulation
     let store: any KeyValueStore
-    /// Told of every compaction: what etcd has forgotten is not listed from the caches either.
+    /// Notified of each compaction, so that the caches also stop serving the compacted revisions.
     let feed: CacheFeed
 
     func run() async {

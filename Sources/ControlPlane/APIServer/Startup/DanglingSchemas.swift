@@ -19,7 +19,7 @@ final class DanglingSchemas: ServerController {
         follower = Follower(registry.simulation)
     }
 
-    /// Follows both kinds; call it once the built-in resources are registered.
+    /// Watches FlowSchemas and priority levels. Call it after the built-in resources are registered.
     func follow() {
         for resource in [Self.schemas, Self.levels] {
             registry.store(resource)?.cache.onChange { [follower] _ in follower.wake() }

@@ -3,7 +3,7 @@ import Simulation
 
 /// Runs a piece of work again whenever the objects it depends on change.
 ///
-/// Changes while the work is under way are not lost: it is done once more.
+/// If an object changes while the work is running, the work runs once more.
 final class Follower: Sendable {
     private let simulation: Simulation
     private let isDue: Confined<Bool>
@@ -20,7 +20,7 @@ final class Follower: Sendable {
         waiters.wakeAll()
     }
 
-    /// Works until the task is cancelled; what fails is tried again after a second.
+    /// Runs until the task is cancelled. Failed work is retried after a second.
     func run(_ work: @Sendable () async throws(Status) -> Void) async {
         while !Task.isCancelled {
             do {

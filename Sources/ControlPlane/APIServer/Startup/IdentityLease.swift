@@ -33,7 +33,7 @@ struct IdentityLease: Sendable {
 
     // MARK: - Its own
 
-    /// Renews the Lease until the task is cancelled; what fails now may succeed the next time.
+    /// Renews the Lease until the task is cancelled; a failed renewal is retried in the next pass.
     func run() async {
         let holder = "\(name)_\(random.uuid())"
         let simulation = registry.simulation

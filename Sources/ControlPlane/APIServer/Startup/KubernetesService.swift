@@ -18,7 +18,7 @@ struct KubernetesService: Sendable {
     private static let leases = "/registry/masterleases/"
     private static let leaseSeconds: Int64 = 15
 
-    /// Makes what is missing, and gives the endpoints the servers' addresses and this one's port.
+    /// Creates any missing object, and sets the endpoints to the servers' addresses and this server's port.
     func reconcile() async throws(Status) {
         try await registry.ensure(service)
         let addresses: [String]
@@ -31,7 +31,7 @@ struct KubernetesService: Sendable {
         try await registry.ensure(endpointSlice(addresses), keeping: ["endpoints", "ports"])
     }
 
-    /// Renews this server's key, and returns the addresses of all that have one.
+    /// Renews this server's key, and returns the addresses of all servers that have a key.
     private func servers() async throws(EtcdError) -> [String] {
         guard configuration.hasPeers else { return [configuration.advertiseAddress] }
         let lease = try await store.grantLease(timeToLive: Self.leaseSeconds, id: 0)
@@ -43,7 +43,7 @@ struct KubernetesService: Sendable {
         }
     }
 
-    /// Looks again every ten seconds: somebody may have deleted it.
+    /// Reconciles every ten seconds, in case a user has deleted the Service.
     func run() async {
         await Routine(registry.simulation, .renewal, every: .seconds(10)).run {
             let services = GroupVersionResource(group: "", version: "v1", resource: "services")

@@ -3,8 +3,8 @@ import Simulation
 
 /// Keeps an APIService object for every group and version that this server itself serves.
 ///
-/// Those of built-in groups are made when it starts; those of custom resources come and go with
-/// the definitions. They say `Local`: nobody else is asked for these groups.
+/// The APIServices of built-in groups are created at startup. Those of custom resources are created
+/// and deleted with their definitions. All are `Local`, so their requests are not forwarded.
 ///
 /// Upstream: kubernetes pkg/controlplane/apiserver/aggregator.go and
 /// kube-aggregator/pkg/controllers/autoregister.
@@ -34,7 +34,6 @@ final class LocalAPIServices: ServerController {
         await follower.run { () async throws(Status) in try await self.reconcile() }
     }
 
-    /// The objects of the built-in groups.
     static let builtIn: [Value] = ResourceCatalog.shared.groups
         .filter { $0.name != resource.group }
         .flatMap { group in
@@ -92,7 +91,7 @@ final class LocalAPIServices: ServerController {
         ]
     }
 
-    /// Which group a client asks first. Source: upstream's `apiVersionPriorities`.
+    /// The priority of each group in discovery. Source: upstream's `apiVersionPriorities`.
     private static let priorities: [String: Int] = [
         "": 18_000, "apps": 17_800, "events.k8s.io": 17_750, "authentication.k8s.io": 17_700,
         "authorization.k8s.io": 17_600, "autoscaling": 17_500, "batch": 17_400,

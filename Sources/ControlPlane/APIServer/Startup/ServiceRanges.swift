@@ -29,7 +29,7 @@ final class ServiceRanges: ServerController {
         }
     }
 
-    /// The ranges that were added to the first and are ready.
+    /// The additional ranges, besides the default one, that are ready.
     static func further(in registry: Registry) -> [AddressRange] {
         registry.cachedList(resource).filter {
             $0["metadata"]["name"].string != name && condition(of: $0)["status"] == "True"
@@ -65,7 +65,7 @@ final class ServiceRanges: ServerController {
         }
     }
 
-    /// What is to be done to a range next.
+    /// The next action for a range.
     private enum Step {
         case hold
         case report(Value)
@@ -118,7 +118,7 @@ final class ServiceRanges: ServerController {
         }
     }
 
-    /// Whether an address lies in this range and in no other that stays.
+    /// Whether an allocated address is in this range and in no other range that will remain.
     private func isUsed(_ range: Value) -> Bool {
         let own = Self.ranges(range)
         let others = registry.cachedList(Self.resource).filter {

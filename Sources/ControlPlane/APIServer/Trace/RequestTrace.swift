@@ -4,8 +4,8 @@ package import Simulation
 
 /// What happened to one request, stage by stage: the request path made visible.
 ///
-/// The stages write into it as the request passes; `lines` shows it. It exists only for requests
-/// that the recorder keeps, so that nobody else pays for it.
+/// Each stage adds to the trace as the request passes, and `lines` formats it. Only the requests
+/// that the recorder keeps have a trace, so other requests have no overhead.
 ///
 /// Upstream has no request traces; the closest is the audit log, which records who did
 /// what but not why.
@@ -34,9 +34,9 @@ package final class RequestTrace: Sendable {
         var selected: [String]?
     }
 
-    /// The start of the program that has sent the request (`TypedWork.run`).
+    /// Identifies the program run that sent the request (`TypedWork.run`).
     fileprivate let run: Int
-    /// Whether kubectl has asked which resources there are, as it does before most requests.
+    /// Whether this is a discovery request, which kubectl sends before most other requests.
     fileprivate let isDiscovery: Bool
     fileprivate var isWrite: Bool { method != "GET" && method != "HEAD" }
 
@@ -57,7 +57,7 @@ package final class RequestTrace: Sendable {
         }
     }
 
-    /// The HTTP status of the answer; nil while there is none.
+    /// The HTTP status of the response; nil until the request has finished.
     package var status: Int? { state.value.status }
 
     /// The station at which the request has failed; nil if it has not.
@@ -66,7 +66,7 @@ package final class RequestTrace: Sendable {
     /// The resourceVersion that an update was based on, and the one that the store had then.
     package var versions: (offered: UInt64, stored: Int64)? { state.value.versions }
 
-    /// The objects that a list, a watch or a creation has returned, as an effect names them.
+    /// The objects that a list, a watch or a creation returned, named as in an `Effect`.
     fileprivate var selected: [String]? { state.value.selected }
 
     func select(_ objects: [Value]) {
@@ -111,7 +111,7 @@ package final class RequestTrace: Sendable {
 
     /// Adds a step whose texts are built only if the trace is shown.
     func recordLazily(_ step: @escaping @Sendable () -> Step) {
-        // An update that is tried again and again must not grow without bounds.
+        // Limit the number of steps, because an update may be retried many times.
         guard state.value.steps.count < TraceDefaults.stepsMax else { return }
         if state.value.steps.isEmpty { state.value.steps.reserveCapacity(8) }
         state.value.steps.append(step)
@@ -178,16 +178,16 @@ package final class TraceRecorder: Sendable {
         set { state.value.isOn = newValue }
     }
 
-    /// The request that is worth showing, of those that the last program has sent: its last write,
-    /// or else the last that it was told to send.
+    /// The most relevant request of the last program: its last write, or else its last request
+    /// other than discovery.
     package var last: RequestTrace? {
         let traces = state.value.traces.filter { $0.run == state.value.traces.last?.run }
         return traces.last(where: \.isWrite) ?? traces.last { !$0.isDiscovery } ?? traces.last
     }
 
-    /// A trace for a write that an actor of a race has sent on a move.
+    /// Starts a trace for a write that a race actor sends during a move.
     func begin(_ context: RequestContext, ofActor actor: String) -> RequestTrace {
-        // No program has this number.
+        // -1 is not the run number of any program.
         let trace = begin(context, run: -1)
         trace.record("client", "the actor \(actor)")
         return trace
@@ -197,14 +197,13 @@ package final class TraceRecorder: Sendable {
     func begin(_ context: RequestContext, run: Int) -> RequestTrace {
         let trace = RequestTrace(simulation, context, run: run)
         guard state.value.isOn else { return trace }
-        // Only the last program's requests are shown, and its write must outlast its many reads.
+        // Keep only the last program's requests. Its write must not be displaced by its later reads.
         state.value.traces = [last, trace].compactMap { $0 }.filter { $0.run == run }
         return trace
     }
 }
 
 extension RequestContext {
-    /// The request as an effect of the typed command `work`.
     func effect(status: Int, of work: TypedWork) -> Effect.Request {
         var effect = Effect.Request(request, info, status: status, of: work)
         effect.user = user.username
@@ -218,8 +217,8 @@ extension RequestContext {
         return effect
     }
 
-    /// Adds to the trace who has answered a read of `resource`, or why the store has refused.
-    /// A write that succeeds notes that itself.
+    /// Records in the trace which source served a read of `resource`, or why the store rejected the
+    /// request. A successful write records its own step.
     func recordEnd(at resource: ServedResource, failure: Status?) {
         guard trace != nil, resource.verbs.contains("get") else { return }
         let key = resource.key(namespace: info.namespace, name: info.name)
@@ -237,7 +236,7 @@ extension RequestContext {
 }
 
 extension Effect.Request {
-    /// `request` as an effect of `work`, as far as its sender knows it.
+    /// `request` as an effect of `work`, with only the information that the sender has.
     package init(_ request: APIRequest, _ info: RequestInfo, status: Int, of work: TypedWork) {
         self.init()
         method = request.method

@@ -10,13 +10,12 @@ import Simulation
 ///                                      │     └──▶ WatchCache of services ...
 ///                                      └─ revision: how far all of them are
 /// ```
-/// `revision` is the progress of all caches: a read that must not be stale asks etcd for its
-/// revision and waits until the feed is there.
+/// `revision` is the revision that all caches have reached. A consistent read asks etcd for the
+/// current revision, and waits until the feed has reached it.
 ///
-/// In the cluster's own etcd the feed watches all keys, so it hears of every revision. In a shared
-/// one it watches `/registry/` only, and a revision that is about another key tells it nothing.
-/// Then a reader that waits writes `progressKey`: once the feed has that event it has all before
-/// it.
+/// With the cluster's own etcd, the feed watches all keys and so sees every revision. With a shared
+/// etcd, it watches only `/registry/` and misses revisions of other keys. A waiting reader then
+/// writes `progressKey`: once the feed receives that event, it has also received all earlier ones.
 ///
 /// All watch caches share one etcd watch; upstream keeps one per resource and requests
 /// progress notifications. Before etcd 3.4.25 and 3.5.8, those can arrive before the events they
@@ -36,7 +35,7 @@ final class CacheFeed: Sendable {
         var isMarking = false
     }
     private static let registry = Key("/registry/")
-    /// Below `registry`, but of no resource.
+    /// A key under `/registry/` that belongs to no resource.
     static let progressKey = Key("/registry/kubarium.progress")
     private let state: Confined<State>
     private let progress: WaitQueue
@@ -49,10 +48,9 @@ final class CacheFeed: Sendable {
         progress = WaitQueue(simulation)
     }
 
-    /// The revision that the caches have reached.
     var revision: Int64 { state.value.revision }
 
-    /// Lists of older revisions than this are refused, whatever the caches remember.
+    /// Lists at older revisions are rejected, even if the caches could still serve them.
     ///
     /// Upstream: kubernetes apiserver/pkg/storage/cacher/compactor.go.
     var oldestListed: Int64 { state.value.oldestListed }
@@ -71,8 +69,7 @@ final class CacheFeed: Sendable {
     /// All caches, in the order in which they were added.
     var caches: [WatchCache] { state.value.order }
 
-    /// The cache of the resource whose keys begin with that resource's prefix; made if need be
-    /// (versions of one resource share it).
+    /// The cache for `resource`, created if necessary. All versions of a resource share one cache.
     func cache(for resource: ServedResource) -> WatchCache {
         if let cache = state.value.caches[resource.keyPrefix] { return cache }
         let cache = WatchCache(simulation, resource: resource)
@@ -82,7 +79,7 @@ final class CacheFeed: Sendable {
         return cache
     }
 
-    /// Forgets a resource that is served no longer; its watches end.
+    /// Removes the cache of a resource that is no longer served, and ends its watches.
     func dropCache(for resource: ServedResource) {
         guard let cache = state.value.caches[resource.keyPrefix].take() else { return }
         state.value.order.removeAll { $0 === cache }
@@ -128,7 +125,7 @@ final class CacheFeed: Sendable {
 
     private func load(_ keyValues: [KeyValue], revision: Int64) {
         var filled: Set<String> = []
-        // Definitions that are loaded bring caches of custom resources, which come in a second turn.
+        // Loading definitions adds caches for custom resources, which are filled in a second round.
         while true {
             let caches = state.value.order.filter { !filled.contains($0.resource.keyPrefix) }
             if caches.isEmpty { break }
@@ -142,7 +139,7 @@ final class CacheFeed: Sendable {
         reach(revision)
     }
 
-    /// What etcd has of one resource.
+    /// The content of etcd for one resource.
     private struct Contents {
         var entries: [CachedObjects.Entry] = []
         var unreadable: [String: KeyValue] = [:]
@@ -211,7 +208,7 @@ final class CacheFeed: Sendable {
 
     private func reaches(_ revision: Int64) async -> Bool {
         let deadline = simulation.now.advanced(by: APIServerDefaults.cacheWaitMax)
-        // An event that is on its way comes sooner than one that would have to be written first.
+        // Wait briefly before writing `progressKey`, because a pending event would arrive sooner.
         var mayMark = store.isShared
         while self.revision < revision {
             let left = simulation.now.duration(to: deadline)
@@ -225,12 +222,12 @@ final class CacheFeed: Sendable {
         return true
     }
 
-    /// Writes a key of the registry, so that the watch has something to tell.
+    /// Writes `progressKey`, so that the watch delivers an event.
     private func markProgress() async {
         state.value.isMarking = true
         defer { state.value.isMarking = false }
         let mark = TransactionRequest.Operation.put(Self.progressKey, BytesPayload([]), lease: 0)
-        // A reader whose mark is not written waits until its time is over.
+        // If this write fails, the reader waits until its timeout.
         _ = try? await store.transaction(TransactionRequest(success: [mark]))
     }
 
@@ -252,7 +249,7 @@ final class CacheFeed: Sendable {
         do { return try await store.range(request).revision } catch { throw Status(error) }
     }
 
-    /// Sends bookmarks for ever; cancelled with the server.
+    /// Sends bookmarks periodically until the server stops.
     func sendBookmarks() async {
         await Routine(simulation, every: APIServerDefaults.bookmarkPeriod).run {
             for cache in state.value.order {

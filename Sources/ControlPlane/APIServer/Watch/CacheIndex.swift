@@ -2,14 +2,14 @@ import API
 import Encoding
 import Simulation
 
-/// The objects of a watch cache by a text that they contain, such as pods by their node.
+/// An index of a watch cache's objects by a string value, such as pods by their node.
 final class CacheIndex: Sendable {
     private let cache: WatchCache?
     private let texts: @Sendable (Value) -> [String]
-    /// The keys of the objects in the cache; an update that keeps the texts changes nothing here.
+    /// The cache keys of the objects for each value. An update that keeps the values does not change this.
     private let keys: Confined<NameTable<Set<String>>>
 
-    /// Each object is found under all of its `texts`. Order: after `resource` is registered.
+    /// Each object is indexed under every string that `texts` returns. Order: after `resource` is registered.
     init(
         _ resource: GroupVersionResource, in registry: Registry,
         by texts: @escaping @Sendable (Value) -> [String]
@@ -25,12 +25,11 @@ final class CacheIndex: Sendable {
         }
     }
 
-    /// Whether an object with `text` meets `condition`.
     func contains(_ text: String, where condition: (Value) -> Bool) -> Bool {
         keys.value[text]?.contains { object(at: $0).map(condition) ?? false } ?? false
     }
 
-    /// The object with `text`; of several, the one with the last key.
+    /// The object indexed under `text`. If there are several, the one with the last key.
     func last(_ text: String) -> Value? { keys.value[text]?.max().flatMap(object) }
 
     private func object(at key: String) -> Value? { cache?.entry(for: key)?.object }

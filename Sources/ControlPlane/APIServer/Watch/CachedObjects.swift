@@ -3,13 +3,13 @@ import Encoding
 
 /// The newest state of a resource's objects, in the order of their keys.
 ///
-/// A sorted array: a lookup is a binary search, an insertion moves what follows (some microseconds
-/// at ten thousand objects), and a list is a walk over neighbours.
+/// The objects are in a sorted array. A lookup is a binary search, an insertion shifts the later
+/// entries (a few microseconds for ten thousand objects), and a list reads a contiguous slice.
 struct CachedObjects: Sendable {
     /// A class, so that an insertion moves one word for each entry.
     final class Entry: Sendable {
         let key: String
-        /// With its resourceVersion.
+        /// The object, including its resourceVersion.
         let object: Value
         let revision: Int64
 
@@ -34,7 +34,7 @@ struct CachedObjects: Sendable {
         return entries[index]
     }
 
-    /// Puts an entry in its place; returns the one that it replaces.
+    /// Inserts an entry in key order, and returns the entry that it replaces.
     mutating func put(_ entry: Entry) -> Entry? {
         let index = position(of: entry.key)
         var old: Entry?
@@ -55,7 +55,7 @@ struct CachedObjects: Sendable {
         return entries.remove(at: index)
     }
 
-    /// Only the objects with the indexed label's value that `selector` requires; else all.
+    /// If `selector` requires a value of the indexed label, only the objects with that value; otherwise all.
     func narrowed(by selector: Selector) -> CachedObjects {
         guard let (_, label) = selector.requiredLabels.first(where: { $0.0 == indexedLabel }) else {
             return self
@@ -73,7 +73,7 @@ struct CachedObjects: Sendable {
         if byLabel[label]?.count == 0 { byLabel[label] = nil }
     }
 
-    /// The entries whose keys begin with `prefix`, from `start` on if that lies behind.
+    /// The entries whose keys begin with `prefix`, skipping the keys before `start`.
     func entries(prefix: String, from start: String? = nil) -> ArraySlice<Entry> {
         let rest = entries[max(position(of: prefix), start.map(position) ?? 0)...]
         return rest[..<rest.partitioningIndex { !$0.key.hasPrefix(prefix) }]

@@ -6,7 +6,7 @@ import Simulation
 struct CacheEvent: Sendable {
     var revision: Int64
     var key: String
-    /// The new state; for a deletion the last one, with the version of the deletion.
+    /// The new state. For a deletion, the last state with the resourceVersion of the deletion.
     var object: Value
     /// The state before; nil for a new object.
     var previous: Value?
@@ -16,8 +16,8 @@ struct CacheEvent: Sendable {
 
 /// The last changes of a resource, from which a watch can resume.
 ///
-/// Kept are the youngest `eventWindowMin` events, more while they are fresh, and never more than
-/// `eventWindowMax`. A watch from before the oldest gets 410.
+/// The window keeps the newest `eventWindowMin` events, and older ones while they are recent, up to
+/// `eventWindowMax`. A watch that starts before the oldest event gets 410.
 struct EventWindow: Sendable {
     /// `events[head...]` are kept.
     private var events: [CacheEvent] = []
@@ -25,7 +25,6 @@ struct EventWindow: Sendable {
     /// The window holds all events after this revision, and none up to it.
     private(set) var horizon: Int64
 
-    /// A window that begins after `revision`.
     init(after revision: Int64) { horizon = revision }
 
     var count: Int { events.count - head }
@@ -46,7 +45,7 @@ struct EventWindow: Sendable {
         }
     }
 
-    /// The events after `revision`; nil if some of them are forgotten.
+    /// The events after `revision`; nil if some of them have been dropped.
     func events(after revision: Int64) -> ArraySlice<CacheEvent>? {
         guard revision >= horizon else { return nil }
         let low = (head..<events.count).partitioningIndex { events[$0].revision > revision }

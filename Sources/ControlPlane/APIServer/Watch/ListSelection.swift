@@ -1,9 +1,9 @@
 package import API
 import Encoding
 
-/// Which objects of a resource a list or a watch is about.
+/// The objects of a resource that a list or a watch selects.
 ///
-/// Parsed once for a request; matching an object is then a walk over a few members.
+/// The selectors are parsed once per request, so matching an object reads only a few fields.
 package struct ListSelection: Sendable {
     /// What the keys begin with: a resource's prefix, or a namespace's.
     package var keyPrefix: String
@@ -24,7 +24,7 @@ package struct ListSelection: Sendable {
         readers = fields.requirements.map { FieldReader($0) }
     }
 
-    /// Those of `entries`, which are in the order of their keys, that may match.
+    /// The entries that may match. `entries` must be sorted by key.
     func candidates(
         in entries: ArraySlice<CachedObjects.Entry>
     ) -> ArraySlice<CachedObjects.Entry> {
@@ -32,7 +32,7 @@ package struct ListSelection: Sendable {
         return entries[entries.partitioningIndex { !$0.key.precedesByBytes(onlyKey) }...].prefix(1)
     }
 
-    /// A field that selected objects have exactly this value in, such as a kubelet's `spec.nodeName`.
+    /// A field that must have exactly one value, such as `spec.nodeName` in a kubelet's watch.
     var exactField: (path: [String], value: String)? {
         readers.lazy.filter(\.requirement.isEqual).compactMap { reader in
             reader.path.map { ($0, reader.requirement.value) }
@@ -58,7 +58,7 @@ package struct ListSelection: Sendable {
 /// One requirement of a field selector, with the field's path already parsed.
 private struct FieldReader: Sendable {
     let requirement: FieldSelector.Requirement
-    /// The members to follow where the field is simply a string at its path.
+    /// The field's path, if the field is a plain string in the object.
     let path: [String]?
 
     private static let simple: Set<String> = [

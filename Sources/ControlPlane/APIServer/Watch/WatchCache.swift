@@ -4,8 +4,8 @@ import Etcd
 import Kinds
 import Simulation
 
-/// The newest state of one resource and its latest changes, kept beside etcd so that lists and
-/// watches do not ask it.
+/// The newest state of one resource and its latest changes, cached so that lists and watches need
+/// not read etcd.
 ///
 /// **Invariants**
 /// 1. Events are applied in the order of their revisions; `objects` is the state after the last.
@@ -18,7 +18,7 @@ final class WatchCache: Sendable {
     private struct State {
         var objects = CachedObjects()
         var window: EventWindow
-        /// In the order in which they came.
+        /// The open watchers, oldest first.
         var watchers: [Watcher] = []
         var index = WatcherIndex()
         var nextWatcher = 0
@@ -66,7 +66,7 @@ final class WatchCache: Sendable {
         observers.value.append(observe)
     }
 
-    /// The state at an older revision, if every change since then is remembered.
+    /// The state at an older revision, if every change since then is still in the window.
     ///
     /// Built by undoing the window's events from the newest back.
     func entries(
@@ -152,7 +152,7 @@ final class WatchCache: Sendable {
     /// `start` is the revision after which it begins; nil to begin with the present objects as
     /// ADDED. `initialEnd` is a bookmark to send after those.
     ///
-    /// - Throws: 410 Expired if changes after `start` are forgotten.
+    /// - Throws: 410 Expired if changes after `start` are no longer in the window.
     func watch(
         _ selection: ListSelection, after start: Int64?, wantsBookmarks: Bool,
         initialEnd: WatchEvent? = nil, client: String = "",
@@ -199,14 +199,13 @@ final class WatchCache: Sendable {
         return [("cluster", ofAll), ("namespace", watchers.count - ofAll)]
     }
 
-    /// Sends a bookmark to the watchers that asked for bookmarks.
     func sendBookmarks(_ bookmark: WatchEvent) {
         for watcher in state.value.watchers where watcher.wantsBookmarks {
             watcher.send(bookmark)
         }
     }
 
-    /// Forgets the changes up to `revision`, and ends every watch with 410 Gone; returns how many there were.
+    /// Drops the changes up to `revision`, and ends every watch with 410 Gone; returns the number of watches.
     func expireWatches(at revision: Int64) -> Int {
         state.value.window = EventWindow(after: revision)
         let watchers = state.value.watchers
@@ -236,7 +235,7 @@ final class WatchCache: Sendable {
     }
 
     private func remove(_ id: Int) {
-        // Numbered as they come, so they lie in the order of their numbers.
+        // The watchers are sorted by number, because numbers are assigned in order of arrival.
         let index = state.value.watchers.partitioningIndex { $0.id >= id }
         guard index < state.value.watchers.count, state.value.watchers[index].id == id else {
             return

@@ -3,8 +3,8 @@ import Simulation
 
 /// Ends a watch after the time that its client asked for.
 ///
-/// Two seconds before, a watcher that wants bookmarks gets one, so that the client that follows
-/// can resume from as late as possible.
+/// Two seconds earlier, a watcher that wants bookmarks gets one, so that its client can resume from
+/// a recent version.
 ///
 /// Upstream: kubernetes apiserver/pkg/storage/cacher/cache_watcher.go nextBookmarkTime.
 enum WatchDeadline {
@@ -12,7 +12,7 @@ enum WatchDeadline {
         _ stream: WatchStream, after seconds: Int, simulation: Simulation,
         bookmark: (@Sendable () -> WatchEvent)?
     ) {
-        // More than a year is for ever; it also keeps the sum of seconds in bounds.
+        // Cap the timeout at a year, which prevents an overflow.
         let seconds = min(seconds, 365 * 24 * 3600)
         simulation.spawn("watch deadline") {
             let early = max(0, seconds - 2)

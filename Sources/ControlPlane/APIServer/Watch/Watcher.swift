@@ -20,9 +20,9 @@ final class Watcher: Sendable {
     /// The watching client, for traces: `system:kube-scheduler (kube-scheduler/v1.36.2)`.
     let client: String
     let stream: WatchStream
-    /// Turns an object into what the client accepts (a Table, or metadata only); nil for as it is.
+    /// Turns an object into what the client accepts (a Table, or metadata only); nil to send it unchanged.
     let transform: (@Sendable (Value) -> Value)?
-    /// The way through a webhook, where one converts what is stored into what is watched.
+    /// The converter for events if the resource has a conversion webhook.
     private let conversion: ConvertedChanges?
 
     init(
@@ -48,7 +48,7 @@ final class Watcher: Sendable {
             ?? (selection.namespace.isEmpty ? [] : ["metadata", "namespace"], selection.namespace)
     }
 
-    /// Sends what `event` means to this watcher. False if the watcher is too far behind.
+    /// Passes `event` to this watcher. Returns false if the watcher is too far behind.
     func offer(_ event: CacheEvent) -> Bool {
         guard event.revision > start, event.key.hasPrefix(selection.keyPrefix) else {
             return true
@@ -68,13 +68,13 @@ final class Watcher: Sendable {
         if let conversion { conversion.take(event) } else { tell(event) }
     }
 
-    /// Sends what `event`, whose objects are as this watcher sees them, means to it.
+    /// Sends the watch event that results from `event`, whose objects are already in the watched version.
     func tell(_ event: CacheEvent) {
         guard let told = translate(event) else { return }
         stream.send(transformed(told))
     }
 
-    /// Sends a bookmark, behind everything before it.
+    /// Sends a bookmark after all earlier events.
     func send(_ event: WatchEvent) {
         if let conversion {
             conversion.take(transformed(event))
@@ -83,7 +83,6 @@ final class Watcher: Sendable {
         }
     }
 
-    /// The server ends the watch.
     func end() {
         conversion?.end()
         stream.end()

@@ -5,7 +5,7 @@ import Encoding
 ///
 /// Upstream: apiserver pkg/storage/cacher `indexedWatchers`.
 struct WatcherIndex {
-    /// The watchers by their `indexKey`, each list in the order in which they came.
+    /// The watchers by their `indexKey`, each list oldest first.
     private var groups: [(path: [String], byValue: NameTable<[Watcher]>)] = []
 
     mutating func add(_ watcher: Watcher) {
@@ -24,7 +24,7 @@ struct WatcherIndex {
         if groups[group].byValue.isEmpty { groups.remove(at: group) }
     }
 
-    /// The watchers that may select an object after or before a change. Order: as they came.
+    /// The watchers that may select an object after or before a change. Order: oldest first.
     func candidates(for object: Value?, _ previous: Value?) -> [Watcher] {
         var lists: [[Watcher]] = []
         for (path, byValue) in groups {

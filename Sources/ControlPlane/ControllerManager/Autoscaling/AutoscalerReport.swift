@@ -26,7 +26,7 @@ struct AutoscalerReport {
         set { autoscaler.value["status"]["currentMetrics"] = .array(newValue) }
     }
 
-    /// Sets a condition; its time changes with its status only.
+    /// Sets a condition. Its transition time changes only if its status changes.
     mutating func set(_ type: String, _ isTrue: Bool, _ reason: String, _ message: String) {
         let status = isTrue ? "True" : "False"
         var conditions = autoscaler.value["status"]["conditions"].array ?? []

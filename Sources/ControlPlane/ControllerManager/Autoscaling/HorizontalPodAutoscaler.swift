@@ -24,7 +24,7 @@ struct HorizontalPodAutoscaler: APIObject {
     /// Whether `spec.behavior` is set. The API server then fills in both directions.
     var hasBehavior: Bool { value["spec"]["behavior"].object != nil }
 
-    /// What the rules of one direction say: `scaleUp` or `scaleDown`.
+    /// The scaling rules for one direction: `scaleUp` or `scaleDown`.
     func rules(_ direction: String) -> Value? { value["spec"]["behavior"][direction] }
 
     /// The ratios of usage to target at which the autoscaler keeps the present size.

@@ -155,19 +155,19 @@ struct HorizontalReconciler: Reconciler {
             change: wanted - current, at: client.simulation.now)
     }
 
-    /// Brings a proposal into bounds, and says what became of it.
+    /// Applies stabilization and limits to a proposal, and reports the result in the conditions.
     private func settle(
         _ proposed: Int, current: Int, _ autoscaler: HorizontalPodAutoscaler,
         _ report: inout AutoscalerReport
     ) -> Int {
-        // The history is gone if the autoscaler was deleted during this look.
+        // The history is gone if the autoscaler was deleted during this reconcile.
         let decision = histories.value[autoscaler.namespacedName]?.settle(
             proposed, current: current, autoscaler, now: client.simulation.now)
         guard let decision else { return current }
         Routine.pass?.onSkip { [histories, name = autoscaler.namespacedName] in
             histories.value[name]?.note(proposal: proposed, at: $0.last)
         }
-        // A later poll will scale, although nothing else changes.
+        // A later poll will scale the target even if nothing else changes.
         if decision.stable != proposed || decision.isRateLimited {
             Routine.pass?.preventSkipping()
         }
@@ -251,7 +251,7 @@ struct HorizontalReconciler: Reconciler {
         return best
     }
 
-    /// What each pod uses, as `metrics.k8s.io` tells it. Unit: thousandths.
+    /// The usage of each pod, from `metrics.k8s.io`. Unit: thousandths.
     private func usage(
         _ metric: MetricSpec, _ namespace: String, _ selector: String
     ) async throws(Status) -> [String: Int] {

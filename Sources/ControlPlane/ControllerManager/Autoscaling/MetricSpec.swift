@@ -7,7 +7,7 @@ struct MetricSpec: ValueView {
 
     /// `Resource`, `ContainerResource`, `Pods`, `Object` or `External`.
     var type: String { value["type"].string ?? "" }
-    /// What stands under the type's own name: `resource` for `Resource`.
+    /// The field that is named after the type, such as `resource` for the type `Resource`.
     private var source: Value? { value[type.prefix(1).lowercased() + type.dropFirst()] }
     /// `cpu` or `memory`; empty if this is not a resource metric.
     var resource: String { source["name"].string ?? "" }
@@ -20,9 +20,9 @@ struct MetricSpec: ValueView {
         source["target"]["averageValue"].flatMap { Quantity($0) }?.milliValue
     }
 
-    // MARK: - What is told when it cannot be read
+    // MARK: - Error messages
 
-    /// What failed, for the event that sums all failures up.
+    /// The step that failed, for the event that summarizes all failures.
     var failedStep: String {
         switch type {
         case "Resource": "failed to get \(resource) resource metric value"
@@ -31,7 +31,8 @@ struct MetricSpec: ValueView {
         }
     }
 
-    /// `why` is what the resource metrics API said; the other two are served by nobody here.
+    /// The error message. `why` is the error of the resource metrics API; the custom and external
+    /// APIs do not exist here.
     func failure(_ why: String, namespace: String) -> String {
         let custom =
             "unable to fetch metrics from custom metrics API: no custom metrics API "

@@ -14,20 +14,20 @@ struct ReplicaCalculator {
     let currentReplicas: Int
     /// What each pod uses, by its name. Unit: thousandths.
     let usage: [String: Int]
-    /// The pods that count: not ended, not being deleted.
+    /// The pods that are counted: those that have not finished and are not being deleted.
     let pods: [Pod]
     /// The only container whose request counts; nil for all.
     var container: String?
-    /// The ratios of usage to target that change nothing.
+    /// The range of usage-to-target ratios that causes no scaling.
     let tolerated: ClosedRange<Double>
 
     struct Proposal: Equatable {
         var replicas: Int
-        /// What the pods use now: percent of their requests, or thousandths each.
+        /// The current usage: a percentage of the pods' requests, or thousandths per pod.
         var current: Int
     }
 
-    /// For a share of what the pods request; nil if one of them requests nothing.
+    /// The proposal for a utilization target; nil if a pod has no request for the resource.
     func proposal(resource: String, utilization target: Int) -> Proposal? {
         let requests = pods.map { request(of: $0, for: resource) }
         guard !requests.contains(nil) else { return nil }
@@ -43,7 +43,7 @@ struct ReplicaCalculator {
             current: percent)
     }
 
-    /// For an amount that each pod is to use; nil if nothing is known of any pod.
+    /// The proposal for an average value target; nil if no pod has metrics.
     func proposal(average target: Int) -> Proposal? {
         let known = pods.compactMap { usage[$0.metadata.name] }
         guard !known.isEmpty else { return nil }
@@ -57,7 +57,7 @@ struct ReplicaCalculator {
         if tolerated.contains(ratio) { return currentReplicas }
         let missing = pods.count - known
         guard missing > 0 else { return Int(clamping: (ratio * Double(known)).rounded(.up)) }
-        // Upwards the unknown pods count as idle, downwards as just right.
+        // Pods without metrics count as idle when scaling up, and as on target when scaling down.
         let sum = ratio * Double(known) + (ratio < 1 ? Double(missing) : 0)
         let cautious = sum / Double(pods.count)
         let hasTurned = (cautious > 1) != (ratio > 1)

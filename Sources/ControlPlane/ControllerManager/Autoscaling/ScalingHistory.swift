@@ -8,8 +8,8 @@ import Simulation
 /// | follows | the highest proposal of five minutes | the lowest proposal of the scale-up window, or the highest of the scale-down window |
 /// | grows to at most | twice the pods, or four pods | what the policies allow |
 ///
-/// The size that the workload has at first counts as a proposal. So a new autoscaler, or one whose
-/// controller has restarted, waits for a whole window before it scales down.
+/// The workload's initial size counts as a proposal. So a new autoscaler, or one whose controller
+/// has restarted, waits for a whole window before it scales down.
 ///
 /// Upstream: kubernetes pkg/controller/podautoscaler/horizontal.go recordInitialRecommendation,
 /// normalizeDesiredReplicas, normalizeDesiredReplicasWithBehaviors.
@@ -19,23 +19,23 @@ struct ScalingHistory: Sendable {
         var replicas: Int
     }
 
-    /// What has become of a proposal.
+    /// The result of stabilizing and limiting a proposal.
     struct Decision {
-        /// After the stabilization windows.
+        /// The replica count after the stabilization windows are applied.
         var stable: Int
-        /// After the rate limits and the autoscaler's bounds, too.
+        /// The replica count after the rate limits and the autoscaler's bounds are also applied.
         var replicas: Int
-        /// Whether a rate limit has put off a part of the change until later.
+        /// Whether a rate limit has postponed part of the change.
         var isRateLimited: Bool
     }
 
-    /// For an autoscaler that has no `stabilizationWindowSeconds` for scaling down.
+    /// The default for an autoscaler that sets no `stabilizationWindowSeconds` for scaling down.
     private let downscaleWindow: Duration
     private var proposals: [Entry]
-    /// By how much the set grew (or, negative, shrank), and when.
+    /// The past changes of the replica count (negative for a decrease), with their times.
     private var changes: [Entry] = []
 
-    /// An hour is the longest that rules may look back.
+    /// How long the history is kept. No rule can look back more than an hour.
     private static let memory = Duration.hours(1)
 
     /// Begins with the size that the workload has `now`.
@@ -96,7 +96,7 @@ struct ScalingHistory: Sendable {
         return min(max(current, least), most)
     }
 
-    /// How far the set may go, by the policy that allows most (or least, if that is selected).
+    /// The replica limit from the most permissive policy, or the least permissive if `selectPolicy` says so.
     private func limit(
         _ rules: Value?, current: Int, sign: Int, now: SimulatedInstant
     ) -> Int {

@@ -1,7 +1,7 @@
 import API
 import Client
 
-/// Approves the requests of kubelets for their own client certificates, if they may have them.
+/// Approves the requests of kubelets for their own client certificates, if the requester is authorized.
 ///
 /// Upstream: kubernetes pkg/controller/certificates/approver/sarapprove.go.
 struct CertificateApprover: Reconciler {

@@ -42,7 +42,7 @@ struct CertificateCleaner: Reconciler {
         return .done
     }
 
-    /// When the request is too old; nil if it has only conditions of other types.
+    /// When the request may be deleted; nil if it has only unrecognized conditions.
     private static func end(of request: CertificateSigningRequest) -> SimulatedInstant? {
         func time(_ text: Value?, plus lifetime: Duration) -> SimulatedInstant? {
             text.string.flatMap { CivilTime(rfc3339: $0) }?.instant.advanced(by: lifetime)
@@ -53,7 +53,7 @@ struct CertificateCleaner: Reconciler {
         if conditions.isEmpty {
             return time(request.value["metadata"]["creationTimestamp"], plus: open)
         }
-        // An issued request also ends with its certificate.
+        // An issued request also expires when its certificate does.
         let issued = min(closed, request.expirationSeconds.map { .seconds($0) } ?? closed)
         return conditions.compactMap { condition in
             let since = condition["lastUpdateTime"]

@@ -73,7 +73,7 @@ struct CertificateSigner: Reconciler {
         return .done
     }
 
-    /// Says why in the object, since nobody is waiting for an answer.
+    /// Records the failure in the request's status, because no client is waiting for a response.
     private func fail(
         _ request: inout CertificateSigningRequest
     ) async throws(Status) -> ReconcileResult {

@@ -27,7 +27,8 @@ enum CronJobPlan {
         return found
     }
 
-    /// The latest scheduled time from `first` to `now`, without visiting each: they may span years.
+    /// The latest scheduled time from `first` to `now`, found without iterating over all times,
+    /// which may span years.
     ///
     /// The search starts at an estimate that assumes all times are as far apart as the first two.
     /// If it finds nothing from there, it starts further back.
@@ -51,7 +52,7 @@ enum CronJobPlan {
         }
     }
 
-    /// Named after its minute, so that no minute has two.
+    /// The Job's name includes its scheduled minute, so that no two Jobs are created for the same time.
     static func name(of job: CronJob, at time: SimulatedInstant) -> String {
         "\(job.metadata.name)-\(time.secondsSinceEpoch / 60)"
     }
@@ -84,7 +85,7 @@ enum CronJobPlan {
 }
 
 extension Job {
-    /// `Complete` or `Failed`; nil while it goes on.
+    /// `Complete` or `Failed`; nil while the Job is running.
     var ended: String? {
         status.conditions.first { ($0.type == "Complete" || $0.type == "Failed") && $0.isTrue }?
             .type

@@ -29,7 +29,7 @@ struct CronJobReconciler: Reconciler {
         guard let seen = informers.cronJobs.get(name), !seen.metadata.isBeingDeleted else {
             return .done
         }
-        // The status must be the newest: it says which Jobs were made.
+        // Use the newest status, because it records which Jobs were created.
         var job: CronJob
         do {
             job = try await client.get(CronJob.self, namespace: name.namespace, name: name.name)
@@ -74,7 +74,7 @@ struct CronJobReconciler: Reconciler {
         }
         let known = Set(jobs.map(\.metadata.uid))
         for reference in job.active where !known.contains(reference["uid"].string ?? "") {
-            // One that was made a moment ago may not be seen yet.
+            // A Job that was just created may not be in the cache yet.
             guard wasSeen(reference) else { continue }
             let name = reference["name"].string ?? ""
             events.record(
@@ -83,7 +83,7 @@ struct CronJobReconciler: Reconciler {
         }
     }
 
-    /// Whether the copies here are as new as the Job that `reference` names.
+    /// Whether the Job cache has reached the resourceVersion in `reference`.
     private func wasSeen(_ reference: Value) -> Bool {
         let made = reference["resourceVersion"].string.flatMap(Int.init) ?? 0
         let newest = informers.jobs.list().compactMap { Int($0.metadata.resourceVersion) }.max()

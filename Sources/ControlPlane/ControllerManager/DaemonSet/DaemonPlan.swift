@@ -8,7 +8,7 @@ enum DaemonPlan {
     static let hashLabel = "controller-revision-hash"
     static let generationAnnotation = "deprecated.daemonset.template.generation"
 
-    /// Whether a daemon belongs on this node, and whether one that is there may stay.
+    /// Whether a daemon pod should run on this node, and whether an existing pod may stay.
     static func suits(_ set: DaemonSet, _ node: Node) -> (shouldRun: Bool, mayStay: Bool) {
         let spec = set.template.spec
         let name = node.metadata.name
@@ -23,7 +23,7 @@ enum DaemonPlan {
 
     // MARK: - A daemon's pod
 
-    /// The pod for `node`: bound by affinity, so that the scheduler places it there.
+    /// The pod for `node`. Node affinity makes the scheduler place it there.
     static func pod(of set: DaemonSet, on node: String, hash: String) -> Pod {
         var pod = PodControl.pod(from: set.template, of: set)
         var spec = pod.spec
@@ -37,7 +37,7 @@ enum DaemonPlan {
         return pod
     }
 
-    /// The node that a pod was made for: bound, or still to be placed.
+    /// The node that a pod was created for, even if the pod is not scheduled yet.
     static func node(of pod: Pod) -> String? {
         if let name = pod.spec.nodeName { return name }
         let terms = pod.spec.affinity?.nodeAffinity?.required?.nodeSelectorTerms ?? []
@@ -75,7 +75,7 @@ enum DaemonPlan {
         spec.tolerations = own + automaticTolerations(of: spec).filter { !own.contains($0) }
     }
 
-    /// The tolerations that daemon pods get without asking; the last only on the host's network.
+    /// The tolerations that are added to daemon pods. The last one is added only for the host network.
     private static func automaticTolerations(of spec: PodSpec) -> ArraySlice<Toleration> {
         tolerations.dropLast(spec.hostNetwork ? 0 : 1)
     }
@@ -96,11 +96,11 @@ enum DaemonPlan {
     struct Work: Sendable {
         var nodesToCreate: [String] = []
         var podsToDelete: [Pod] = []
-        /// Pods that ended badly and are replaced.
+        /// Failed pods that must be replaced.
         var failed: [Pod] = []
     }
 
-    /// The pods of a set by the node that they are for; in the order of creation.
+    /// The pods of a DaemonSet by their target node, oldest first.
     static func byNode(_ pods: [Pod]) -> [String: [Pod]] {
         var result: [String: [Pod]] = [:]
         for pod in pods {
@@ -112,8 +112,8 @@ enum DaemonPlan {
         }
     }
 
-    /// One living pod on each node that suits, or two while one of a newer template starts there;
-    /// none elsewhere.
+    /// The work needed to have one pod on each eligible node and none elsewhere. A node may have
+    /// two pods during a surge update.
     static func work(
         _ set: DaemonSet, nodes: [Node], pods: [Pod], hash: String, now: SimulatedInstant
     ) -> Work {
@@ -142,7 +142,6 @@ enum DaemonPlan {
         return work
     }
 
-    /// The counts that the status shows.
     static func status(
         _ set: DaemonSet, nodes: [Node], pods: [Pod], hash: String, now: SimulatedInstant
     ) -> Value {

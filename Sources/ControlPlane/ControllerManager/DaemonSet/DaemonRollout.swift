@@ -23,7 +23,7 @@ struct DaemonRollout {
     private let maxSurge: Int
     private let maxUnavailable: Int
 
-    /// `hash` is that of the present template.
+    /// `hash` is the hash of the current template.
     init(_ set: DaemonSet, hash: String, nodes: [Node], now: SimulatedInstant) {
         self.set = set
         self.hash = hash
@@ -34,15 +34,16 @@ struct DaemonRollout {
         maxUnavailable = isRolling ? set.maxUnavailable(of: self.nodes.count) : 0
     }
 
-    /// What to do on the way to the present template; nothing with `OnDelete`.
+    /// The next step towards the current template. It is empty for the strategy `OnDelete`.
     func step(_ byNode: [String: [Pod]]) -> Step {
         guard set.updateStrategy == "RollingUpdate" else { return Step() }
         return maxSurge > 0 ? surging(byNode) : replacing(byNode)
     }
 
-    /// The living pods of one node that are too many.
+    /// The surplus pods among the live pods of one node.
     ///
-    /// With surge a pair may live, as long as the old one is ready and the new one not available.
+    /// With `maxSurge`, an old and a new pod may coexist while the old one is ready and the new one
+    /// is not yet available.
     func excess(_ living: [Pod]) -> [Pod] {
         guard maxSurge > 0 else { return Array(living.dropFirst()) }
         let new = living.filter(isNew)
@@ -80,7 +81,7 @@ struct DaemonRollout {
         return Step(podsToDelete: broken + allowed)
     }
 
-    /// Puts new pods beside old ones; an old one goes when the new one beside it is available.
+    /// Creates new pods beside old ones. An old pod is deleted when its replacement is available.
     private func surging(_ byNode: [String: [Pod]]) -> Step {
         var step = Step()
         var surge = 0

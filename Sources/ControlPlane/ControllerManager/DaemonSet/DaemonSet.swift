@@ -1,6 +1,6 @@
 import API
 
-/// One pod of a template on every node that suits it.
+/// A DaemonSet: runs one pod on every eligible node.
 struct DaemonSet: RevisionedObject {
     static let resource = GroupVersionResource(group: "apps", version: "v1", resource: "daemonsets")
     static let kind = "DaemonSet"

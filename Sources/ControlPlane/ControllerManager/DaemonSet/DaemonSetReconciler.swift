@@ -2,7 +2,7 @@ import API
 import Client
 import Simulation
 
-/// Keeps one pod of a DaemonSet on every node that suits it.
+/// Keeps one pod of a DaemonSet on every eligible node.
 struct DaemonSetReconciler: Reconciler {
     let informers: Informers
     let client: KubeClient
@@ -99,7 +99,7 @@ struct DaemonSetReconciler: Reconciler {
         return wait.map { .requeue(after: $0) } ?? .done
     }
 
-    /// The hash of the present template, by which pods tell which one they have.
+    /// The hash of the current template. Each pod is labelled with the hash of its template.
     private func hash(of set: DaemonSet) async throws(Status) -> String {
         let label = DaemonPlan.hashLabel
         let live = Set(
@@ -112,7 +112,7 @@ struct DaemonSetReconciler: Reconciler {
         return current.metadata.label(label) ?? ""
     }
 
-    /// Gives how long the next failed pod has to wait for its replacement; nil if none does.
+    /// Returns the time until the next failed pod can be replaced; nil if no pod is waiting.
     private func act(
         _ set: DaemonSet, nodes: [Node], pods own: [Pod], hash: String
     ) async throws(Status) -> Duration? {

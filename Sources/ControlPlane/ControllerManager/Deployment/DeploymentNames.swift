@@ -1,6 +1,6 @@
 import API
 
-/// The labels and annotations by which a Deployment knows its ReplicaSets.
+/// The labels and annotations that a Deployment uses to track its ReplicaSets.
 enum DeploymentNames {
     static let hashLabel = "pod-template-hash"
     static let revision = "deployment.kubernetes.io/revision"
@@ -8,7 +8,7 @@ enum DeploymentNames {
     static let desiredReplicas = "deployment.kubernetes.io/desired-replicas"
     static let maxReplicas = "deployment.kubernetes.io/max-replicas"
 
-    /// Annotations of a Deployment that its ReplicaSets do not take over.
+    /// The annotations that are not copied from a Deployment to its ReplicaSets.
     static let notCopied: Set<String> = [
         "kubectl.kubernetes.io/last-applied-configuration", revision, revisionHistory,
         desiredReplicas, maxReplicas, "deprecated.deployment.rollback.to",
@@ -22,7 +22,7 @@ extension ReplicaSet {
 }
 
 extension Deployment {
-    /// Whether progress is watched at all: the largest Int32 means not.
+    /// Whether progress is tracked. A deadline of `Int32.max` turns tracking off.
     var hasProgressDeadline: Bool {
         value["spec"]["progressDeadlineSeconds"].int.map { $0 != Int(Int32.max) } ?? false
     }

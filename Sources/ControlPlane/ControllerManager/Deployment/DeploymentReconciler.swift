@@ -29,7 +29,7 @@ struct DeploymentReconciler: Reconciler {
             queue.addController(of: change.object, Deployment.self)
         }
         informers.pods.onChange { change in
-            // Recreate waits for the last old pod.
+            // The strategy Recreate must wait until the last old pod is deleted.
             guard case .deleted(let pod) = change,
                 let owner = pod.metadata.controller, owner.kind == ReplicaSet.kind,
                 let set = informers.replicaSets.get(
@@ -170,7 +170,8 @@ struct DeploymentReconciler: Reconciler {
         return nil
     }
 
-    /// A set of that name is there: ours, not seen yet; or another template with the same hash.
+    /// Handles a ReplicaSet name that already exists. The set is either this Deployment's and not
+    /// yet cached, or the hash has a collision.
     private func meet(
         _ wanted: ReplicaSet, _ history: ReplicaSetHistory
     ) async throws(Status) -> ReplicaSet? {
@@ -187,7 +188,7 @@ struct DeploymentReconciler: Reconciler {
         return nil
     }
 
-    /// Gives the set its revision, and the Deployment too.
+    /// Updates the revision annotation of the ReplicaSet and of the Deployment.
     private func refresh(
         _ set: ReplicaSet, _ history: ReplicaSetHistory
     ) async throws(Status) -> ReplicaSet {
@@ -254,7 +255,7 @@ struct DeploymentReconciler: Reconciler {
         if status == history.deployment.status {
             return plan.deadline(after: status).map { .requeue(after: $0) } ?? .done
         }
-        // Its metadata may have been written a moment ago; the status goes onto the newest.
+        // The metadata may just have been updated, so write the status to the newest version.
         var deployment: Deployment
         do {
             deployment = try await client.get(
@@ -284,7 +285,7 @@ struct DeploymentReconciler: Reconciler {
         if deployment != history.deployment { try await client.updateStatus(deployment) }
     }
 
-    /// The Deployment with the condition that says that it is paused or goes on; nil if it has it.
+    /// The Deployment with a condition that reports a pause or a resume; nil if no update is needed.
     private func pausedCondition(of deployment: Deployment) -> Deployment? {
         guard deployment.hasProgressDeadline else { return nil }
         let progress = deployment.status.conditions.first { $0.type == "Progressing" }

@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// What a Deployment's status should say.
+/// Computes the status of a Deployment.
 ///
 /// Upstream: kubernetes pkg/controller/deployment/progress.go, sync.go calculateStatus.
 struct DeploymentStatusPlan: Sendable {
@@ -10,7 +10,6 @@ struct DeploymentStatusPlan: Sendable {
     let allSets: [ReplicaSet]
     let now: SimulatedInstant
 
-    /// The counts and the condition `Available`.
     func counted() -> DeploymentStatus {
         var status = deployment.status
         let sum = { (count: (ReplicaSet) -> Int) in allSets.reduce(0) { $0 + count($1) } }
@@ -36,7 +35,7 @@ struct DeploymentStatusPlan: Sendable {
         return status
     }
 
-    /// The counts, and how the rollout comes along.
+    /// The status with the replica counts and the progress of the rollout.
     func rollout() -> DeploymentStatus {
         var status = counted()
         let current = condition("Progressing", of: status)
@@ -75,7 +74,7 @@ struct DeploymentStatusPlan: Sendable {
             ?? "Deployment \"\(deployment.metadata.name)\""
     }
 
-    /// Every replica is of the newest template, available, and the old ones are gone.
+    /// Whether all replicas are updated and available, and no old pods remain.
     func isComplete(_ status: DeploymentStatus) -> Bool {
         let wanted = deployment.spec.replicas
         return status.updatedReplicas == wanted && status.replicas == wanted

@@ -2,14 +2,14 @@ import API
 import Encoding
 import Simulation
 
-/// The ReplicaSets of a Deployment by age: which has its present template, which are old.
+/// A Deployment's ReplicaSets, sorted by age and divided into the new one and the old ones.
 ///
 /// Upstream: kubernetes pkg/controller/deployment/util/deployment_util.go.
 struct ReplicaSetHistory: Sendable {
     let deployment: Deployment
     /// In the order of their creation.
     let sets: [ReplicaSet]
-    /// The oldest set of the present template.
+    /// The oldest ReplicaSet that has the current template.
     let newSet: ReplicaSet?
     let oldSets: [ReplicaSet]
 
@@ -20,7 +20,7 @@ struct ReplicaSetHistory: Sendable {
         let wanted = Self.comparable(deployment.spec.template)
         newSet = self.sets.first {
             let template = $0.spec.template
-            // Most templates differ in their spec, which can be compared as it is.
+            // Compare the specs first: most templates differ there, and a spec needs no normalization.
             return template.value["spec"] == wanted["spec"] && Self.comparable(template) == wanted
         }
         let uid = newSet?.metadata.uid
@@ -36,7 +36,6 @@ struct ReplicaSetHistory: Sendable {
         return template.value
     }
 
-    /// The annotations that a set of this revision has.
     func annotations(of set: ReplicaSet?, revision: Int) -> [String: String] {
         var result = set?.metadata.annotations ?? [:]
         for (key, value) in deployment.metadata.annotations
@@ -53,14 +52,14 @@ struct ReplicaSetHistory: Sendable {
         return result
     }
 
-    /// The annotations that say for how many replicas a set was sized.
+    /// Sets the annotations that record the Deployment's replica count when the ReplicaSet was scaled.
     func sizes(into annotations: inout [String: String]) {
         let wanted = deployment.spec.replicas
         annotations[DeploymentNames.desiredReplicas] = "\(wanted)"
         annotations[DeploymentNames.maxReplicas] = "\(wanted + deployment.maxSurge)"
     }
 
-    /// A set of the present template, with as many pods as may be made at once.
+    /// A ReplicaSet for the current template, with as many replicas as the strategy allows now.
     func makeSet() -> ReplicaSet {
         let template = deployment.spec.template
         let hash = TemplateHash.text(
@@ -85,7 +84,7 @@ struct ReplicaSetHistory: Sendable {
         return set
     }
 
-    /// Old sets beyond the history limit that are empty, the lowest revisions first.
+    /// The empty old ReplicaSets that exceed the history limit, lowest revision first.
     var forgettable: [ReplicaSet] {
         let living = oldSets.filter { !$0.metadata.isBeingDeleted }
         let excess = living.count - deployment.spec.revisionHistoryLimit

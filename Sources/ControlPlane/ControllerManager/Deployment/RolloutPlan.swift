@@ -1,15 +1,15 @@
 import API
 import Simulation
 
-/// The arithmetic of a rollout: which ReplicaSet becomes how large next.
+/// The arithmetic of a rollout: which ReplicaSet to scale next, and to what size.
 ///
 /// ```
 ///   replicas 3, maxSurge 1, maxUnavailable 0
 ///   old 3 new 0 ─▶ old 3 new 1 ─(new one available)─▶ old 2 new 1 ─▶ old 2 new 2 ─▶ ...
 /// ```
 /// **Invariants**
-/// 1. Sizes never add up to more than `replicas + maxSurge` by a step up.
-/// 2. A step down leaves `replicas - maxUnavailable` pods available.
+/// 1. Scaling up never raises the total size above `replicas + maxSurge`.
+/// 2. Scaling down leaves at least `replicas - maxUnavailable` pods available.
 ///
 /// Upstream: kubernetes pkg/controller/deployment/rolling.go, sync.go.
 struct RolloutPlan: Sendable {
@@ -38,7 +38,7 @@ struct RolloutPlan: Sendable {
         return new + min(limit - all, wanted - new)
     }
 
-    /// The step of the new set; nil if it stays.
+    /// The scaling step for the new ReplicaSet; nil if its size does not change.
     func newStep() -> Step? {
         guard let set = newSet, set.spec.replicas != wanted else { return nil }
         if set.spec.replicas > wanted { return Step(set: set, size: wanted) }
@@ -47,7 +47,7 @@ struct RolloutPlan: Sendable {
         return size == set.spec.replicas ? nil : Step(set: set, size: size)
     }
 
-    /// The steps of the old sets: broken pods first, then as many as may be missing.
+    /// Scales down the old ReplicaSets: unhealthy pods first, then as many as `maxUnavailable` allows.
     func oldSteps() -> [Step] {
         let old = oldSets.filter { $0.spec.replicas > 0 }
         guard !old.isEmpty, let newSet else { return [] }
@@ -78,14 +78,14 @@ struct RolloutPlan: Sendable {
 
     // MARK: - Recreate
 
-    /// All old sets to nothing.
+    /// Scales all old ReplicaSets to zero.
     func recreateSteps() -> [Step] {
         oldSets.filter { $0.spec.replicas > 0 }.map { Step(set: $0, size: 0) }
     }
 
     // MARK: - Scaling
 
-    /// Whether some set was made for another number of replicas than is wanted now.
+    /// Whether a ReplicaSet was last scaled for a different `spec.replicas` than the current one.
     var isScaling: Bool {
         all.contains { set in
             set.spec.replicas > 0
@@ -94,7 +94,7 @@ struct RolloutPlan: Sendable {
         }
     }
 
-    /// The steps after `spec.replicas` has changed: in the middle of a rollout all sets share.
+    /// The steps after `spec.replicas` has changed. During a rollout, all ReplicaSets scale proportionally.
     func scalingSteps() -> [Step] {
         let active = all.filter { $0.spec.replicas > 0 }
         if active.count <= 1 {
@@ -116,7 +116,7 @@ struct RolloutPlan: Sendable {
         let total = active.reduce(0) { $0 + $1.spec.replicas }
         let allowed = wanted > 0 ? wanted + deployment.maxSurge : 0
         let toAdd = allowed - total
-        // Larger sets first; of equals the newer when growing, the older when shrinking.
+        // Larger sets first. On a tie, newer sets come first when growing, and older ones when shrinking.
         let order = active.sorted { left, right in
             if left.spec.replicas != right.spec.replicas {
                 return left.spec.replicas > right.spec.replicas

@@ -12,10 +12,10 @@ struct DisruptionPlan {
     var expected: Int
     var desired: Int
     var healthy: Int
-    /// Pods that were evicted, though nobody has seen them go yet: their names and since when.
+    /// The pods that were evicted but whose deletion has not been observed, with their eviction times.
     var disrupted: [(name: String, since: Value)]
 
-    /// `scale` is how many pods the controllers of these pods want together.
+    /// `scale` is the total desired replica count of the pods' controllers.
     init(_ budget: PodDisruptionBudget, pods: [Pod], scale: Int, now: SimulatedInstant) {
         let spec = budget.spec
         switch (spec.maxUnavailable, spec.minAvailable) {
@@ -48,7 +48,7 @@ struct DisruptionPlan {
         }
     }
 
-    /// Whether it matters how many pods the controllers want.
+    /// Whether the budget depends on the controllers' desired replica count.
     static func needsScale(_ budget: PodDisruptionBudget) -> Bool {
         if budget.spec.maxUnavailable != nil { return true }
         if case .string = budget.spec.minAvailable { return true }
@@ -57,7 +57,6 @@ struct DisruptionPlan {
 
     var allowed: Int { expected <= 0 ? 0 : max(0, healthy - desired) }
 
-    /// The status that says so.
     func status(of budget: PodDisruptionBudget, now: String) -> Value {
         var status: Value = ["observedGeneration": .int(Int64(budget.metadata.generation ?? 0))]
         if !disrupted.isEmpty {
@@ -73,7 +72,7 @@ struct DisruptionPlan {
         return status
     }
 
-    /// The status of a budget whose pods could not be counted: nothing may go.
+    /// The status of a budget whose pods could not be counted: no disruption is allowed.
     static func failure(_ message: String, of budget: PodDisruptionBudget, now: String) -> Value {
         var status = budget.value["status"] ?? .object(Object())
         status["disruptionsAllowed"] = 0
@@ -81,7 +80,8 @@ struct DisruptionPlan {
         return status
     }
 
-    /// The budget's conditions with a new `DisruptionAllowed`; its time changes with its status.
+    /// The budget's conditions with a new `DisruptionAllowed`; its transition time changes only
+    /// with its status.
     private static func conditions(
         of budget: PodDisruptionBudget, _ isAllowed: Bool, _ reason: String, _ message: String = "",
         now: String

@@ -2,7 +2,7 @@ import API
 import Client
 import Simulation
 
-/// Counts the pods of each PodDisruptionBudget, so that evictions know whether one may go.
+/// Counts the pods of each PodDisruptionBudget, so that evictions know whether a pod may be evicted.
 ///
 /// Upstream: kubernetes pkg/controller/disruption/disruption.go.
 struct DisruptionReconciler: Reconciler {
@@ -90,7 +90,7 @@ struct DisruptionReconciler: Reconciler {
                 + "an integer value.")
     }
 
-    /// How many pods the controllers of `pods` want together; a pod without one counts for none.
+    /// The total desired replica count of the pods' controllers. A pod without a controller adds nothing.
     private func wanted(by pods: [Pod]) async throws(Status) -> Int {
         var scales: [String: Int] = [:]
         for pod in pods {
@@ -102,7 +102,7 @@ struct DisruptionReconciler: Reconciler {
                 let set = informers.replicaSets.get(
                     NamespacedName(namespace: namespace, name: reference.name))
             {
-                // Of a Deployment's sets, all together have the Deployment's size.
+                // All ReplicaSets of a Deployment together count as the Deployment's size.
                 let name = set.metadata.controller?.name ?? ""
                 let deployment = informers.deployments.get(
                     NamespacedName(namespace: namespace, name: name))
@@ -137,7 +137,7 @@ struct DisruptionReconciler: Reconciler {
 }
 
 extension LabelSelector {
-    /// As Go prints the structure into a message.
+    /// The value as Go prints the struct in a message.
     fileprivate var goText: String {
         let labels = matchLabels.sorted { $0.key < $1.key }.map { "\($0.key): \($0.value)," }
         let expressions = matchExpressions.map {

@@ -5,8 +5,8 @@ import Simulation
 
 /// One revision of a pod that has an address, with its entries for Endpoints and EndpointSlices.
 ///
-/// Each reconcile lists all pods of a Service, of which few have changed. The entries of the others
-/// are made once, and comparing them with the stored ones ends at their addresses in memory.
+/// Each reconcile lists all pods of a Service, but few of them have changed. The entries of unchanged pods
+/// are reused, so comparing them with the stored entries is only a pointer comparison.
 final class Backend: Sendable {
     let pod: Pod
     let name: String
@@ -17,9 +17,9 @@ final class Backend: Sendable {
     let hostname: String?
     let isReady: Bool
     let isTerminating: Bool
-    /// For Endpoints, without what depends on the Service.
+    /// The entry for Endpoints, without the fields that depend on the Service.
     let address: EndpointAddress
-    /// For an EndpointSlice, without what depends on the Service or the node.
+    /// The entry for an EndpointSlice, without the fields that depend on the Service or the node.
     let endpoint: Endpoint
 
     /// Nil for a pod without an address.

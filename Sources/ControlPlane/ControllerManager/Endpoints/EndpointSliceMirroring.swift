@@ -59,7 +59,7 @@ struct EndpointSliceMirroring: Reconciler {
         return .done
     }
 
-    /// Whether these Endpoints have a service, and nobody else makes slices for it.
+    /// Whether these Endpoints have a Service, and no other controller creates slices for it.
     private func isMirrored(_ name: NamespacedName) -> Bool {
         guard let endpoints = informers.endpoints.get(name), !endpoints.metadata.isBeingDeleted,
             endpoints.metadata.label(Self.skipLabel) != "true",
@@ -69,14 +69,15 @@ struct EndpointSliceMirroring: Reconciler {
         return service.spec.selector.isEmpty
     }
 
-    /// Pure: the slices that show a hand-made object.
+    /// The slices that mirror a manually created Endpoints object. This function is pure.
     static func slices(_ endpoints: Endpoints) -> [EndpointSlice] {
         endpoints.subsets.flatMap { subset in
             ["IPv4", "IPv6"].compactMap { slice(of: subset, type: $0, endpoints) }
         }
     }
 
-    /// Nil if the subset has no addresses of the type; at most as many endpoints as are mirrored.
+    /// Nil if the subset has no addresses of this type. The number of endpoints is capped at the
+    /// mirroring limit.
     private static func slice(
         of subset: EndpointSubset, type: String, _ endpoints: Endpoints
     ) -> EndpointSlice? {

@@ -71,9 +71,9 @@ struct EndpointSliceReconciler: Reconciler {
         informers.nodes.get(name: node)?.metadata.label("topology.kubernetes.io/zone")
     }
 
-    /// Pure: the slices that show these backends; one without endpoints if there are none.
+    /// The slices for these backends, or one empty slice if there are no backends. This function is pure.
     ///
-    /// A slice that must replace a certain one of `present` has its name.
+    /// A slice that must replace a specific slice in `present` has that slice's name.
     static func slices(
         _ backends: ServiceEndpoints, over present: [EndpointSlice],
         zoneOf zone: (String) -> String?
@@ -95,7 +95,6 @@ struct EndpointSliceReconciler: Reconciler {
         return slices.isEmpty ? [slice(of: backends.service, [])] : slices
     }
 
-    /// A slice without endpoints.
     private static func slice(of service: Service, _ ports: [EndpointPort]) -> EndpointSlice {
         var slice = EndpointSlice([
             "apiVersion": "discovery.k8s.io/v1", "kind": "EndpointSlice",

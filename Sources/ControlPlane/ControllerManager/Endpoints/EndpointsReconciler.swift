@@ -79,7 +79,7 @@ struct EndpointsReconciler: Reconciler {
         return labels
     }
 
-    /// Pure: the subsets that show these backends, and whether some had to be left out.
+    /// The subsets for these backends, and whether any address was omitted. This function is pure.
     ///
     /// Ready addresses come before others, and each subset gets its share of the limit.
     /// Source: kube-controller-manager 1.34, with 1,140 pods at two ports.
@@ -105,7 +105,7 @@ struct EndpointsReconciler: Reconciler {
         return (subsets, groups.reduce(0) { $0 + $1.pods.count } > Defaults.endpointsAddressesMax)
     }
 
-    /// The first pods of each list, in proportion to its length, as far as `room` lasts.
+    /// Takes the first pods of each list, dividing `room` among the lists in proportion to their lengths.
     private static func shares(of lists: [[Backend]], in room: inout Int) -> [[Backend]] {
         let total = max(1, lists.reduce(0) { $0 + $1.count })
         let whole = room

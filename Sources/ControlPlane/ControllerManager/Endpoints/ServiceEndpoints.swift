@@ -2,7 +2,7 @@ import API
 import Client
 import Simulation
 
-/// Which pods stand behind a service, and at which ports.
+/// The pods that back a Service, and their ports.
 ///
 /// Upstream: kubernetes pkg/controller/endpoint, staging/src/k8s.io/endpointslice.
 struct ServiceEndpoints: Sendable {
@@ -32,12 +32,12 @@ struct ServiceEndpoints: Sendable {
         !service.spec.selector.isEmpty && service.spec.type != "ExternalName"
     }
 
-    /// The name by which a pod is known below a headless service.
+    /// The pod's hostname in the DNS records of a headless Service.
     func hostname(of backend: Backend) -> String? {
         backend.hostname.flatMap { backend.pod.spec.subdomain == service.metadata.name ? $0 : nil }
     }
 
-    /// The ports of the service as numbers of this pod.
+    /// The Service's ports, resolved to this pod's port numbers.
     func ports(of pod: Pod) -> [EndpointPort] {
         service.spec.ports.compactMap { port in
             guard let number = Self.number(of: port, in: pod) else { return nil }
@@ -50,7 +50,7 @@ struct ServiceEndpoints: Sendable {
         }
     }
 
-    /// A port by number is taken as it is; one by name is looked up in the pod's containers.
+    /// A numeric target port is used directly. A named one is looked up in the pod's containers.
     private static func number(of port: ServicePort, in pod: Pod) -> Int? {
         switch port.targetPort {
         case .int(let number): return number == 0 ? port.port : number
@@ -66,8 +66,8 @@ struct ServiceEndpoints: Sendable {
         }
     }
 
-    /// Pods that have the same port numbers, in the order of their first pods. Pods that have none
-    /// of the service's ports are left out.
+    /// Groups the pods by their port numbers. The groups are in the order of their first pods. Pods
+    /// that have none of the service's ports are left out.
     func groups(_ pods: [Backend]) -> [(ports: [EndpointPort], pods: [Backend])] {
         // Only a target port that is given by name can differ from pod to pod.
         if let first = pods.first,
@@ -93,7 +93,7 @@ struct ServiceEndpoints: Sendable {
 }
 
 extension ServiceEndpoints {
-    /// With the live pods that the service selects and that have an address.
+    /// Collects the live pods that the Service selects and that have an address.
     init(_ service: Service, _ informers: Informers) {
         let selected = Self.selector(of: service).map {
             informers.livePodsByLabel.selected(by: $0, in: service.metadata.namespace)
@@ -102,7 +102,7 @@ extension ServiceEndpoints {
     }
 }
 
-/// Puts services into `queue` when they, their pods or what was made for them change.
+/// Adds a Service to `queue` when the Service, its pods or its endpoint objects change.
 func feedServices(
     _ queue: WorkQueue<NamespacedName>, _ informers: Informers
 ) {

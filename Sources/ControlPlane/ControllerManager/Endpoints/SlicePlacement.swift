@@ -8,18 +8,18 @@ import Encoding
 ///
 /// Upstream: kubernetes staging/src/k8s.io/endpointslice/reconciler.go reconcileByPortMapping.
 ///
-/// New endpoints go to the first EndpointSlices with room; upstream prefers those that
-/// change anyway, and a new slice over changing several.
+/// New endpoints go to the first EndpointSlices with room; upstream prefers slices that it must
+/// update anyway, and would rather create a slice than update several.
 enum SlicePlacement {
     /// The pods of one slice.
     struct Batch {
-        /// The present slice that gets them; nil if any will do.
+        /// The existing slice that must hold the pods; nil if any slice can.
         var slice: String?
         /// In the order of their names.
         var pods: [Backend] = []
     }
 
-    /// `pods` are in the order of their names, and `present` are the slices with their ports.
+    /// `pods` must be sorted by name. `present` are the existing slices that have the same ports.
     static func batches(of pods: [Backend], in present: [EndpointSlice]) -> [Batch] {
         let limit = Defaults.endpointsPerSlice
         if pods.count <= limit, present.count <= 1 { return [Batch(pods: pods)] }

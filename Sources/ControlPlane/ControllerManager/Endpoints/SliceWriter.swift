@@ -5,8 +5,8 @@ import Simulation
 /// Creates, updates and deletes the EndpointSlices of one service to match the desired ones.
 struct SliceWriter {
     let client: KubeClient
-    /// Whether slices are annotated with the time of their last change; else they have the
-    /// annotations that are wanted.
+    /// Whether slices are annotated with the time of their last change. Otherwise they get the
+    /// desired slices' annotations.
     var tellsTime = true
 
     /// Writes what differs: reuses slices with the same ports and address type, and creates or

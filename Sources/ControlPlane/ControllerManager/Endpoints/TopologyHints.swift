@@ -1,6 +1,6 @@
 import API
 
-/// Shares out a Service's endpoints among the zones in proportion to their CPUs, for `topology-mode: Auto`.
+/// Distributes a Service's endpoints among the zones in proportion to their CPUs, for `topology-mode: Auto`.
 ///
 /// ```
 ///   zones a and b with equal CPUs    endpoints in a, a, a, b ──▶ hints a, a, b, b
@@ -9,7 +9,7 @@ import API
 /// Upstream: kubernetes staging/src/k8s.io/endpointslice/topologycache.
 /// Differs: no Event says whether a Service with `topology-mode: Auto` has got hints.
 struct TopologyHints {
-    /// Each zone's part of the CPUs of the ready workers. Empty if one of those nodes has no zone.
+    /// Each zone's fraction of the CPUs of the ready workers. Empty if one of those nodes has no zone.
     private var shares: [String: Double] = [:]
 
     /// How much more than an even share of the traffic an endpoint may get.
@@ -61,7 +61,7 @@ struct TopologyHints {
         guard shares.count > 1, hints.count == ownZones.count, hints.count >= shares.count else {
             return []
         }
-        // How many endpoints each zone has beyond its due; negative if it has too few.
+        // How many endpoints each zone has beyond its fair share; negative if it has too few.
         var surplus: [(zone: String, count: Double)] = []
         var needed = 0
         for (zone, share) in shares.sorted(by: { $0.key < $1.key }) {
@@ -73,12 +73,12 @@ struct TopologyHints {
         guard needed <= hints.count else { return [] }
         while true {
             surplus.sort { $0.count > $1.count }
-            let giver = surplus[0]
-            let taker = surplus[surplus.count - 1]
-            guard min(giver.count, -taker.count) >= 0.5, max(giver.count, -taker.count) >= 1,
-                let moved = hints.lastIndex(of: giver.zone)
+            let donor = surplus[0]
+            let receiver = surplus[surplus.count - 1]
+            guard min(donor.count, -receiver.count) >= 0.5, max(donor.count, -receiver.count) >= 1,
+                let moved = hints.lastIndex(of: donor.zone)
             else { return hints }
-            hints[moved] = taker.zone
+            hints[moved] = receiver.zone
             surplus[0].count -= 1
             surplus[surplus.count - 1].count += 1
         }

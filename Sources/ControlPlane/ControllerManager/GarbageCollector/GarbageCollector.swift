@@ -2,7 +2,7 @@ import API
 import Client
 import Simulation
 
-/// Deletes what has lost its owners, and carries out foreground and orphan deletions.
+/// Deletes objects whose owners are gone, and carries out foreground and orphan deletions.
 ///
 /// ```
 ///   monitors of all resources ──▶ OwnerGraph ──changed uids──▶ queue ──▶ verdict ──▶ API server
@@ -18,7 +18,7 @@ final class GarbageCollector: Sendable {
     private let queue: WorkQueue<String>
     private let watcher: KubeClient
     private let catalog: Confined<ResourceCatalog>
-    /// Told when a CustomResourceDefinition has changed.
+    /// Receives a message when a CustomResourceDefinition has changed.
     private let definitions: Mailbox<Void>
     private let observers: Confined<[Observer]>
     private let standby: Standby?
@@ -76,7 +76,7 @@ final class GarbageCollector: Sendable {
 
     /// Repeats discovery whenever a CustomResourceDefinition changes.
     ///
-    /// Upstream: garbagecollector.go Sync, which looks every 30 s.
+    /// Upstream: garbagecollector.go Sync, which polls every 30 s.
     private func followCustomResources() async {
         var running: [APIResource: Task<Void, Never>] = [:]
         defer { for task in running.values { task.cancel() } }
@@ -165,7 +165,7 @@ final class GarbageCollector: Sendable {
 
     // MARK: - What it does
 
-    /// The objects that the collector looks at now, or will look at.
+    /// The objects that the collector is processing or has queued.
     var dueKeys: [History.Subject] { queue.unfinishedNames.compactMap(subject) }
 
     private func subject(_ uid: String) -> History.Subject? {
@@ -201,7 +201,7 @@ final class GarbageCollector: Sendable {
     private func process(_ uid: String) async throws(Status) {
         var absent: Set<String> = []
         var present: Set<String> = []
-        // Each round learns of at least one owner; two rounds are enough.
+        // Two rounds are enough: the first looks up unknown owners, and the second acts on the result.
         for _ in 0..<2 {
             let verdict = graph.value.verdict(on: uid, absent: absent, present: present)
             guard let node = graph.value.node(uid) else { return }
@@ -246,7 +246,7 @@ final class GarbageCollector: Sendable {
         let version: Value?
     }
 
-    /// Nil if the object's name now belongs to another one.
+    /// Reads the object. Returns nil if it has been replaced by another object of the same name.
     ///
     /// - Throws: 404 if it is gone.
     private func read(_ node: OwnerGraph.Node) async throws(Status) -> Latest? {
@@ -272,7 +272,7 @@ final class GarbageCollector: Sendable {
         _ owner: OwnerReference, for node: OwnerGraph.Node
     ) async throws(Status) -> Bool {
         let kind = GroupVersionKind(apiVersion: owner.apiVersion, kind: owner.kind)
-        // An owner of a kind that nobody serves cannot be shown to be gone.
+        // If the owner's kind is not served, its absence cannot be proved, so assume that it exists.
         guard let resource = catalog.value.resource(of: kind) else { return true }
         let namespace = resource.isNamespaced ? node.name.namespace : ""
         do {
@@ -280,7 +280,7 @@ final class GarbageCollector: Sendable {
                 "GET", path(resource, NamespacedName(namespace: namespace, name: owner.name)))
             return object["metadata"]["uid"].string == owner.uid
         } catch {
-            // Without a name it is the kind that was not found: `--runtime-config` has turned it off.
+            // A 404 without the owner's name means that `--runtime-config` has disabled the kind.
             if error.reason == .notFound { return error.details?.name != owner.name }
             throw error
         }
@@ -327,7 +327,7 @@ final class GarbageCollector: Sendable {
         }
     }
 
-    /// The change comes back as an event, and with it the next verdict.
+    /// The resulting watch event triggers the next decision about the object.
     private func unblockOwners(of latest: Latest) async throws(Status) {
         let references = latest.node.owners.map { owner in
             var value = owner.value

@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// Which objects own which, by uid: the memory of the garbage collector.
+/// The garbage collector's graph of owners and dependents, by uid.
 ///
 /// **Invariants**
 /// 1. `dependents[owner]` holds exactly the nodes whose references name `owner`.
@@ -33,22 +33,22 @@ struct OwnerGraph: Sendable {
     }
 
     private(set) var nodes: [String: Node] = [:]
-    /// The names of the kinds that were ever put.
+    /// The names of all kinds that have ever been added to the graph.
     private var kindNames = NameTable<Bool>()
     private var dependents: [String: Set<String>] = [:]
-    /// How many references with `blockOwnerDeletion` name each owner; no entry for none.
+    /// How many references with `blockOwnerDeletion` name each owner; owners without any have no entry.
     private var blockers: [String: Int] = [:]
 
     func node(_ uid: String) -> Node? { nodes[uid] }
 
-    /// Those that name `uid` as an owner, in the order of kind and name.
+    /// The dependents of the owner `uid`, sorted by kind and name.
     func dependents(of uid: String) -> [Node] {
         (dependents[uid] ?? []).compactMap { nodes[$0] }.sorted {
             $0.kind == $1.kind ? $0.name < $1.name : $0.kind.description < $1.kind.description
         }
     }
 
-    /// O(all nodes), unless no object of this kind was ever put.
+    /// The nodes of one kind. Takes O(all nodes) time, unless the kind was never added.
     func nodes(of kind: GroupVersionKind) -> [Node] {
         kindNames[kind.kind] == nil ? [] : nodes.values.filter { $0.kind == kind }
     }
@@ -85,26 +85,27 @@ struct OwnerGraph: Sendable {
         case nothing
         /// No owner is left.
         case delete(propagation: String)
-        /// Some owners are gone, one is left: the references to those gone are dropped.
+        /// Some owners are gone, but at least one remains. Remove the references to the missing owners.
         case dropReferences(to: [String])
-        /// It must not hold its owners back, before it is judged again.
+        /// Clear the object's `blockOwnerDeletion` flags, and then decide again.
         case unblockOwners
-        /// Its dependents are gone: it may go too.
+        /// The object's blocking dependents are gone, so its foreground deletion can finish.
         case finishForeground
-        /// Its dependents lose their references first.
+        /// Remove the dependents' references to the object before it is deleted.
         case orphanDependents
-        /// The owners in this list must be asked for, since the graph does not know them.
+        /// The graph does not have these owners, so they must be looked up on the API server.
         case lookUp([OwnerReference])
     }
 
-    /// `isAbsent` says of owners that the API server does not have (or has with another uid).
+    /// Decides what to do with an object. `absent` and `present` are the owners that were looked up
+    /// and found to be missing or to exist.
     ///
     /// Upstream: kubernetes pkg/controller/garbagecollector attemptToDeleteItem.
     func verdict(on uid: String, absent: Set<String>, present: Set<String>) -> Verdict {
         guard let node = nodes[uid] else { return .nothing }
         if node.orphansDependents { return .orphanDependents }
         if node.waitsForDependents {
-            // Only dependents that ask for it hold their owner back.
+            // Only dependents with `blockOwnerDeletion` delay their owner's deletion.
             return blockers[uid] == nil ? .finishForeground : .nothing
         }
         if node.isBeingDeleted || node.owners.isEmpty { return .nothing }

@@ -1,7 +1,8 @@
 import API
 import Simulation
 
-/// The finish times of each Job's failed pods, kept so that the back-off outlasts their deletion.
+/// The finish times of each Job's failed pods, kept so that the back-off continues after the pods
+/// are deleted.
 ///
 /// Upstream: kubernetes pkg/controller/job/backoff_utils.go backoffStore.
 final class JobFailures: Sendable {
@@ -15,7 +16,7 @@ final class JobFailures: Sendable {
         ends.value[job, default: [:]][pod.metadata.uid] = end
     }
 
-    /// The ends of those that are not among `pods`.
+    /// The finish times of the Job's failed pods that are no longer in `pods`.
     func before(_ pods: [Pod], of job: NamespacedName) -> [SimulatedInstant] {
         let here = Set(pods.map(\.metadata.uid))
         return (ends.value[job] ?? [:]).filter { !here.contains($0.key) }.values.sorted()

@@ -2,9 +2,9 @@ import API
 import Client
 import Simulation
 
-/// Takes the tracking finalizer off pods, and remembers it until the watch has shown it.
+/// Removes the tracking finalizer from pods, and remembers each removal until the watch shows it.
 ///
-/// Until then the local copy of a pod still has the finalizer, and it would be counted twice.
+/// Until then the cached pod still has the finalizer, so it would otherwise be counted twice.
 final class JobFinalizers: Sendable {
     private let client: KubeClient
     private let ownWrites: OwnWrites
@@ -16,17 +16,17 @@ final class JobFinalizers: Sendable {
         released = Confined(client.simulation, [])
     }
 
-    /// Whether the pod has the finalizer as far as is known here.
+    /// Whether the pod still has the finalizer, taking this controller's own removals into account.
     func isTracked(_ pod: Pod) -> Bool {
         pod.isTracked && !released.value.contains(pod.metadata.uid)
     }
 
-    /// The watch has shown a pod.
+    /// Called for each watch event of a pod.
     func seen(_ pod: Pod, isGone: Bool) {
         if isGone || !pod.isTracked { released.value.remove(pod.metadata.uid) }
     }
 
-    /// Takes the finalizer off all of `pods`; pods that are gone have none.
+    /// Removes the finalizer from all `pods`. Pods that no longer exist are ignored.
     func release(_ pods: [Pod]) async throws(Status) {
         for pod in pods where isTracked(pod) {
             do { try await release(pod) } catch {

@@ -1,14 +1,14 @@
 import API
 import Simulation
 
-/// Where each index of an indexed Job stands: done, given up, or to be tried again.
+/// The state of each index of an indexed Job: succeeded, failed for good, or to be retried.
 ///
 /// ```
 ///   index 0: pod failed (0 failures before) ──▶ pod failed (1) ──▶ beyond backoffLimitPerIndex 1
 ///            the next pod's annotation says 1       ──▶ status.failedIndexes: "0"
 /// ```
-/// The number of failures travels in an annotation from pod to pod, so that pods of the past may be
-/// cleaned away.
+/// Each pod carries the failure count of its index in an annotation, so earlier pods can be
+/// deleted.
 ///
 /// Upstream: kubernetes pkg/controller/job/indexed_job_utils.go and backoff_utils.go.
 struct JobIndexes: Sendable {
@@ -19,7 +19,7 @@ struct JobIndexes: Sendable {
     private(set) var succeeded: Set<Int>
     /// Indexes that are not tried again.
     private(set) var failed: Set<Int> = []
-    /// The last failed pod of each index that no other has followed.
+    /// The last failed pod of each index that has no replacement yet.
     private var lastFailed: [Int: Pod] = [:]
     private let isLimited: Bool
     private let policy: PodFailurePolicy?
@@ -56,20 +56,20 @@ struct JobIndexes: Sendable {
         count(failures, of: pod).addingOrClamped(count(ignoredFailures, of: pod))
     }
 
-    /// Whether the pod must stay until its successor has taken over the count from it.
+    /// Whether the pod must be kept until its replacement has copied its failure count.
     func isNeeded(_ pod: Pod) -> Bool {
         guard isLimited, let index = pod.jobIndex, !failed.contains(index) else { return false }
         return lastFailed[index]?.metadata.uid == pod.metadata.uid
     }
 
-    /// When an index may be tried again after a failure: 10 s later, doubling with each.
+    /// When an index may be tried again after a failure: after 10 s, doubling with each failure.
     func retry(of index: Int) -> SimulatedInstant? {
         guard let pod = lastFailed[index], let end = pod.endOfWork else { return nil }
         let pause = Defaults.jobPodBackoff * (1 << min(Self.count(Self.failures, of: pod), 10))
         return end.advanced(by: min(pause, Defaults.jobPodBackoffLimit))
     }
 
-    /// Tells the new pod of an index how often the index has failed.
+    /// Annotates a new pod with the failure count of its index.
     func mark(_ pod: inout Pod, index: Int) {
         guard isLimited else { return }
         let last = lastFailed[index]
@@ -98,7 +98,7 @@ struct JobIndexes: Sendable {
         return numbers
     }
 
-    /// `0-2,4`; nil for none.
+    /// Formats indexes as `0-2,4`; nil for an empty set.
     static func ranges(_ indexes: Set<Int>) -> String? {
         let numbers = indexes.sorted()
         var parts: [String] = []
@@ -119,10 +119,10 @@ struct JobIndexes: Sendable {
 extension Pod {
     static let jobIndexName = "batch.kubernetes.io/job-completion-index"
 
-    /// Which part of an indexed Job it works on.
+    /// The pod's completion index in an indexed Job.
     var jobIndex: Int? { metadata.annotation(Self.jobIndexName).flatMap { Int($0) } }
 
-    /// When its last container ended, as far as that is known.
+    /// When the pod's last container finished, if that is known.
     var endOfWork: SimulatedInstant? {
         let ends = status.containerStatuses.compactMap { $0.state.terminated?.finishedAt }
         return ends.compactMap(instant).max()

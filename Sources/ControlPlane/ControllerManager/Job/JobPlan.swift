@@ -13,18 +13,18 @@ struct JobPlan: Sendable {
     let now: SimulatedInstant
     private let active: [Pod]
     private let succeeded: [Pod]
-    /// Those that have failed, and those that are being deleted and may vanish without an end.
+    /// The pods that have failed, and those that are being deleted and may disappear before they finish.
     private let failed: [Pod]
     private let earlierFailures: [SimulatedInstant]
     private let terminating: Int
-    /// Nil for a Job whose pods are all alike.
+    /// Nil unless the Job is indexed.
     private let indexes: JobIndexes?
-    /// Pods that ended and still have the tracking finalizer: to be counted and let go.
+    /// Finished pods that still have the tracking finalizer. They must be counted and then released.
     let ended: [Pod]
-    /// Whether failed pods are kept until their successors know of them.
+    /// Whether failed pods are kept until their replacements have copied the failure count.
     private let isWithholding: Bool
     private let tracking: JobTracking
-    /// How long until something must be done that no event announces.
+    /// The time until the next reconcile that no watch event would trigger.
     private(set) var nextLook: Duration?
     private var created = 0
     private var deleted: [Pod] = []
@@ -33,12 +33,12 @@ struct JobPlan: Sendable {
         var job: Job
         var creations: [Pod] = []
         var deletions: [Pod] = []
-        /// Whether the deleted pods did nothing wrong: they are not counted as failed.
+        /// Whether the pods to delete should not be counted as failed.
         var isBlameless = true
     }
 
-    /// `earlierFailures` are the ends of failed pods that are gone; `isTracked` tells whether a pod
-    /// still has the tracking finalizer.
+    /// `earlierFailures` are the finish times of failed pods that are gone; `isTracked` tells
+    /// whether a pod still has the tracking finalizer.
     init(
         job: Job, pods: [Pod], now: SimulatedInstant, earlierFailures: [SimulatedInstant] = [],
         isTracked: (Pod) -> Bool = { $0.isTracked }
@@ -113,7 +113,8 @@ struct JobPlan: Sendable {
         return ("FailedIndexes", "Job has failed indexes")
     }
 
-    /// With `restartPolicy: OnFailure` the kubelet starts containers again; those count instead.
+    /// Whether container restarts exceed the back-off limit. They count as failures with
+    /// `restartPolicy: OnFailure`.
     private var restartsExceeded: Bool {
         guard job.spec.template.spec.restartPolicy == "OnFailure" else { return false }
         let restarts = active.flatMap(\.status.containerStatuses).reduce(0) { $0 + $1.restartCount }
@@ -129,7 +130,7 @@ struct JobPlan: Sendable {
         if let indexes, let why = job.spec.successPolicy?.satisfaction(by: indexes.succeeded) {
             return ("SuccessPolicy", why)
         }
-        // A work queue: one success says that there is nothing left to do.
+        // Without `completions`, the Job is a work queue: one success is enough once no pod is active.
         let isEnough =
             job.spec.completions.map { successes >= $0 } ?? (successes > 0 && active.isEmpty)
         return isEnough
@@ -149,7 +150,6 @@ struct JobPlan: Sendable {
 
     // MARK: - What to do
 
-    /// The pods to make and to delete.
     mutating func work() -> Work {
         var work = Work(job: job)
         if failure != nil || success != nil {
@@ -160,7 +160,7 @@ struct JobPlan: Sendable {
         } else {
             nextLook = timeLeft
             let surplus = active.count - wanted
-            // With `podReplacementPolicy: Failed` a pod that is leaving still holds its place.
+            // With `podReplacementPolicy: Failed`, a terminating pod is not replaced yet.
             let leaving = job.spec.podReplacementPolicy == "Failed" ? terminating : 0
             work.deletions = surplusPods(surplus)
             if surplus + leaving < 0 { work.creations = newPods(-surplus - leaving) }
@@ -170,10 +170,10 @@ struct JobPlan: Sendable {
         return work
     }
 
-    /// One of the pods to make could not be made.
+    /// Records that one of the planned pods could not be created.
     mutating func wasNotCreated() { created -= 1 }
 
-    /// Pods whose index is now out of range, then others, starting with those that are not ready.
+    /// The pods to delete: first those whose index is out of range, then unready pods, then others.
     private func surplusPods(_ count: Int) -> [Pod] {
         let completions = indexes?.completions ?? .max
         let beyond = active.filter { ($0.jobIndex ?? 0) >= completions }
@@ -182,7 +182,6 @@ struct JobPlan: Sendable {
         return beyond + others.prefix(max(0, count - beyond.count))
     }
 
-    /// How many pods should run.
     private var wanted: Int {
         guard let completions = job.spec.completions else {
             return successes > 0 ? active.count : job.spec.parallelism
@@ -209,14 +208,14 @@ struct JobPlan: Sendable {
         return pods
     }
 
-    /// Whether `instant` has come; if not, the Job is looked at again then.
+    /// Whether `instant` has been reached. If not, schedules a reconcile for that time.
     private mutating func isTime(_ instant: SimulatedInstant?) -> Bool {
         guard let left = instant.map({ now.duration(to: $0) }), left > .zero else { return true }
         nextLook = min(nextLook ?? left, left)
         return false
     }
 
-    /// When the back-off after the last failure is over: after 10 s, doubling.
+    /// When the back-off after the last failure ends. It starts at 10 s and doubles with each failure.
     private var lastRetry: SimulatedInstant? {
         let failures = failed.filter { $0.status.phase == "Failed" }.compactMap(\.endOfWork)
         let ends = (earlierFailures + failures).sorted()
@@ -254,8 +253,8 @@ struct JobPlan: Sendable {
 
     // MARK: - What to say
 
-    /// The status after the work has been done: with the ended pods noted, and once they have
-    /// been let go (`isReleased`) counted.
+    /// The status after the work is done. Finished pods are listed as uncounted, or are counted if
+    /// their finalizers have been removed (`isReleased`).
     func status(isReleased: Bool = false) -> JobStatus {
         var status = job.status
         var tracking = tracking

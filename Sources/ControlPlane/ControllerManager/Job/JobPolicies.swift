@@ -1,17 +1,17 @@
 import API
 
-/// What the pod failure policy says of a failed pod.
+/// Applies the pod failure policy to a failed pod.
 ///
 /// Upstream: kubernetes pkg/controller/job/pod_failure_policy.go.
 extension PodFailurePolicy {
     struct Verdict: Sendable {
         /// `FailJob`, `FailIndex`, `Ignore` or `Count`.
         var action: String
-        /// Why, as the Job's condition tells it.
+        /// The message for the Job's condition.
         var message: String
     }
 
-    /// That of the first rule that matches; nil if none does, and the failure just counts.
+    /// The verdict of the first matching rule; nil if no rule matches and the failure counts as usual.
     func verdict(on pod: Pod) -> Verdict? {
         guard pod.status.phase == "Failed" else { return nil }
         for (index, rule) in rules.enumerated() {
@@ -27,7 +27,7 @@ extension PodFailurePolicy {
 }
 
 extension PodFailurePolicyExitCodes {
-    /// The container that ended with one of these codes. Success matches nothing.
+    /// The container that exited with one of these codes. Exit code 0 never matches.
     fileprivate func cause(in pod: Pod) -> String? {
         let statuses = pod.status.containerStatuses + pod.status.initContainerStatuses
         for container in statuses where containerName.map({ $0 == container.name }) ?? true {

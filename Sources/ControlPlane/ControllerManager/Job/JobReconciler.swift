@@ -14,10 +14,10 @@ struct JobReconciler: Reconciler {
     let ownWrites: OwnWrites
     let finalizers: JobFinalizers
     let failures: JobFailures
-    /// Deletes Jobs whose time is over; upstream has a controller of its own for that. Nil if
-    /// that one is turned off.
+    /// The client for deleting Jobs whose time to live has expired; nil if that is disabled.
+    /// Upstream has a separate controller for this.
     let ttlClient: KubeClient?
-    /// By name, because the pods of a Job that is gone must lose their finalizers.
+    /// Indexed by Job name, because the pods of a deleted Job must still have their finalizers removed.
     let podsByJob: InformerIndex<Pod>
 
     static func start(
@@ -70,12 +70,13 @@ struct JobReconciler: Reconciler {
     }
 
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
-        // A finished pod counts while it has its finalizer, and afterwards through the Job's status. A
-        // cache with the new pod and the old Job has neither, so the work would run a second time.
+        // A finished pod counts while it has its finalizer, and afterwards through the Job's
+        // status. If the cache has the updated pod but the old Job, the pod is not counted at all,
+        // so the work would run a second time.
         guard ownWrites.admitsSync(of: name) else { return .done }
         let found = informers.jobs.get(name)
         let named = podsByJob[name.description]
-        // Nobody will count the pods of a Job that is gone or going.
+        // The pods of a deleted or terminating Job no longer need to be counted.
         guard let job = found, let selector = job.spec.selector, !job.metadata.isBeingDeleted
         else {
             try await finalizers.release(named)
@@ -151,7 +152,7 @@ struct JobReconciler: Reconciler {
 
     // MARK: - Status
 
-    /// Writes a status that is new; gives the Job as it is then.
+    /// Writes the status if it has changed, and returns the updated Job.
     private func report(_ status: JobStatus, of job: Job) async throws(Status) -> Job {
         if status == job.status { return job }
         var changed = job
@@ -208,7 +209,7 @@ struct JobReconciler: Reconciler {
 }
 
 extension Job {
-    /// When it ended; nil while it runs.
+    /// When the Job finished; nil while it is running.
     var finished: SimulatedInstant? {
         status.conditions.first { ($0.type == "Complete" || $0.type == "Failed") && $0.isTrue }?
             .lastTransitionTime.flatMap(instant)

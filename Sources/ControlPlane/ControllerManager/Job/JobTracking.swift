@@ -7,14 +7,13 @@ import API
 ///                                ──▶ the finalizer is taken off the pod
 ///                                ──▶ uid out of the list, counter up by one     (second write)
 /// ```
-/// A pod cannot vanish before it is counted, for its finalizer keeps it; and a uid in the list
-/// whose pod has no finalizer any more only waits for the second write.
+/// The finalizer keeps a pod from being removed before it is recorded. If a listed uid belongs to a
+/// pod without the finalizer, only the second write is still missing.
 ///
 /// Upstream: kubernetes pkg/controller/job/job_controller.go trackJobStatusAndRemoveFinalizers.
 struct JobTracking: Sendable {
     static let finalizer = "batch.kubernetes.io/job-tracking"
 
-    /// The counters of the status.
     private(set) var succeeded: Int
     private(set) var failed: Int
     /// Uids, in the order in which they were noted.
@@ -33,15 +32,15 @@ struct JobTracking: Sendable {
         (value?.array ?? []).compactMap(\.string)
     }
 
-    /// Whether every ended pod is in a counter.
+    /// Whether every finished pod has been added to a counter.
     var isSettled: Bool { uncountedSucceeded.isEmpty && uncountedFailed.isEmpty }
 
     var allSucceeded: Int { succeeded + uncountedSucceeded.count }
     var allFailed: Int { failed + uncountedFailed.count }
 
-    /// Notes ended pods that still have the finalizer.
+    /// Records the finished pods that still have the finalizer.
     ///
-    /// The successes of an indexed Job are told by their indexes instead.
+    /// The successes of an indexed Job are tracked by their indexes instead.
     mutating func note(_ ended: [Pod], isIndexed: Bool) {
         for pod in ended {
             let uid = pod.metadata.uid
@@ -54,7 +53,7 @@ struct JobTracking: Sendable {
         }
     }
 
-    /// Counts the noted pods that have lost their finalizer: all but those in `tracked`.
+    /// Adds the recorded pods to the counters, except those in `tracked`, which still have the finalizer.
     mutating func settle(except tracked: Set<String>) {
         let before = (allSucceeded, allFailed)
         uncountedSucceeded.removeAll { !tracked.contains($0) }
@@ -63,7 +62,6 @@ struct JobTracking: Sendable {
         failed = before.1 - uncountedFailed.count
     }
 
-    /// `status.uncountedTerminatedPods`.
     var uncounted: Value {
         var value: Value = .object(Object())
         if !uncountedSucceeded.isEmpty {
@@ -77,6 +75,6 @@ struct JobTracking: Sendable {
 }
 
 extension Pod {
-    /// Whether a Job still has to count this pod before it may vanish.
+    /// Whether a Job still has to count this pod before the pod can be removed.
     var isTracked: Bool { metadata.finalizers.contains(JobTracking.finalizer) }
 }

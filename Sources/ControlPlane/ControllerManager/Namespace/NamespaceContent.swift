@@ -7,7 +7,7 @@ struct NamespaceContent: Sendable {
     private(set) var remaining: [String: Int] = [:]
     /// How many objects wait for each finalizer.
     private(set) var finalizers: [String: Int] = [:]
-    /// Why some of it could not be deleted, in the API server's words.
+    /// The API server's errors for content that could not be deleted.
     private(set) var failures: [String] = []
     /// The API groups that do not answer, and so may have objects in the namespace: `metrics.k8s.io/v1beta1`.
     private(set) var undiscovered: [String] = []
@@ -16,7 +16,7 @@ struct NamespaceContent: Sendable {
 
     var isEmpty: Bool { remaining.isEmpty && failures.isEmpty && undiscovered.isEmpty }
 
-    /// What can be in a namespace, each resource in the version that its group prefers.
+    /// The namespaced resources, each in its group's preferred version.
     static func resources(of catalog: ResourceCatalog) -> [APIResource] {
         catalog.resources.filter { resource in
             resource.isNamespaced && resource.verbs.contains("delete")
@@ -38,7 +38,7 @@ struct NamespaceContent: Sendable {
             for finalizer in held { finalizers[finalizer, default: 0] += 1 }
             if held.isEmpty {
                 let grace = object["metadata"]["deletionGracePeriodSeconds"].int ?? 0
-                // Half of the time and a second, as upstream looks again.
+                // Like upstream, check again after half of the grace period plus one second.
                 estimate = max(estimate, .seconds(grace / 2 + 1))
             } else {
                 estimate = max(estimate, Defaults.finalizerWait)
@@ -58,7 +58,6 @@ struct NamespaceContent: Sendable {
         estimate = max(estimate, Defaults.finalizerWait)
     }
 
-    /// In the words of the namespace's status.
     var conditions: [NamespaceCondition] {
         let counts = remaining.sorted { $0.key < $1.key }.map {
             "\($0.key) has \($0.value) resource instances"

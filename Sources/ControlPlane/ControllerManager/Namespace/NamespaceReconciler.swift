@@ -11,7 +11,7 @@ import Simulation
 /// Upstream: kubernetes pkg/controller/namespace/deletion/namespaced_resources_deleter.go.
 struct NamespaceReconciler: Reconciler {
     let client: KubeClient
-    /// What can be in a namespace, of the built-in resources.
+    /// The built-in namespaced resources.
     let builtIn: [APIResource]
 
     static func start(
@@ -58,7 +58,7 @@ struct NamespaceReconciler: Reconciler {
         return .done
     }
 
-    /// Pods go first, so that nothing that they use vanishes under them.
+    /// Deletes the pods first, so that the objects that they use are not removed while they run.
     private func deleteContent(of namespace: String) async throws(Status) -> NamespaceContent {
         var left = NamespaceContent()
         let discovery = try await CustomDiscovery(client)

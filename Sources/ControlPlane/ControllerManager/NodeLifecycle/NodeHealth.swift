@@ -5,9 +5,9 @@ import Simulation
 struct NodeHealth: Sendable {
     /// The node as it was registered, kept to report its removal.
     let node: Node
-    /// When it last saw a sign of life, by its own clock.
+    /// When the controller last saw a heartbeat, by the controller's own clock.
     var lastSign: SimulatedInstant
-    /// The lease's renew time and the Ready condition's heartbeat, as they were then.
+    /// The lease's renew time and the Ready condition's heartbeat time at the last check.
     var renewTime: String?
     var heartbeat: String?
 
@@ -18,7 +18,7 @@ struct NodeHealth: Sendable {
         heartbeat = node.status[condition: "Ready"]?.lastHeartbeatTime
     }
 
-    /// A renewed lease or a newer heartbeat is a sign of life.
+    /// Records a heartbeat if the lease was renewed or the Ready condition has a newer heartbeat time.
     mutating func observe(_ node: Node, _ lease: Lease?, now: SimulatedInstant) {
         let beat = node.status[condition: "Ready"]?.lastHeartbeatTime
         if let renewed = lease?.spec.renewTime, renewed != renewTime {
@@ -31,7 +31,8 @@ struct NodeHealth: Sendable {
         }
     }
 
-    /// Pure: the node as it should be written once it has been silent for too long.
+    /// The node with its conditions set to Unknown, for a node that has missed its heartbeats. This
+    /// function is pure.
     ///
     /// Upstream: kubernetes pkg/controller/nodelifecycle/node_lifecycle_controller.go
     /// tryUpdateNodeHealth.
@@ -67,7 +68,8 @@ struct NodeHealth: Sendable {
         }
     }
 
-    /// Pure: the node's taints with those `NoSchedule` ones that fit its conditions.
+    /// The node's taints, with the `NoSchedule` taints updated to match its conditions. This
+    /// function is pure.
     static func taints(of node: Node, now: SimulatedInstant) -> [Taint] {
         var wanted = [readinessTaint(of: node)].compactMap(\.self)
         for (type, key) in pressures where node.status[condition: type]?.status == "True" {
@@ -86,14 +88,14 @@ struct NodeHealth: Sendable {
         }?.key
     }
 
-    /// Pure: the node's taints with `key` as the `NoExecute` taint for not being ready, or none.
+    /// The node's taints, with the readiness `NoExecute` taint set to `key`, or removed if `key` is nil.
     static func taints(of node: Node, evicting key: String?, now: SimulatedInstant) -> [Taint] {
         replace(
             [notReady, unreachable], by: [key].compactMap(\.self), effect: "NoExecute", in: node,
             now: now)
     }
 
-    /// Of the taints called `managed`, those that are `wanted`; all others as they are.
+    /// Replaces the taints whose keys are in `managed` with `wanted`. Other taints are kept.
     private static func replace(
         _ managed: [String], by wanted: [String], effect: String, in node: Node,
         now: SimulatedInstant

@@ -51,7 +51,7 @@ final class NodeLifecycle: Sendable {
         evictions = Confined(client.simulation, ZoneEvictions())
     }
 
-    /// The time from one look at the nodes to the next.
+    /// The time between two checks of the nodes.
     private var period: Duration { options.nodeMonitorPeriod + Defaults.nodeEvictionPeriod }
 
     private func run() async {
@@ -63,7 +63,8 @@ final class NodeLifecycle: Sendable {
                 }
             }
             forgetGone()
-            // `NoSchedule` taints come first: they follow the conditions at once.
+            // Wait briefly, so that the `NoSchedule` taints, which follow the conditions at once,
+            // are written first.
             do { try await simulation.sleep(for: Defaults.nodeEvictionPeriod) } catch {
                 return .undecided
             }
@@ -86,7 +87,7 @@ final class NodeLifecycle: Sendable {
         }
     }
 
-    /// Looks for signs of life; a node that has been silent for too long is marked.
+    /// Checks a node's heartbeats, and marks the node if they have been missing for too long.
     private func look(at node: inout Node) async throws(Status) {
         let name = node.metadata.name
         let lease = informers.leases.get(namespace: "kube-node-lease", name: name)
@@ -125,7 +126,8 @@ final class NodeLifecycle: Sendable {
     private func markUnknown(_ node: Node) async throws(Status) -> Node {
         let marked = try await client.updateStatus(
             NodeHealth.markUnknown(node, now: simulation.now))
-        // A kubelet that itself reports not to be ready looks after its pods' conditions.
+        // If the kubelet had already reported that the node is not ready, it updates its pods'
+        // conditions itself.
         guard node.status[condition: "Ready"]?.isTrue ?? false else { return marked }
         tellNotReady(marked)
         try await markPods(of: node.metadata.name)
@@ -136,20 +138,20 @@ final class NodeLifecycle: Sendable {
 
     private func taint(_ nodes: [Node]) async {
         let now = simulation.now
-        let turn = evictions.value.judge(nodes, now: now)
-        if turn == .resumes {
+        let transition = evictions.value.judge(nodes, now: now)
+        if transition == .resumes {
             // The control plane itself may have been cut off, so each node's grace period restarts.
             restartGracePeriods(at: now)
         }
         for node in nodes {
-            var wanted = turn == .stopsAll ? nil : NodeHealth.readinessTaint(of: node)
+            var wanted = transition == .stopsAll ? nil : NodeHealth.readinessTaint(of: node)
             let present = NodeHealth.evictingTaint(of: node)
             if wanted == present { continue }
             if wanted != nil, present == nil {
                 let zone = ZoneEvictions.zone(of: node)
                 // The zone's rate limit depends on the time.
                 Routine.pass?.preventSkipping()
-                if !evictions.value.takeTurn(in: zone, now: now) { wanted = nil }
+                if !evictions.value.takeEviction(in: zone, now: now) { wanted = nil }
             }
             if wanted == present { continue }
             do throws(Status) { try await taint(node.metadata.name, wanted) } catch {
@@ -158,7 +160,7 @@ final class NodeLifecycle: Sendable {
         }
     }
 
-    /// Gives a node the `NoExecute` taint `key`, or takes it away.
+    /// Sets the node's `NoExecute` taint to `key`, or removes the taint if `key` is nil.
     private func taint(_ name: String, _ key: String?) async throws(Status) {
         for attempt in 1...Defaults.taintAttempts {
             var node: Node = try await client.get(name: name)

@@ -16,7 +16,7 @@ struct NodeRanges: Reconciler {
     let nodes: Informer<Node>
     let client: KubeClient
     let ranges: [String]
-    /// What was given by now, by node: the copies of the nodes may not show it yet.
+    /// The ranges assigned so far, by node. The cached nodes may not show them yet.
     let given: Confined<[String: String]>
     /// The ranges that no node has, highest first; nil when they must be worked out again.
     let free: Confined<[String]?>

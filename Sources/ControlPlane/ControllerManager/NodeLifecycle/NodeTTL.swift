@@ -13,7 +13,7 @@ struct NodeTTL: Reconciler {
     let client: KubeClient
 
     static let annotation = "node.alpha.kubernetes.io/ttl"
-    /// Unit: seconds, for clusters of up to so many nodes.
+    /// Pairs of a maximum node count and the TTL for clusters up to that size. Unit: seconds.
     private static let steps = [(100, 0), (500, 15), (1000, 30), (2000, 60), (Int.max, 300)]
 
     static func start(
@@ -32,7 +32,6 @@ struct NodeTTL: Reconciler {
         controller.start(informers, in: &group)
     }
 
-    /// What nodes of a cluster of this size are told.
     static func seconds(nodeCount: Int) -> Int {
         steps.first { nodeCount <= $0.0 }?.1 ?? 0
     }

@@ -9,7 +9,7 @@ struct TaintEvictionReconciler: Reconciler {
     let informers: Informers
     let client: KubeClient
     let events: EventRecorder
-    /// Since when pods have been on nodes that they tolerate for a time only, by their uids.
+    /// For each pod that tolerates its node's taints only temporarily, when that period began. Keyed by uid.
     let waiting: Confined<[String: SimulatedInstant]>
 
     static func start(
@@ -63,7 +63,7 @@ struct TaintEvictionReconciler: Reconciler {
         return .done
     }
 
-    /// The taint, or the whole node, has gone before the pod's time was over.
+    /// Cancels an eviction because the taint or the node was removed before the toleration expired.
     private func cancel(_ pod: Pod) {
         guard waiting.value.removeValue(forKey: pod.metadata.uid) != nil else { return }
         events.record(
@@ -73,9 +73,9 @@ struct TaintEvictionReconciler: Reconciler {
 
     private func forget(_ pod: Pod) { waiting.value[pod.metadata.uid] = nil }
 
-    /// Pure: when the pod must go; nil if it may stay for ever.
+    /// When the pod must be evicted; nil if it can stay indefinitely. This function is pure.
     ///
-    /// `since` is when it was first seen under taints that do not say when they were added.
+    /// `since` is when the pod was first seen on the tainted node. It is used for taints without `timeAdded`.
     static func end(
         of pod: Pod, under taints: [Taint], since first: SimulatedInstant
     ) -> SimulatedInstant? {
@@ -84,7 +84,7 @@ struct TaintEvictionReconciler: Reconciler {
             let tolerations = pod.spec.tolerations.filter { $0.tolerates(taint) }
             if tolerations.isEmpty { return first }
             let since = taint.timeAdded.flatMap(instant) ?? first
-            // Of several tolerations the shortest counts; one without a time is for ever.
+            // The shortest toleration applies. A toleration without a time is unlimited.
             let seconds = tolerations.compactMap(\.tolerationSeconds).min()
             guard let seconds else { continue }
             let limit = since.advanced(by: .seconds(max(0, seconds)))

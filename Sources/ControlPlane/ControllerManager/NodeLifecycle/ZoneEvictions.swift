@@ -10,15 +10,15 @@ import Simulation
 ///   all                                 full disruption      a node each 10 s
 ///   all, in all zones                   full disruption      none
 /// ```
-/// When no node at all is ready, the control plane rather than the nodes has lost its network: then
-/// all pods stay where they are.
+/// If no node is ready, the control plane has probably lost its own network connection, so no pods
+/// are evicted.
 ///
 /// Upstream: kubernetes pkg/controller/nodelifecycle/node_lifecycle_controller.go handleDisruption.
 struct ZoneEvictions: Sendable {
     enum ZoneState: Sendable { case normal, partialDisruption, fullDisruption }
 
     /// Whether a check of all nodes stops or resumes evictions.
-    enum Turn: Sendable {
+    enum Transition: Sendable {
         case none
         /// No node is ready any more.
         case stopsAll
@@ -27,15 +27,15 @@ struct ZoneEvictions: Sendable {
     }
 
     private struct Zone {
-        /// Nil until all nodes have been looked at once.
+        /// Nil until the first check of all nodes.
         var state: ZoneState?
         /// Nil while nothing may be evicted.
         var interval: Duration? = Defaults.evictionInterval
-        var nextTurn: SimulatedInstant
+        var nextEviction: SimulatedInstant
     }
     private var zones: [String: Zone] = [:]
 
-    /// `us-east/a`; nodes without labels for it are in one zone.
+    /// The node's zone, such as `us-east/a`. Nodes without zone labels share one zone.
     static func zone(of node: Node) -> String {
         let labels = node.metadata.labels
         return ["topology.kubernetes.io/region", "topology.kubernetes.io/zone"]
@@ -50,7 +50,7 @@ struct ZoneEvictions: Sendable {
     }
 
     /// Works out the state of each zone from all nodes.
-    mutating func judge(_ nodes: [Node], now: SimulatedInstant) -> Turn {
+    mutating func judge(_ nodes: [Node], now: SimulatedInstant) -> Transition {
         let counted = nodes.filter {
             $0.metadata.label("node.kubernetes.io/exclude-disruption") == nil
         }
@@ -60,7 +60,7 @@ struct ZoneEvictions: Sendable {
             return Self.state(ready: ready, notReady: nodes.count - ready)
         }
         zones = zones.filter { members[$0.key] != nil }
-        for name in members.keys where zones[name] == nil { zones[name] = Zone(nextTurn: now) }
+        for name in members.keys where zones[name] == nil { zones[name] = Zone(nextEviction: now) }
         if members.isEmpty { return .none }
 
         let wasStopped = zones.values.allSatisfy { $0.state == .fullDisruption }
@@ -82,11 +82,13 @@ struct ZoneEvictions: Sendable {
         }
     }
 
-    /// Whether the pods of one more node of this zone may be evicted now; that counts as done.
-    mutating func takeTurn(in zone: String, now: SimulatedInstant) -> Bool {
-        guard let interval = zones[zone]?.interval, let next = zones[zone]?.nextTurn, next <= now
+    /// Whether the rate limit allows evicting from one more node of this zone now. If so, the
+    /// eviction is counted.
+    mutating func takeEviction(in zone: String, now: SimulatedInstant) -> Bool {
+        guard let interval = zones[zone]?.interval, let next = zones[zone]?.nextEviction,
+            next <= now
         else { return false }
-        zones[zone]?.nextTurn = now.advanced(by: interval)
+        zones[zone]?.nextEviction = now.advanced(by: interval)
         return true
     }
 }

@@ -24,7 +24,7 @@ struct ClusterRoleAggregation: Reconciler {
         let queue = controller.queue
         let aggregated = InformerIndex(roles) { $0.aggregationRule == nil ? nil : "" }
         roles.onChange { _ in
-            // Any role may be part of any other.
+            // A change of any role may affect any aggregated role.
             for role in aggregated[""] {
                 queue.add(role.namespacedName)
             }

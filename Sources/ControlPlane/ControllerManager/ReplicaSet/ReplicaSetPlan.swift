@@ -5,9 +5,9 @@ import Simulation
 enum ReplicaSetPlan {
     /// The pods to delete first.
     ///
-    /// In this order: without a node before those with one; pending before running; unready before
-    /// ready; cheap ones (`pod-deletion-cost`); those whose node has more of `neighbours`; those
-    /// ready for the shortest time; those restarted most often; the youngest.
+    /// The order of preference is: unscheduled pods; pending pods; unready pods; pods with a lower
+    /// `pod-deletion-cost`; pods whose node has more `neighbours`; pods that have been ready for
+    /// less time; pods with more restarts; newer pods.
     ///
     /// Upstream: kubernetes pkg/controller/controller_utils.go ActivePodsWithRanks.
     static func victims(_ count: Int, among pods: [Pod], neighbours: [Pod]) -> [Pod] {
@@ -49,7 +49,7 @@ enum ReplicaSetPlan {
             .flatMap { Int($0) } ?? 0
     }
 
-    /// What the status should say. `wanted` is how many pods were missing (or, negative, too many).
+    /// Computes the status. `wanted` is how many pods were missing (or, negative, too many).
     static func status<Owner: Replicating>(
         of set: Owner, pods: [Pod], failure: Status?, wanted: Int, now: SimulatedInstant
     ) -> ReplicaSetStatus {

@@ -5,7 +5,7 @@ import Simulation
 /// Keeps as many pods of its template as a ReplicaSet (or a ReplicationController) asks for.
 ///
 /// Upstream: kubernetes pkg/controller/replicaset/replica_set.go, and pkg/controller/replication,
-/// which makes the one of the other.
+/// which wraps the ReplicaSet controller.
 struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
     let informers: Informers
     let client: KubeClient
@@ -124,7 +124,8 @@ struct ReplicaSetReconciler<Owner: Replicating>: Reconciler {
             \.isActive)
     }
 
-    /// In batches that double while all goes well, so that a quota is not asked a hundred times.
+    /// Creates pods in batches that double after each success, so that a quota error stops the
+    /// creation early.
     private func create(_ count: Int, for set: Owner) async throws(Status) {
         let name = set.namespacedName
         expectations.expect(name, creations: count)

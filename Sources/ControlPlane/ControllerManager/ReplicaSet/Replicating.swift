@@ -38,7 +38,7 @@ struct ReplicationController: Replicating {
     var value: Value
     init(_ value: Value) { self.value = value }
 
-    /// As a ReplicaSet would say it.
+    /// The spec, converted to the form of a ReplicaSet.
     var spec: ReplicaSetSpec {
         var spec = value["spec"] ?? .object(Object())
         spec["selector"] = ["matchLabels": spec["selector"] ?? .object(Object())]

@@ -28,7 +28,7 @@ struct ResourceClaimReconciler: Reconciler {
     /// By the names of their controller and of the pods that they are reserved for.
     let claimsByPod: InformerIndex<ResourceClaim>
 
-    /// On a claim that was made from a template: what the pod calls it.
+    /// The annotation that records the pod's name for a claim that was created from a template.
     private static let podClaimName = "resource.kubernetes.io/pod-claim-name"
 
     static func start(
@@ -51,7 +51,7 @@ struct ResourceClaimReconciler: Reconciler {
             }
             queue.addController(of: claim, Pod.self)
         }
-        // A pod may have come before its template.
+        // A pod may have been created before its template.
         informers.resourceClaimTemplates.onChange { change in
             for pod in informers.pods.list(namespace: change.object.metadata.namespace)
             where pod.resourceClaims.contains(where: { $0.claim == nil }) {
@@ -70,7 +70,7 @@ struct ResourceClaimReconciler: Reconciler {
         }
     }
 
-    /// `name` is a pod's, which may be gone.
+    /// `name` is the name of a pod, which may have been deleted.
     func reconcile(_ name: NamespacedName) async throws(Status) -> ReconcileResult {
         let pod = informers.pods.get(name)
         if let pod, !pod.isTerminal, !pod.metadata.isBeingDeleted {
@@ -110,7 +110,7 @@ struct ResourceClaimReconciler: Reconciler {
         _ name: String, of pod: Pod, template: String
     ) async throws(Status) -> ResourceClaim {
         let namespace = pod.metadata.namespace
-        // Made already, but the pod could not be told.
+        // The claim may exist already if an earlier update of the pod's status failed.
         let made = claimsByPod[pod.namespacedName.description].first {
             $0.metadata.controller?.uid == pod.metadata.uid
                 && $0.metadata.annotation(Self.podClaimName) == name
@@ -132,7 +132,8 @@ struct ResourceClaimReconciler: Reconciler {
         return try await client.create(claim)
     }
 
-    /// Pod and claim each keep what fits of their names, so that both are recognised.
+    /// The name prefix for a claim. If it is too long, both names are shortened so that both stay
+    /// recognizable.
     private static func prefix(_ pod: String, _ claim: String) -> String {
         let limit = 63 - 5 - 2
         let claimRoom = max(limit / 2, limit - pod.utf8.count)
@@ -142,7 +143,7 @@ struct ResourceClaimReconciler: Reconciler {
 
     // MARK: - Giving back
 
-    /// Takes a pod that has ended out of `claim`; nobody left means that its devices are free.
+    /// Removes a finished pod from the claim's reservations. If none remain, the devices are deallocated.
     private func release(
         _ claim: ResourceClaim, from name: String, _ pod: Pod?
     ) async throws(Status) {

@@ -2,10 +2,10 @@ import API
 import Client
 import Simulation
 
-/// Counts what is in a namespace and writes it down as `used`.
+/// Recounts the usage in a namespace and writes it to each quota's `status.used`.
 ///
-/// The API server charges quotas when objects come; this loop corrects the account when objects go,
-/// when pods end, when a quota is new or changed, and every few minutes in any case.
+/// The API server charges quotas when objects are created. This controller corrects the usage when objects
+/// are deleted, when pods finish, when a quota is created or changed, and also every few minutes.
 ///
 /// Upstream: kubernetes pkg/controller/resourcequota/resource_quota_controller.go.
 struct ResourceQuotaReconciler: Reconciler {
@@ -45,7 +45,7 @@ struct ResourceQuotaReconciler: Reconciler {
         graph.onChange { resource, change in
             switch change {
             case .remove(let object): gains(resource, object)
-            // A pod that has ended gives back what it held.
+            // A finished pod no longer counts against the quota.
             case .put(let object) where resource.name == "pods":
                 if Pod(object).isTerminal {
                     gains(resource, object)
@@ -91,8 +91,8 @@ struct ResourceQuotaReconciler: Reconciler {
         return .poll(outcome)
     }
 
-    /// The resources that a quota with these names is about; custom ones are asked for only if a
-    /// name, such as `count/websites.example.com`, is of no built-in resource.
+    /// The resources that a quota with these `names` measures. Custom resources are discovered only
+    /// if a name, such as `count/websites.example.com`, matches no built-in resource.
     private func resources(measuredBy names: [String]) async throws(Status) -> [APIResource] {
         func measures(_ resource: APIResource, _ name: String) -> Bool {
             QuotaUsage(Self.counted(resource)).isMeasured(by: name)

@@ -10,7 +10,7 @@ import Encoding
 ///   annotations:                                  ──▶   annotations:
 ///     kubernetes.io/service-account.name: NAME            kubernetes.io/service-account.uid: UID
 /// ```
-/// Such a token has no end: it is good as long as the Secret and the account are there.
+/// Such a token does not expire. It is valid as long as the Secret and the account exist.
 ///
 /// Upstream: kubernetes pkg/controller/serviceaccount/tokens_controller.go.
 /// Source of the claims and their order: a recording of Kubernetes 1.36.
@@ -71,14 +71,14 @@ struct AccountTokens: Reconciler {
         return .done
     }
 
-    /// The account that a Secret names; nil if there is none, or another one of that name by now.
+    /// The account that a Secret names; nil if it does not exist or was recreated with a different uid.
     private func account(of secret: Secret) async throws(Status) -> ServiceAccount? {
         let metadata = secret.metadata
         let notes = secret.metadata.annotations
         let name = notes[Self.nameKey] ?? ""
         var found = accounts.get(namespace: metadata.namespace, name: name)
         if found == nil {
-            // It may be so new that it has not been heard of here.
+            // A new account may not be in the cache yet.
             do {
                 found = try await client.get(
                     ServiceAccount.self, namespace: metadata.namespace, name: name)

@@ -1,7 +1,7 @@
 import API
 import Client
 
-/// Gives every namespace its `default` service account, and gives it again when it is deleted.
+/// Creates the `default` service account in every namespace, and recreates it if it is deleted.
 ///
 /// Upstream: kubernetes pkg/controller/serviceaccount/serviceaccounts_controller.go.
 struct ServiceAccountReconciler: Reconciler {

@@ -15,7 +15,7 @@ struct StatefulSet: RevisionedObject {
     var selector: LabelSelector { LabelSelector(spec["selector"] ?? .object(Object())) }
     var template: PodTemplateSpec { PodTemplateSpec(spec["template"] ?? .object(Object())) }
     var replicas: Int { spec["replicas"].int ?? 1 }
-    /// The number of the first pod.
+    /// The ordinal of the first pod.
     var start: Int { spec["ordinals"]["start"].int ?? 0 }
     var serviceName: String { spec["serviceName"].string ?? "" }
     /// Whether pods are made and removed all at once, not one after another.
@@ -25,29 +25,29 @@ struct StatefulSet: RevisionedObject {
     var isRolling: Bool {
         spec["updateStrategy"]["type"].string ?? "RollingUpdate" == "RollingUpdate"
     }
-    /// Pods below this number keep the old template.
+    /// Pods with a lower ordinal keep the old template.
     var partition: Int { spec["updateStrategy"]["rollingUpdate"]["partition"].int ?? 0 }
     var claimTemplates: [PersistentVolumeClaim] {
         (spec["volumeClaimTemplates"].array ?? []).map { PersistentVolumeClaim($0) }
     }
-    /// Whether claims go with the set.
     var deletesClaims: Bool {
         spec["persistentVolumeClaimRetentionPolicy"]["whenDeleted"].string == "Delete"
     }
-    /// Whether claims go with a pod that the set does not want any more.
+    /// Whether a pod's claims are deleted when a scale-down removes the pod.
     var deletesClaimsWhenScaled: Bool {
         spec["persistentVolumeClaimRetentionPolicy"]["whenScaled"].string == "Delete"
     }
-    /// How many pods may be missing during an update, a share rounded down; nil for one at a time.
+    /// How many pods may be unavailable during an update; nil means one at a time. A percentage is
+    /// rounded down.
     var maxUnavailable: Int? {
         let field = spec["updateStrategy"]["rollingUpdate"]["maxUnavailable"]
         return field.flatMap { IntOrString($0) }?.scaled(to: replicas, roundsUp: false)
             .map { max(1, $0) }
     }
-    /// The numbers of the pods that it wants.
+    /// The ordinals of the desired pods.
     var ordinals: Range<Int> { start..<(start + max(0, replicas)) }
 
-    /// The number in a pod's name; nil if it is not named after this set.
+    /// The ordinal in a pod's name; nil if it is not named after this set.
     func ordinal(of pod: Pod) -> Int? {
         let prefix = metadata.name + "-"
         guard pod.metadata.name.hasPrefix(prefix) else { return nil }

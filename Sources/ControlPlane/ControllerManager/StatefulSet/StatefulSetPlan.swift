@@ -1,29 +1,28 @@
 import API
 import Simulation
 
-/// What is to be done next for a StatefulSet, from the pods that are there.
+/// Computes the next steps for a StatefulSet from its existing pods.
 ///
 /// ```
 ///   wanted 3      kubia-0 ready   kubia-1 starting   kubia-2 missing    wait for 1
 ///                 kubia-0 ready   kubia-1 ready      kubia-2 missing    create 2
 ///   new template  kubia-0 old     kubia-1 old        kubia-2 new, ready delete 1
 /// ```
-/// One after another, upwards when pods are made, downwards when they go or change; with
-/// `podManagementPolicy: Parallel` only changes wait for each other.
+/// Pods are created one at a time in ascending order, and deleted or updated in descending order.
+/// With `podManagementPolicy: Parallel`, only updates are done one at a time.
 ///
 /// Upstream: kubernetes pkg/controller/statefulset/stateful_set_control.go.
 struct StatefulSetPlan {
     enum Step: Equatable {
-        /// Make the pod of this number, of the new template or the old.
+        /// Create the pod with this ordinal, from the new or the old template.
         case create(Int, isNew: Bool)
         case delete(Pod)
     }
     let set: StatefulSet
     private let pods: [Int: Pod]
-    /// Those whose numbers are not wanted, from the highest down.
+    /// The pods whose ordinals are no longer wanted, highest first.
     private let condemned: [Pod]
     private let now: SimulatedInstant
-    /// The names of the revisions.
     private let current, update: String
 
     static let hashLabel = "controller-revision-hash"
@@ -80,7 +79,7 @@ struct StatefulSetPlan {
         return steps + change()
     }
 
-    /// The next pods of the old template, from the highest number down.
+    /// Deletes the next pods that still have the old template, highest ordinal first.
     private func change() -> [Step] {
         guard set.isRolling else { return [] }
         let changing = set.ordinals.reversed().filter { $0 >= set.start + set.partition }
@@ -98,13 +97,12 @@ struct StatefulSetPlan {
         return []
     }
 
-    /// When something will change that no event announces: a ready pod becomes available.
+    /// Whether a ready pod has yet to become available. No watch event reports that change.
     var isWaitingForAvailability: Bool {
         self.set.minReadySeconds > 0
             && pods.values.contains { isHealthy($0) && !isAvailable($0) }
     }
 
-    /// The status that says so.
     func status() -> Value {
         let all = Array(pods.values) + condemned
         let here = all.filter { !$0.metadata.isBeingDeleted && !$0.isTerminal }
@@ -130,7 +128,7 @@ struct StatefulSetPlan {
         status["updateRevision"] = .string(update)
         status["collisionCount"] = set.value["status"]["collisionCount"] ?? 0
         status["availableReplicas"] = .int(Int64(here.count(where: isAvailable)))
-        // Others write conditions; this controller has none.
+        // Keep the conditions that other components write. This controller writes none.
         status["conditions"] = set.value["status"]["conditions"]
         return status
     }

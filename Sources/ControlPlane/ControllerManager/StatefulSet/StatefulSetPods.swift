@@ -1,6 +1,6 @@
 import API
 
-/// The pods of a StatefulSet as they are made: numbered, with claims of their own.
+/// Builds the pods of a StatefulSet, each with an ordinal and its own claims.
 ///
 /// Upstream: kubernetes pkg/controller/statefulset/stateful_set_utils.go.
 extension StatefulSet {
@@ -32,7 +32,7 @@ extension StatefulSet {
         return pod
     }
 
-    /// The claims that the pod of this number mounts.
+    /// The claims that the pod with this ordinal mounts.
     func claims(_ ordinal: Int) -> [PersistentVolumeClaim] {
         claimTemplates.map { template in
             var claim = PersistentVolumeClaim(
@@ -54,7 +54,7 @@ extension StatefulSet {
     ///   whenDeleted: Delete    owned by the set
     ///   whenScaled: Delete     owned by its pod, once the set does not want the pod any more
     /// ```
-    /// A claim that somebody else controls is left alone.
+    /// A claim that another object controls is left alone.
     func claim(_ claim: PersistentVolumeClaim, ownedAsPolicySays pod: Pod) -> PersistentVolumeClaim?
     {
         let ours = [metadata.uid, pod.metadata.uid]

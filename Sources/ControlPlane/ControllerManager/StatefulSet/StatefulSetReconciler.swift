@@ -80,7 +80,7 @@ struct StatefulSetReconciler: Reconciler {
             ? .requeue(after: .seconds(set.minReadySeconds)) : .done
     }
 
-    /// The template that pods have had so far, and the one that they are to have.
+    /// The current revision, which the pods had so far, and the update revision, which they should get.
     private func revisions(
         of set: StatefulSet, _ pods: [Pod]
     ) async throws(Status) -> (current: ControllerRevision, update: ControllerRevision) {
@@ -155,7 +155,7 @@ struct StatefulSetReconciler: Reconciler {
                     "preconditions": ["uid": .string(pod.metadata.uid)],
                 ])
         } catch {
-            // Gone already, and perhaps another in its place.
+            // The pod is already gone, or has been replaced by another pod with the same name.
             if error.reason == .notFound || error.reason == .conflict { return }
             throw error
         }

@@ -65,7 +65,8 @@ struct AttachDetach: Reconciler {
         do { try await attachments.waitUntilSynced() } catch { return .done }
         let pods = users(of: name.name)
         let existing = attachmentsByVolume[name.name]
-        // An attachment of an unknown volume, or under another name, is somebody else's.
+        // Leave an attachment alone if its volume is unknown or is not a CSI volume, or if its name
+        // is not the one that this controller would give it.
         guard let volume = informers.volumes.get(name), let source = volume.csi else {
             return .done
         }

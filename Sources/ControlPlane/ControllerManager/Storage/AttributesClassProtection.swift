@@ -41,7 +41,7 @@ struct AttributesClassProtection: Reconciler {
         return .done
     }
 
-    /// The classes that a claim or a volume has, wants, or is on its way to.
+    /// The classes that a claim or a volume uses, requests, or is being changed to.
     private static func classes(of object: Value) -> Set<String> {
         let status = object["status"]
         return Set(

@@ -35,13 +35,14 @@ struct ClaimBinder: Reconciler {
         informers.claims.onChange { change in
             if Self.isOwnWriting(change) { return }
             claims.queue.add(change.object.namespacedName)
-            // The volume of a claim that is gone is to be released.
+            // If the claim was deleted, its volume must be released.
             let volume = change.object.spec.volumeName
             if !volume.isEmpty { volumes.queue.add(NamespacedName(namespace: "", name: volume)) }
         }
         informers.volumes.onChange { change in
             volumes.queue.add(change.object.namespacedName)
-            // A released volume names a claim that is gone; one of the same name is another.
+            // A released volume refers to a deleted claim. A new claim with the same name is a
+            // different claim.
             if let claim = change.object.claim, change.object.phase != "Released" {
                 claims.queue.add(claim)
             }
@@ -85,7 +86,7 @@ struct ClaimBinder: Reconciler {
         let storage = informers.storageClasses.get(name: claim.storageClassName)
         let waits = storage?.waitsForConsumer ?? false
         let volumes = informers.volumesByClaim.candidates(for: [claim])
-        // Until the scheduler has kept a volume for it, or chosen a node, the claim waits.
+        // The claim waits until the scheduler has reserved a volume for it or selected a node.
         let mayChoose = !waits || volumes.contains { $0.isHeld(for: claim) }
         if mayChoose, let volume = claim.choose(from: volumes) {
             return try await bind(volume, claim)
@@ -111,7 +112,7 @@ struct ClaimBinder: Reconciler {
         PersistentVolumeClaim.provisioner,
     ]
 
-    /// The claim with the default class, if it names none and there is one by now.
+    /// The claim with the default class set; nil if it already has a class or there is no default class.
     private func withDefaultClass(
         _ claim: PersistentVolumeClaim
     ) async throws(Status) -> PersistentVolumeClaim? {
@@ -237,7 +238,7 @@ struct ClaimBinder: Reconciler {
         try await show(bound, "Bound", volume)
     }
 
-    /// Writes the phase, and what the claim has got.
+    /// Writes the claim's phase and the properties of its bound volume.
     private func show(
         _ claim: PersistentVolumeClaim, _ phase: String, _ volume: PersistentVolume? = nil
     ) async throws(Status) {

@@ -43,7 +43,6 @@ struct ClaimProtection: Reconciler {
 }
 
 extension Pod {
-    /// The PersistentVolumeClaims that its volumes use.
     var volumeClaims: [NamespacedName] {
         spec.volumes.compactMap { $0.claimName(inPod: metadata.name) }.map {
             NamespacedName(namespace: metadata.namespace, name: $0)

@@ -1,9 +1,9 @@
 import API
 import Client
 
-/// Makes the claims of volumes that live as long as their pod (`ephemeral`).
+/// Creates the claims for a pod's `ephemeral` volumes.
 ///
-/// The pod owns them, so that the garbage collector takes them away with it.
+/// The pod owns them, so that the garbage collector deletes them with the pod.
 ///
 /// Upstream: kubernetes pkg/controller/volume/ephemeral/controller.go.
 struct EphemeralVolumes: Reconciler {

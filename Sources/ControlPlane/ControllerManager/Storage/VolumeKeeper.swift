@@ -32,13 +32,13 @@ struct VolumeKeeper: Reconciler {
         if claim.spec.volumeName == volume.metadata.name {
             try await show(volume, "Bound")
         } else if !claim.spec.volumeName.isEmpty {
-            // The claim has another volume: this one is free again.
+            // The claim is bound to a different volume, so this volume is free again.
             try await free(volume)
         }
         return .done
     }
 
-    /// Writes a new phase; what others have written beside the present one stays.
+    /// Writes a new phase. If the phase is unchanged, the existing message is kept.
     private func show(
         _ volume: PersistentVolume, _ phase: String, message: String? = nil
     ) async throws(Status) {
@@ -49,7 +49,8 @@ struct VolumeKeeper: Reconciler {
         try await client.updateStatus(volume)
     }
 
-    /// Takes the claim's name off, or, if somebody else put it there, only its uid.
+    /// Clears `claimRef` if the controller bound the volume. If a user set it, clears only its uid
+    /// and version.
     private func free(_ volume: PersistentVolume) async throws(Status) {
         var freed = volume
         let key = PersistentVolumeClaim.boundByController

@@ -39,12 +39,10 @@ final class ControllerQueues: Sendable {
     /// Nil for a controller that cannot be an actor of a race.
     func standby(of name: ControllerName) -> Standby? { standbys[name] }
 
-    /// The objects that a controller syncs now, or will sync.
     func dueKeys(of name: ControllerName) -> [History.Subject] {
         loops.value[name, default: []].flatMap(\.dueKeys)
     }
 
-    /// The queue of a controller such as `deployment-controller`.
     func queue(of controller: String) -> WorkQueue<NamespacedName>? {
         queues.value.last { $0.name == Self.queueName(of: controller) }?.queue
     }
@@ -54,7 +52,7 @@ final class ControllerQueues: Sendable {
         return controller.hasSuffix(suffix) ? String(controller.dropLast(suffix.count)) : controller
     }
 
-    /// How much has come to each queue, and how much waits there.
+    /// The metrics of each queue: the number of items added, and the current depth.
     var families: [MetricFamily] {
         func family(_ name: String, _ kind: MetricFamily.Kind, _ help: String) -> MetricFamily {
             MetricFamily("workqueue_" + name, kind, labels: ["name"], help: "[ALPHA] " + help)

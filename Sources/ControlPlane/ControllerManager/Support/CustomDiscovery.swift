@@ -33,7 +33,7 @@ struct CustomDiscovery {
         }
     }
 
-    /// None if the group has gone meanwhile.
+    /// Returns no resources if the group no longer exists.
     private static func resources(
         in place: GroupVersion, _ client: KubeClient
     ) async throws(Status) -> [APIResource] {

@@ -2,16 +2,16 @@ import API
 import Client
 import Simulation
 
-/// What a controller has asked for and not yet seen, so that it does not ask twice.
+/// The creations and deletions that a controller has requested but not yet observed.
 ///
-/// A watch shows a new pod a moment after its creation was answered. A controller that counted its
-/// pods in that moment would make one too many; so it waits until it has seen what it did.
+/// A new pod reaches the cache shortly after the create request returns. A controller that counted its pods
+/// in between would create one too many, so it waits until it has observed its own changes.
 ///
 /// Upstream: kubernetes pkg/controller/controller_utils.go ControllerExpectations.
 final class Expectations: Sendable {
     private struct Entry {
         var creations = 0
-        /// `namespace/name/uid` of each pod that is to vanish.
+        /// `namespace/name/uid` of each pod whose deletion is expected.
         var deletions: Set<String> = []
         var since: SimulatedInstant
     }
@@ -47,10 +47,10 @@ final class Expectations: Sendable {
             creations: creations, deletions: Set(deletions.map(\.identity)), since: simulation.now)
     }
 
-    /// One creation was seen, or will never be.
+    /// Records that a creation was observed, has failed, or was skipped.
     func creationSeen(_ owner: NamespacedName) { entries.value[owner]?.creations -= 1 }
 
-    /// A pod is being deleted, or was not deleted after all.
+    /// Records that a pod's deletion was observed or has failed.
     func deletionSeen(_ owner: NamespacedName, _ pod: Pod) {
         entries.value[owner]?.deletions.remove(pod.identity)
     }

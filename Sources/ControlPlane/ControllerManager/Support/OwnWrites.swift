@@ -17,7 +17,7 @@ import Simulation
 /// Differs: a sync that is skipped for an old cache runs as soon as the cache has caught up; upstream
 /// reports an error, and retries with back-off.
 final class OwnWrites: Sendable {
-    /// How far the cache of one resource has come, and which writes it lacks.
+    /// The version that one resource's cache has reached, and the writes that it does not show yet.
     private struct Progress {
         var listVersion = 0
         /// The version of the last event since the list, by namespace. A race holds back the events of
@@ -32,7 +32,7 @@ final class OwnWrites: Sendable {
     private let caches: Confined<[String: Progress]>
     private let skipped: Confined<Set<NamespacedName>>
 
-    /// Skipped owners return to `queue`. Only the kinds that are passed to `follow` are checked.
+    /// Skipped owners are added to `queue` again. Only the kinds that are passed to `follow` are checked.
     init(_ simulation: Simulation, queue: WorkQueue<NamespacedName>) {
         self.queue = queue
         history = simulation.history
@@ -80,7 +80,7 @@ final class OwnWrites: Sendable {
     private func heard(of object: ObjectMeta, in resource: String) {
         let namespace = object.namespace
         let version = Int(object.resourceVersion) ?? 0
-        // The objects that are in the cache at the start come in the order of their names.
+        // The initial objects arrive in name order, not version order, so keep the highest version.
         guard version > caches.value[resource]?.eventVersions[namespace] ?? 0 else { return }
         caches.value[resource]?.eventVersions[namespace] = version
         guard let unseen = caches.value[resource]?.unseen, !unseen.isEmpty else { return }

@@ -4,13 +4,12 @@ import Simulation
 /// Properties of a pod that many controllers need.
 extension Pod {
 
-    /// Since when it is ready; nil if it is not.
+    /// When the pod became ready; nil if it is not ready.
     var readySince: SimulatedInstant? {
         guard let ready = status[condition: "Ready"], ready.isTrue else { return nil }
         return ready.lastTransitionTime.flatMap(instant)
     }
 
-    /// Whether it has been ready for `minReadySeconds`.
     func isAvailable(at now: SimulatedInstant, minReadySeconds: Int) -> Bool {
         guard isReady else { return false }
         if minReadySeconds == 0 { return true }
@@ -20,7 +19,7 @@ extension Pod {
 
     var creation: String { metadata.creationTimestamp ?? "" }
 
-    /// How often its containers were started again.
+    /// The highest restart count among the pod's containers.
     var restarts: Int { status.containerStatuses.map(\.restartCount).max() ?? 0 }
 }
 

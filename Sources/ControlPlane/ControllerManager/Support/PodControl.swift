@@ -10,7 +10,7 @@ struct PodControl: Sendable {
     let events: EventRecorder
     let ownWrites: OwnWrites
 
-    /// A pod of `template` that `owner` controls; its name is left to the API server.
+    /// A pod from `template` that `owner` controls. The API server generates its name.
     static func pod<Owner: APIObject>(from template: PodTemplateSpec, of owner: Owner) -> Pod {
         var pod = Pod(["apiVersion": "v1", "kind": "Pod"])
         var metadata = ObjectMeta(.object(Object()))
@@ -25,7 +25,6 @@ struct PodControl: Sendable {
         return pod
     }
 
-    /// The owner's name and a dash.
     private static func generateName(_ owner: String) -> String { "\(owner)-" }
 
     func create<Owner: APIObject>(_ pod: Pod, for owner: Owner) async throws(Status) {
@@ -36,7 +35,7 @@ struct PodControl: Sendable {
                 owner, .normal, reason: "SuccessfulCreate",
                 message: "Created pod: \(created.metadata.name)")
         } catch {
-            // In a namespace that is going away nothing can be made, and nothing needs to.
+            // A failed creation in a terminating namespace is expected, so it is not reported.
             if !Self.isNamespaceTerminating(error) {
                 events.record(
                     owner, .warning, reason: "FailedCreate",

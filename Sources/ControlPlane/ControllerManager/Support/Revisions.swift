@@ -36,10 +36,10 @@ protocol RevisionedObject: APIObject {
 struct Revisions<Owner: RevisionedObject>: Sendable {
     let informers: Informers
     let client: KubeClient
-    /// The label by which a revision tells its hash.
+    /// The label that holds a revision's hash.
     let hashLabel: String
 
-    /// The revision of the present template; makes it if there is none, and forgets old ones that
+    /// The revision of the current template, created if necessary. Also deletes old revisions that
     /// are not `inUse`.
     func current(
         of owner: Owner, inUse: (ControllerRevision) -> Bool
@@ -55,7 +55,7 @@ struct Revisions<Owner: RevisionedObject>: Sendable {
         if let match = own.last(where: { $0.data == data }) {
             current = match
             if match.revision < newest {
-                // A template that was there before, as after `rollout undo`.
+                // The template matches an earlier revision, as happens after `rollout undo`.
                 current.revision = newest.addingOrClamped(1)
                 try await client.update(current)
             }
@@ -68,8 +68,8 @@ struct Revisions<Owner: RevisionedObject>: Sendable {
         return current
     }
 
-    /// Members are in the order of their names: `kubectl rollout undo` compares the text with that
-    /// of the present template.
+    /// The revision's data with its fields sorted by name, because `kubectl rollout undo` compares
+    /// it as text with the current template.
     static func data(of owner: Owner) -> Value {
         var template = owner.template.value
         template["$patch"] = "replace"
@@ -106,7 +106,7 @@ struct Revisions<Owner: RevisionedObject>: Sendable {
         return new
     }
 
-    /// Deletes the oldest `excess` of `unused`.
+    /// Deletes the `excess` oldest revisions in `unused`.
     private func forget(
         _ unused: [ControllerRevision], excess: Int
     ) async throws(Status) {
@@ -123,7 +123,6 @@ struct Revisions<Owner: RevisionedObject>: Sendable {
 }
 
 extension ControllerRevision {
-    /// The template as it was.
     var template: PodTemplateSpec {
         var template = data["spec"]["template"] ?? .object(Object())
         template["$patch"] = nil

@@ -23,7 +23,7 @@ enum TemplateHash {
 
     private static func mix(_ text: String, into hash: inout FNV1a32) {
         hash.combine(Array(text.utf8))
-        // A byte that no text has: "ab", "c" and "a", "bc" differ.
+        // A separator that never occurs in UTF-8, so that "ab", "c" and "a", "bc" have different hashes.
         hash.combine([0xff])
     }
 

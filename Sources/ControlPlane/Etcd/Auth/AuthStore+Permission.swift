@@ -10,8 +10,8 @@ struct Author: Sendable, Hashable {
 extension AuthStore {
     /// Whether `author` may read (or write) all of `range`.
     ///
-    /// - Throws: `.userEmpty` for nobody, `.oldAuthRevision` if users or roles changed since,
-    ///   `.permissionDenied`.
+    /// - Throws: `.userEmpty` for an unauthenticated caller, `.oldAuthRevision` if users or roles
+    ///   changed since, `.permissionDenied`.
     ///
     /// Upstream: etcd server/auth/store.go `isOpPermitted`.
     func check(
@@ -65,8 +65,8 @@ extension AuthStore {
 }
 
 extension AuthStore {
-    /// Whether `author` may carry out a transaction: what it compares and reads, puts and deletes,
-    /// in both branches.
+    /// Checks that `author` may perform every comparison, read, put and delete in both branches of
+    /// a transaction.
     ///
     /// Upstream: etcd server/etcdserver/apply/apply_auth.go `checkTxnAuth`.
     func check(

@@ -33,7 +33,7 @@ struct AuthStore: Sendable, Hashable {
 
     /// Carries out one change.
     ///
-    /// - Throws: As etcd does; then nothing has changed.
+    /// - Throws: The same errors as etcd. The store is then unchanged.
     mutating func apply(_ change: AuthChange) throws(EtcdError) {
         switch change {
         case .enable: try enable()
@@ -104,7 +104,8 @@ struct AuthStore: Sendable, Hashable {
             throw .invalidAuthManagement
         }
         guard var role = roles[name] else { throw .roleNotFound }
-        // As the wire has it, so that members who read the change from a log have the same state.
+        // Normalize the range to its wire form, so that members that read the change from the log
+        // get the same state.
         let range = KeyRange(wireForm: permission.range)
         if let same = role.permissions.firstIndex(where: { $0.range == range }) {
             role.permissions[same].kind = permission.kind
@@ -137,7 +138,7 @@ extension Credential {
 }
 
 extension KeyRange {
-    /// The same keys as a key and an end: a prefix is a range that ends before the next key.
+    /// The same range as a start key and an end key. A prefix ends at the first key without that prefix.
     fileprivate init(wireForm range: KeyRange) {
         let (key, rangeEnd) = range.keyAndEnd
         self.init(key: key, rangeEnd: rangeEnd)

@@ -1,11 +1,11 @@
-/// A set of keys, as intervals that neither meet nor overlap.
+/// A set of keys, as intervals that neither touch nor overlap.
 ///
 /// Two roles that allow `[a, c)` and `[b, e)` together allow a request for `[a, d)`, which neither
 /// of them does alone.
 ///
 /// Upstream: etcd server/auth/range_perm_cache.go.
 struct KeyIntervals: Sendable {
-    /// From the first (included) to the end (excluded), nil for no end.
+    /// From `first` (inclusive) to `end` (exclusive). A nil end is unbounded.
     struct Interval: Sendable, Hashable {
         var first: Key
         var end: Key?
@@ -41,7 +41,6 @@ struct KeyIntervals: Sendable {
         }
     }
 
-    /// Whether every key of `range` is in the set.
     func covers(_ range: KeyRange) -> Bool {
         let wanted = Interval(range)
         return intervals.contains { $0.covers(wanted) }

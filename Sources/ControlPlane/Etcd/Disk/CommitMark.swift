@@ -6,10 +6,10 @@
 
 /// The file `etcd.mark`: locks a data directory and records the last acknowledged commit.
 ///
-/// SQLite drops what it cannot read at the end of its write-ahead log, and says nothing: a log that
-/// was cut, or deleted, is a database of some moments ago. So the number of each commit is also
-/// written here, after the commit and before it is acknowledged. A database that is behind the
-/// mark has lost acknowledged writes.
+/// SQLite silently drops an unreadable end of its write-ahead log, so a truncated or deleted log
+/// looks like a slightly older database. So the number of each commit is also written here, after
+/// the commit and before it is acknowledged. A database that is behind the mark has lost
+/// acknowledged writes.
 ///
 /// ```
 /// commit 41 ─▶ mark 41 ─▶ answer      killed in between: the database is ahead, nothing is lost
@@ -17,12 +17,12 @@
 final class CommitMark: Sendable {
     private let path: String
     private let descriptor: Int32
-    /// Whether there was no such file before.
+    /// Whether the file had to be created.
     private let isNew: Bool
 
     /// Opens the mark and locks it for this process.
     ///
-    /// - Throws: `.disk` with a sentence if another process has it, or it cannot be written.
+    /// - Throws: `.disk` if another process holds the lock, or the file cannot be written.
     init(directory: String) throws(EtcdError) {
         path = directory + "/etcd.mark"
         while true {
@@ -63,7 +63,7 @@ final class CommitMark: Sendable {
             && own.st_ino == named.st_ino && own.st_dev == named.st_dev
     }
 
-    /// Takes the file away again if this process has made it and has never written to it.
+    /// Deletes the file if this process created it and never wrote to it.
     ///
     /// Order: Before `unlock`.
     func withdrawIfUnused() {
@@ -74,7 +74,7 @@ final class CommitMark: Sendable {
         unlink(path)
     }
 
-    /// Lets other processes have the directory.
+    /// Releases the lock, so that other processes can use the directory.
     func unlock() { flock(descriptor, LOCK_UN) }
 
     /// The number of the last acknowledged commit; nil if there was none.

@@ -15,11 +15,11 @@ import SQLite
 /// | `etcd.db-wal` | SQLite's write-ahead log: the commits that are not in `etcd.db` yet |
 /// | `etcd.mark` | the lock, and the number of the last commit that was acknowledged |
 ///
-/// The journal is a write-ahead log with `synchronous = FULL`: a commit is on the platter before it
-/// is acknowledged, so neither a killed process nor a power cut loses one.
+/// The journal is a write-ahead log with `synchronous = FULL`: a commit is flushed to disk before
+/// it is acknowledged, so neither a killed process nor a power cut loses one.
 ///
-/// SQLite drops an unreadable end of its log in silence; `CommitMark` notices, and is the lock that
-/// keeps every other process out for as long as this one lives.
+/// SQLite silently drops an unreadable end of its log. `CommitMark` detects that, and also locks
+/// other processes out of the directory while this process runs.
 ///
 /// **Invariants**
 /// 1. A directory that was opened and not written to has the same bytes afterwards, so that a
@@ -41,7 +41,7 @@ final class DataDirectory: Sendable {
 
     /// Opens the directory, creating it if need be; `fill` writes the first rows.
     ///
-    /// - Throws: `.disk` with a sentence for the user.
+    /// - Throws: `.disk` with a message for the user.
     init(
         _ path: String, _ kind: Kind, fill: (SQLiteConnection) throws -> Void
     ) throws(EtcdError) {
@@ -65,9 +65,10 @@ final class DataDirectory: Sendable {
         }
     }
 
-    /// Reads with `body`, which also gives the number of the newest commit, after a look at the whole.
+    /// Checks the database's integrity, then reads it with `body`, which also returns the newest
+    /// commit number.
     ///
-    /// - Throws: `.disk` if it is damaged, or behind what was acknowledged.
+    /// - Throws: `.disk` if the database is damaged or lacks acknowledged commits.
     func load<Contents>(
         _ body: (SQLiteConnection) throws -> (contents: Contents, commit: Int64)
     ) throws(EtcdError) -> Contents {
@@ -96,7 +97,7 @@ final class DataDirectory: Sendable {
         for name in Self.fileNames { chmod("\(path)/\(name)", 0o600) }
     }
 
-    /// Carries out `body` as the commit `number`, wholly or not at all, and marks it.
+    /// Runs `body` atomically as the commit `number`, and records that number in the mark.
     ///
     /// - Throws: `.noSpace`, `.disk`.
     func commit(_ number: Int64, _ body: (SQLiteConnection) throws -> Void) throws(EtcdError) {
@@ -154,8 +155,8 @@ final class DataDirectory: Sendable {
         return database
     }
 
-    /// Makes the database under another name and moves it into place when it is whole: an empty
-    /// `etcd.db` is then always damage, never a beginning.
+    /// Builds the database under a temporary name and renames it when it is complete. An empty
+    /// `etcd.db` therefore always indicates damage.
     private static func create(
         _ file: String, in directory: String, _ kind: Kind,
         _ fill: (SQLiteConnection) throws -> Void
@@ -164,7 +165,7 @@ final class DataDirectory: Sendable {
         func removeDraft() { for suffix in ["", "-wal", "-journal"] { unlink(draft + suffix) } }
         removeDraft()
         defer { removeDraft() }
-        // SQLite takes an empty file for a new database, and gives its log the same permissions.
+        // SQLite treats an empty file as a new database, and gives its log the same permissions.
         let descriptor = open(draft, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
         guard descriptor >= 0 else { throw SystemError(code: errno, path: draft) }
         closeDescriptor(descriptor)
@@ -175,7 +176,8 @@ final class DataDirectory: Sendable {
             try connection.run(script: kind.schema)
             try fill(connection)
         }
-        // Last, so that all before is in the database itself, and opening it changes nothing.
+        // Enable the log last, so that all earlier writes are in the main file and opening it
+        // changes nothing.
         try database.withConnection { try $0.run(script: "PRAGMA journal_mode = WAL") }
         database.close()
         guard rename(draft, file) == 0 else { throw SystemError(code: errno, path: file) }
@@ -187,7 +189,7 @@ final class DataDirectory: Sendable {
         for name in fileNames { unlink("\(directory)/\(name)") }
     }
 
-    /// The new name is on the platter only once its directory is.
+    /// Flushes the directory. A new file name is durable only after that.
     private static func flush(directory: String) throws {
         let descriptor = open(directory, O_RDONLY | O_CLOEXEC)
         guard descriptor >= 0 else { throw SystemError(code: errno, path: directory) }

@@ -7,30 +7,29 @@ package import Simulation
 protocol Disk: Sendable {
     /// Everything that was committed.
     ///
-    /// - Throws: `.disk` if it is damaged: such a state is never served.
+    /// - Throws: `.disk` if the data is damaged. Damaged data is never served.
     func load() throws(EtcdError) -> DiskContents
     /// Writes all of `batch`, or nothing of it.
     func commit(_ batch: DiskBatch) throws(EtcdError)
-    /// Unit: bytes taken, and bytes of them in use.
+    /// The allocated size and the part of it that is in use. Unit: bytes.
     func size() -> (total: Int64, inUse: Int64)
-    /// Gives the space of what was dropped back to the file system.
+    /// Returns the space of deleted data to the file system.
     func defragment() throws(EtcdError)
     func close()
 }
 
 /// The state of a store, as a disk keeps it.
 struct DiskContents: Sendable {
-    /// In the order of revisions; all since the last compaction, and what it left.
+    /// The records that the last compaction kept and all later ones, in revision order.
     var records: [Record] = []
     var leases: [Int64: Int64] = [:]
     var settings = StateSettings()
     var header = DiskHeader()
-    /// Nil where nothing was ever written down.
+    /// Nil if no origin was ever stored.
     var origin: DiskOrigin?
 
     init(records: [Record] = []) { self.records = records }
 
-    /// Everything that `machine` knows.
     init(_ machine: EtcdStateMachine) {
         records = machine.store.log.records
         for lease in machine.store.lessor.all { leases[lease.id] = lease.grantedSeconds }
@@ -69,7 +68,7 @@ struct DiskHeader: Sendable, Hashable {
     var revision: Int64 = 1
     var compactRevision: Int64 = 0
     var raftTerm: Int64 = 1
-    /// Grows with every commit: its number.
+    /// The number of the commit, which increases with every commit.
     var raftIndex: Int64 = 3
     /// When the commit was made, by the cluster's clock.
     var instant = SimulatedInstant(nanosecondsSinceEpoch: 0)
@@ -78,11 +77,10 @@ struct DiskHeader: Sendable, Hashable {
 /// The changes that one commit writes to disk.
 struct DiskBatch: Sendable {
     var change = StateChange()
-    /// Nil if they did not change.
+    /// The new settings; nil if they did not change.
     var settings: StateSettings?
     var header = DiskHeader()
 
-    /// Adds what came after.
     mutating func append(_ next: DiskBatch) {
         change.append(next.change)
         settings = next.settings ?? settings
@@ -91,7 +89,7 @@ struct DiskBatch: Sendable {
 }
 
 extension DiskBatch {
-    /// The commit that gives an empty disk `contents`.
+    /// The batch that writes `contents` to an empty disk.
     init(_ contents: DiskContents) {
         self.init(settings: contents.settings, header: contents.header)
         change.records = contents.records
@@ -102,7 +100,7 @@ extension DiskBatch {
 /// An in-memory disk that lasts as long as the simulation, and so survives simulated etcd crashes.
 final class MemoryDisk: Disk {
     private let contents: Confined<DiskContents>
-    /// For tests of what a failing disk does: how many commits still succeed.
+    /// How many more commits succeed. Tests use it to simulate a failing disk.
     private let commitsLeft: Confined<Int>
 
     init(_ simulation: Simulation, commitsUntilFull: Int = .max) {
@@ -110,7 +108,7 @@ final class MemoryDisk: Disk {
         commitsLeft = Confined(simulation, commitsUntilFull)
     }
 
-    /// Lets `commits` more succeed.
+    /// Lets `commits` more commits succeed.
     func makeSpace(commits: Int) { commitsLeft.value = commits }
 
     func load() -> DiskContents { contents.value }

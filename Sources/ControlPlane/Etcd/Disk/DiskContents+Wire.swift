@@ -1,10 +1,10 @@
 import Encoding
 import Simulation
 
-// The state of a store as bytes: what a snapshot holds, and the settings in a disk's one row.
+// Encodes the state of a store, for snapshots and for the settings row on disk.
 //
-// The messages are our own, except for what is in them: keys, members, alarms and permissions
-// are as etcd sends them.
+// The outer messages are specific to Kubarium. The keys, members, alarms and permissions inside
+// them use etcd's encoding.
 
 extension DiskContents: WireMessage {
     init(_ fields: WireFields) throws(WireError) {
@@ -34,7 +34,7 @@ extension DiskContents: WireMessage {
     }
 }
 
-/// A lease and how long it was granted for, as etcd writes it too.
+/// A lease and its granted time to live, in etcd's encoding.
 ///
 /// Upstream: etcd server/lease/leasepb/lease.proto `Lease`.
 struct LeaseMessage: WireMessage {
@@ -143,7 +143,7 @@ private struct UserMessage: WireMessage {
     }
 }
 
-/// A role and what it may do, as etcd writes it too.
+/// A role and its permissions, in etcd's encoding.
 ///
 /// Upstream: etcd api/authpb/auth.proto `Role`.
 struct RoleMessage: WireMessage {

@@ -13,7 +13,7 @@ extension EtcdProcess {
     ///
     /// Called before the simulation is created, whose clock must not start before the last commit.
     ///
-    /// - Throws: `.disk` with a sentence if the directory cannot be used or is damaged.
+    /// - Throws: `.disk` if the directory cannot be used or is damaged.
     package static func history(of directory: String) throws(EtcdError) -> DataDirectoryHistory? {
         let members = MemberFile.members(below: directory)
         if !members.isEmpty { return try groupHistory(of: members, below: directory) }
@@ -25,10 +25,10 @@ extension EtcdProcess {
         return DataDirectoryHistory(newest: header.instant, starts: Int(header.raftTerm) - 1)
     }
 
-    /// The newest that any member knows.
+    /// The newest history among all members.
     ///
-    /// - Throws: `.disk`, too, if one of them has lost its directory: it would not know any more
-    ///   whom it voted for, and what it acknowledged.
+    /// - Throws: `.disk` also if a member has lost its directory, because it would no longer know
+    ///   its vote and the entries that it acknowledged.
     private static func groupHistory(
         of names: [String], below directory: String
     ) throws(EtcdError) -> DataDirectoryHistory? {
@@ -53,16 +53,16 @@ extension EtcdProcess {
 }
 
 extension EtcdProcess {
-    /// Whether a member that is alone has its data right in `directory`.
+    /// Whether `directory` itself holds the data of a single-member etcd.
     package static func holdsSingleMember(_ directory: String) -> Bool {
         sizeOfFile(directory + "/etcd.db") != nil
     }
 }
 
 extension SQLiteDisk {
-    /// What the directory holds, after a look at whether it makes a store.
+    /// The directory's contents, after checking that they form a valid store.
     ///
-    /// - Throws: `.disk` with a sentence, and closes the disk, if it is damaged.
+    /// - Throws: `.disk` if the data is damaged. The disk is then closed.
     func validContents(now: SimulatedInstant) throws(EtcdError) -> DiskContents {
         do {
             let contents = try load()

@@ -20,7 +20,7 @@ final class SQLiteDisk: Disk {
 
     /// Opens the directory, creating it if need be.
     ///
-    /// - Throws: `.disk` with a sentence for the user.
+    /// - Throws: `.disk` with a message for the user.
     init(
         directory: String, origin: DiskOrigin? = nil, maximumPages: Int? = nil
     ) throws(EtcdError) {

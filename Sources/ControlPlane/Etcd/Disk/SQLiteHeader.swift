@@ -21,7 +21,7 @@ struct SQLiteHeader {
     private var version: UInt32
     private var applicationID: UInt32
 
-    /// Nil if the file does not begin as a database: SQLite says what is wrong with it.
+    /// Nil if the file has no SQLite header. SQLite then reports the problem itself.
     init?(of path: String) {
         let descriptor = open(path, O_RDONLY | O_CLOEXEC)
         guard descriptor >= 0 else { return nil }

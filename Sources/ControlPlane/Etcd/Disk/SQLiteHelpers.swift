@@ -8,7 +8,7 @@ import SQLite
     import Darwin
 #endif
 
-/// `close` under a name that no method hides.
+/// Calls `close`, whose name is shadowed by methods in this module.
 func closeDescriptor(_ descriptor: Int32) { close(descriptor) }
 
 /// FNV-1a over the bytes of a row's value.
@@ -38,7 +38,7 @@ func describe(_ error: any Error, in directory: String) -> EtcdError {
 }
 
 extension EtcdError {
-    /// The same as a sentence that names the damaged directory, unless it is a sentence already.
+    /// The error with a message that names the damaged directory, unless its message is already complete.
     func naming(_ directory: String) -> EtcdError {
         guard case .disk(let why) = self, !why.hasPrefix("etcd: ") else { return self }
         return .disk("etcd: the data in \(directory) is damaged: \(why)")

@@ -5,7 +5,7 @@ import Simulation
 /// Kubernetes writes Events with leases, so that they vanish after an hour.
 struct Lease: Sendable {
     var id: Int64
-    /// Unit: seconds it was granted for, and is renewed for.
+    /// The time to live that a grant or a renewal sets. Unit: seconds.
     var grantedSeconds: Int64
     var expiry: SimulatedInstant
     var keys: Set<Key> = []
@@ -27,7 +27,7 @@ struct Lease: Sendable {
 
 /// All leases, with their expiry times and attached keys.
 ///
-/// A pure table: `EtcdProcess` brings the clock, and proposes to revoke a lease that has ended.
+/// A pure table: `EtcdProcess` supplies the time, and proposes the revocation of expired leases.
 ///
 /// Upstream: etcd server/lease/lessor.go.
 struct Lessor: Sendable {
@@ -35,7 +35,7 @@ struct Lessor: Sendable {
 
     subscript(id: Int64) -> Lease? { leases[id] }
 
-    /// By the time they end, as `etcdctl lease list` shows them.
+    /// All leases sorted by expiry, as `etcdctl lease list` shows them.
     var all: [Lease] {
         leases.values.sorted { ($0.expiry, $0.id) < ($1.expiry, $1.id) }
     }

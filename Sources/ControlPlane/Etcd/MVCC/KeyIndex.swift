@@ -64,7 +64,7 @@ struct KeyIndex: Sendable {
         return nil
     }
 
-    /// Forgets what no reader at `main` or later can see, and adds those revisions to `dropped`.
+    /// Removes the revisions that no reader at `main` or later can see, and adds them to `dropped`.
     mutating func compact(to main: Int64, dropped: inout [Revision]) {
         // Generations that ended before `main` are no longer needed.
         while generations.count > 1, let tombstone = generations[0].revisions.last,

@@ -7,7 +7,7 @@ extension Key {
             other.bytes.withUnsafeBufferPointer { right in
                 let common = min(left.count, right.count)
                 var position = 0
-                // Keys of one resource have a long start in common: eight bytes at a time.
+                // Compare eight bytes at a time, because the keys of one resource share a long prefix.
                 let words = (UnsafeRawBufferPointer(left), UnsafeRawBufferPointer(right))
                 while position + 8 <= common,
                     words.0.loadUnaligned(fromByteOffset: position, as: UInt64.self)
@@ -49,7 +49,7 @@ extension KeyRange {
         }
     }
 
-    /// The first key after the range; nil if it has no end. Not for `.key`.
+    /// The first key after the range; nil if it has no end. Do not use it for `.key`.
     var upperBound: Key? {
         switch self {
         case .between(_, let end): end
@@ -69,7 +69,7 @@ extension KeyRange {
         }
     }
 
-    /// Whether the range asks for a key without saying which.
+    /// Whether the range's key is empty, which is not valid.
     var isEmptyKey: Bool {
         switch self {
         case .key(let key): key.bytes.isEmpty

@@ -1,11 +1,11 @@
 import Encoding
 
 extension MVCCStore {
-    /// The hash of every write up to `main` that the last compaction left: the same number as a
-    /// real etcd has for the same history.
+    /// The hash of all uncompacted writes up to `main`. It equals a real etcd's hash for the same
+    /// history.
     ///
-    /// Of the writes up to the compaction only those count that a reader at `main` sees: when their
-    /// keys were written again, another member may have dropped them already.
+    /// Writes up to the compaction revision are included only if a reader at `main` can see them.
+    /// Another member may already have dropped those that were overwritten.
     ///
     /// Members that have applied the same log and compacted up to the same revision have the same
     /// hash; if not, one of them is corrupt.
@@ -40,12 +40,12 @@ extension MVCCStore {
 }
 
 extension Record {
-    /// Where etcd's backend keeps the record: its revision, with a `t` behind a tombstone's.
+    /// The record's key in etcd's backend: its revision, followed by `t` for a tombstone.
     var backendKey: [UInt8] {
         revision.backendKey + (isTombstone ? [UInt8(ascii: "t")] : [])
     }
 
-    /// What etcd's backend keeps there: of a tombstone only the key.
+    /// The record's value in etcd's backend. For a tombstone, it has only the key.
     var backendValue: [UInt8] {
         guard isTombstone else { return keyValue.wireBytes }
         return KeyValue(

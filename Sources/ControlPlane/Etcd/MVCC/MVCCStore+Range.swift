@@ -1,5 +1,5 @@
 extension MVCCStore {
-    /// Reads keys, now or as they were.
+    /// Reads keys at the current revision or at a past one.
     ///
     /// - Throws: `.compacted`, `.futureRevision`.
     func range(_ request: RangeRequest) throws(EtcdError) -> RangeResponse {
@@ -8,7 +8,7 @@ extension MVCCStore {
             request, header: revision, at: request.revision > 0 ? request.revision : revision)
     }
 
-    /// - Throws: Unless the store can say what was at `main`; 0 is now.
+    /// - Throws: If the revision `main` is compacted or in the future. 0 means the current revision.
     func checkReadable(_ main: Int64) throws(EtcdError) {
         guard main > 0 else { return }
         guard main <= revision else { throw .futureRevision }
@@ -19,7 +19,7 @@ extension MVCCStore {
     ///
     /// Upstream: etcd server/etcdserver/txn/range.go `executeRange`.
     func read(_ request: RangeRequest, header: Int64, at main: Int64) -> RangeResponse {
-        // Sorting and choosing by revision need every key, whatever the limit.
+        // Sorting and filtering by revision need every key, regardless of the limit.
         let needsAll = request.needsEveryKey
         let limit = request.limit > 0 ? request.limit : Int.max
         var found = collect(request, at: main, limit: needsAll ? Int.max : limit)
@@ -74,7 +74,7 @@ extension RangeRequest {
             && createRevisions.admits(keyValue.createRevision)
     }
 
-    /// Puts keys, which come in their own order, into the order asked for.
+    /// Sorts the results, which arrive in key order, into the requested order.
     fileprivate func sort(_ keyValues: inout [KeyValue]) {
         let isDescending = sortOrder == .descend
         switch sortTarget {
@@ -86,7 +86,7 @@ extension RangeRequest {
         }
     }
 
-    /// Among equals the order of the keys stays.
+    /// Results that compare as equal stay in key order.
     private func sort<Property: Comparable>(
         _ keyValues: inout [KeyValue], _ isDescending: Bool, by property: (KeyValue) -> Property
     ) {

@@ -1,17 +1,18 @@
 /// What a transaction did: the answer, and what it added to the history.
 struct TransactionOutcome: Sendable {
     var response: TransactionResponse
-    /// Empty if nothing was written; then the revision did not move either.
+    /// The new records. If there are none, the revision did not change either.
     var records: [Record]
 }
 
 extension MVCCStore {
     /// Compares, then carries out one of the two branches, as one revision.
     ///
-    /// Order: `request.check()` has found it acceptable.
+    /// Order: `request.check()` must have succeeded first.
     ///
-    /// - Throws: `.leaseNotFound`, `.keyNotFound` for a put that keeps what is not there, and for
-    ///   reads in the past `.compacted` or `.futureRevision`; then nothing was written.
+    /// - Throws: `.leaseNotFound`, `.keyNotFound` for a put that keeps the value or lease of a
+    ///   missing key, and `.compacted` or `.futureRevision` for reads at another revision. Nothing
+    ///   is written after an error.
     ///
     /// Upstream: etcd server/etcdserver/txn/txn.go.
     mutating func transaction(
@@ -25,7 +26,7 @@ extension MVCCStore {
         return TransactionOutcome(response: response, records: writing.records)
     }
 
-    /// Deletes `keys` as one revision: what the end of a lease does.
+    /// Deletes `keys` in one revision, as happens when a lease ends.
     mutating func delete(_ keys: [Key]) -> [Record] {
         var writing = Writing(main: revision + 1)
         for key in keys { _ = delete(DeleteRangeRequest(.key(key)), &writing) }
@@ -43,7 +44,7 @@ extension MVCCStore {
 
     // MARK: - Checking
 
-    /// Whatever can go wrong is looked for first, so that `apply` cannot fail half way.
+    /// Checks for all possible errors first, so that `apply` cannot fail halfway.
     private func checkApplicable(_ path: TransactionPath) throws(EtcdError) {
         var nested = path.nested[...]
         for operation in path.operations {
@@ -81,7 +82,7 @@ extension MVCCStore {
                             header: header(writing), deleted: previous.count,
                             previous: request.withPrevious ? previous : [])))
             case .range(let request):
-                // A read sees the writes that stand before it in the same transaction.
+                // A read sees the earlier writes of the same transaction.
                 let now = header(writing).revision
                 let at = request.revision > 0 ? request.revision : now
                 results.append(.range(read(request, header: now, at: at)))

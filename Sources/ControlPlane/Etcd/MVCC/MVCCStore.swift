@@ -27,17 +27,15 @@ struct MVCCStore: Sendable {
     var log = RevisionLog()
     var lessor = Lessor()
 
-    /// The key as it was at `main`.
     func keyValue(_ key: Key, at main: Int64) -> KeyValue? {
         index[key]?.revision(at: main).flatMap(log.keyValue(at:))
     }
 
-    /// The key as it is now.
     func current(_ key: Key) -> KeyValue? { index.current(key).flatMap(log.keyValue(at:)) }
 
-    /// Forgets what a reader at `main` cannot see; returns the revisions dropped.
+    /// Drops the revisions that a reader at `main` cannot see, and returns them.
     ///
-    /// - Throws: `.compacted` if that is done already, `.futureRevision`.
+    /// - Throws: `.compacted` if `main` is already compacted, `.futureRevision`.
     mutating func compact(to main: Int64) throws(EtcdError) -> [Revision] {
         guard main > compactRevision else { throw .compacted(compactRevision: compactRevision) }
         guard main <= revision else { throw .futureRevision }

@@ -4,9 +4,9 @@ import Encoding
 struct Record: Sendable {
     var revision: Revision
     var isTombstone: Bool
-    /// For a tombstone: the key, its modRevision the revision of the delete, the rest zero.
+    /// For a tombstone, only the key and `modRevision`, the revision of the delete, are set.
     var keyValue: KeyValue
-    /// Unit: bytes that the record takes, numbers and all.
+    /// The size of the record, including its numeric fields. Unit: bytes.
     let byteCount: Int
 
     init(revision: Revision, isTombstone: Bool, keyValue: KeyValue) {
@@ -17,10 +17,10 @@ struct Record: Sendable {
     }
 }
 
-/// Every write since the last compaction, in the order of revisions: where values live.
+/// Stores the values: every write since the last compaction, in revision order.
 ///
-/// The index says under which revision a key's value is; this finds it. It is also the history
-/// from which a watcher that starts in the past catches up.
+/// The index maps a key to a revision, and this log maps the revision to the value. It is also the
+/// history from which a watcher that starts in the past catches up.
 ///
 /// Upstream: etcd's backend keeps the same in bbolt, bucket `key`, keyed by revision.
 struct RevisionLog: Sendable {
@@ -35,16 +35,14 @@ struct RevisionLog: Sendable {
         byteCount += record.byteCount
     }
 
-    /// The key and value written at `revision`.
     func keyValue(at revision: Revision) -> KeyValue? {
         let position = firstIndex(notBefore: revision)
         guard position < records.count, records[position].revision == revision else { return nil }
         return records[position].keyValue
     }
 
-    /// The position of the first record that is not before `revision`.
     func firstIndex(notBefore revision: Revision) -> Int {
-        // Most readers want something recent, most often the very last.
+        // Most readers want a recent record, usually the last one.
         guard !records.isEmpty, revision <= records[records.count - 1].revision else {
             return records.count
         }

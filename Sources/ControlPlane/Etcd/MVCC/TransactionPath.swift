@@ -6,7 +6,7 @@
 /// Upstream: etcd server/etcdserver/txn/txn.go `compareToPath`.
 struct TransactionPath {
     var succeeded: Bool
-    /// Those of the branch taken.
+    /// The operations of the branch that is taken.
     var operations: [TransactionRequest.Operation]
     /// One for each `.transaction` among the operations, in order.
     var nested: [TransactionPath]
@@ -46,7 +46,7 @@ extension TransactionRequest.Compare {
 }
 
 extension TransactionRequest.Relation {
-    /// Whether `found relation wanted`.
+    /// Whether `found` and `wanted` satisfy this relation.
     func holds<Operand: Comparable>(_ found: Operand, _ wanted: Operand) -> Bool {
         switch self {
         case .equal: found == wanted

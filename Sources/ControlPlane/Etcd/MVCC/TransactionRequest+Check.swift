@@ -17,7 +17,7 @@ extension TransactionRequest {
         return size
     }
 
-    /// A nested transaction may have as many operations as its outer one leaves.
+    /// The limit for a nested transaction is what remains after the outer transaction's operations.
     private func checkOperations(limit: Int) throws(EtcdError) {
         let count = max(compare.count, success.count, failure.count)
         guard count <= limit else { throw .tooManyOperations }
@@ -54,7 +54,7 @@ extension TransactionRequest {
         return true
     }
 
-    /// Whether it only reads, and all of it may see an older state.
+    /// Whether the transaction only reads, and all of its reads are serializable (may be stale).
     ///
     /// Upstream: etcd server/etcdserver/txn/util.go `IsTxnSerializable`.
     var isSerializable: Bool {
@@ -64,7 +64,7 @@ extension TransactionRequest {
         return true
     }
 
-    /// Whether either branch can put, which takes space.
+    /// Whether either branch has a put, which needs storage space.
     var puts: Bool {
         for branch in [success, failure] {
             for operation in branch {

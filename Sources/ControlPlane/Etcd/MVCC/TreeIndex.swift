@@ -37,7 +37,6 @@ struct TreeIndex: Sendable {
         return place.isFound ? chunks[place.chunk][place.position].current : nil
     }
 
-    /// Records that `key` was written at `revision`.
     mutating func put(_ key: Key, at revision: Revision) {
         let place = place(of: key)
         if place.isFound {

@@ -14,7 +14,7 @@ struct AlarmList: Sendable, Hashable {
 
     func has(_ kind: Alarm.Kind) -> Bool { active.contains { $0.kind == kind } }
 
-    /// Returns what the request asked for or changed.
+    /// Returns the alarms that the request listed or changed.
     mutating func apply(_ request: AlarmRequest) -> [Alarm] {
         switch request.action {
         case .get: return active.filter { $0.matches(request.alarm) }

@@ -17,16 +17,16 @@ struct EtcdCommand: Sendable {
         case grantLease(id: Int64, seconds: Int64)
         case revokeLease(Int64)
         case alarm(AlarmRequest)
-        /// Passwords are hashed by now.
+        /// Any password in the change has already been hashed.
         case auth(AuthChange)
-        /// The password was right. The token becomes `prefix.index of the entry`.
+        /// The password was verified. The token is the prefix, a dot, and the index of this entry.
         case authenticate(user: String, tokenPrefix: String)
         /// This entry also changes the Raft membership.
         case addMember(StoreMember)
         case promoteMember(UInt64)
         case removeMember(UInt64)
         case updateMember(UInt64, peerURLs: [String])
-        /// A member has started, and says how clients find it.
+        /// A member has started and announces its name and client URLs.
         case publish(UInt64, name: String, clientURLs: [String])
     }
 }

@@ -25,7 +25,7 @@ extension EtcdStateMachine {
         return try store.range(request)
     }
 
-    /// A transaction that cannot write.
+    /// Runs a read-only transaction.
     func read(
         _ request: TransactionRequest, by author: Author
     ) throws(EtcdError) -> TransactionResponse {

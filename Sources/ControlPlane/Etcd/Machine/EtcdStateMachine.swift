@@ -13,8 +13,8 @@ import Simulation
 /// **Invariants**
 /// 1. The same commands in the same order give the same state, answers and hashes on every member.
 ///    A command that fails, fails everywhere, and changes nothing.
-/// 2. Time has no part in it. `now` only sets when a lease or token of *this* member ends; that a
-///    lease has ended is a command of the leader.
+/// 2. The state does not depend on time. `now` only sets when a lease or token expires on *this*
+///    member. A lease is removed by a command from the leader.
 ///
 /// Pure: no clock, no disk, no waiting.
 ///
@@ -26,7 +26,7 @@ struct EtcdStateMachine: Sendable {
     var members = MemberTable()
     var tokens = SimpleTokens()
 
-    /// Carries out one entry of the log, which stands there at `index`.
+    /// Applies the log entry at `index`.
     mutating func apply(
         _ command: EtcdCommand, index: UInt64, now: SimulatedInstant
     ) -> EtcdOutcome {

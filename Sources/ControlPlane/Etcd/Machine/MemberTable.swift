@@ -5,7 +5,7 @@
 /// Upstream: etcd server/etcdserver/api/membership/cluster.go.
 struct MemberTable: Sendable, Hashable {
     private var byID: [UInt64: StoreMember] = [:]
-    /// An id that was removed never comes back.
+    /// The IDs of removed members, which are never reused.
     private(set) var removed: Set<UInt64> = []
 
     init(_ members: [StoreMember] = [], removed: Set<UInt64> = []) {
@@ -15,7 +15,7 @@ struct MemberTable: Sendable, Hashable {
 
     subscript(id: UInt64) -> StoreMember? { byID[id] }
 
-    /// Takes the name and the client URLs with which a known member has started.
+    /// Records the name and the client URLs of a known member that has started.
     mutating func publish(_ member: StoreMember) {
         byID[member.id]?.name = member.name
         byID[member.id]?.clientURLs = member.clientURLs

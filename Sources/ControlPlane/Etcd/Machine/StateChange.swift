@@ -1,11 +1,9 @@
 /// The changes made by one or more commands, to be written to disk and sent to watchers.
 struct StateChange: Sendable {
     var records: [Record] = []
-    /// Revisions that a compaction dropped.
     var dropped: [Revision] = []
-    /// A compaction changes a number even where it drops nothing.
+    /// A compaction changes the compact revision even if it drops nothing.
     var hasCompacted = false
-    /// Leases granted: id and seconds.
     var granted: [(id: Int64, seconds: Int64)] = []
     var revoked: [Int64] = []
     /// Users, roles, alarms or members changed.
@@ -16,7 +14,6 @@ struct StateChange: Sendable {
             && !hasNewSettings && !hasCompacted
     }
 
-    /// Adds what came after.
     mutating func append(_ next: StateChange) {
         records += next.records
         dropped += next.dropped

@@ -2,15 +2,15 @@ import Simulation
 
 /// Batches the store's changes into disk commits, and holds each request until its commit is done.
 ///
-/// Requests that are ready at the same time share one commit: the first of them starts a task
-/// that runs after all of them, writes what has gathered, and wakes them.
+/// Requests that are ready at the same time share one commit: the first of them starts a task that
+/// runs after all of them, writes the accumulated changes, and wakes them.
 ///
 /// ```
 ///                       ┌─ the disk has it ──▶ publish, answer
 ///   memory ──▶ commit ──┤
 ///                       └─ it refused ──▶ memory goes back to what the disk has; an error
 /// ```
-/// Without a disk nothing waits, and a commit is only a number that grows.
+/// Without a disk, requests do not wait, and a commit only increments a counter.
 final class CommitQueue: Sendable {
     private struct State {
         var header: DiskHeader
@@ -39,12 +39,12 @@ final class CommitQueue: Sendable {
     /// The numbers that go to the disk with each commit.
     var header: DiskHeader { state.value.header }
 
-    /// Why the disk refused the last commit; nil if it took it.
+    /// Why the disk refused the last commit; nil if the commit succeeded.
     var refusal: EtcdError? { state.value.alarm }
 
-    /// Whether a write may be tried: after a refusal, whether the disk takes commits again.
+    /// Checks that a write may be attempted. After a failed commit, tests whether the disk works again.
     ///
-    /// - Throws: Why it does not.
+    /// - Throws: The disk's error, if it still fails.
     func checkWritable() throws(EtcdError) {
         guard let alarm = state.value.alarm, let disk else { return }
         state.value.header.raftIndex += 1
@@ -54,8 +54,7 @@ final class CommitQueue: Sendable {
 
     /// Makes `change` durable and publishes it to watchers.
     ///
-    /// - Throws: `.noSpace` or `.disk` if it cannot be written; the store is then as if it had
-    ///   never been tried.
+    /// - Throws: `.noSpace` or `.disk` if it cannot be written; the change is then rolled back.
     func commit(_ change: StateChange) async throws(EtcdError) {
         state.value.header.raftIndex += 1
         state.value.header.revision = watchable.machine.value.store.revision
@@ -78,9 +77,9 @@ final class CommitQueue: Sendable {
         if let refusal = state.value.refusals.removeValue(forKey: number) { throw refusal }
     }
 
-    /// Waits until everything that was written so far is safe, or refused.
+    /// Waits until all writes so far have been committed or have failed.
     ///
-    /// - Throws: Why nothing is served any more, if so.
+    /// - Throws: The store's failure, if it has stopped serving.
     func settle() async throws(EtcdError) {
         if state.value.settled < state.value.queued {
             try await waitUntilSettled(state.value.queued)
@@ -126,7 +125,7 @@ final class CommitQueue: Sendable {
         waiting.wakeAll()
     }
 
-    /// Takes the last `count` batches back: memory is once more what the disk has.
+    /// Rolls back the last `count` batches, so that the state in memory matches the disk again.
     private func refuse(_ count: Int, _ why: EtcdError, _ disk: any Disk) {
         state.value.alarm = why
         for number in 1...count { state.value.refusals[state.value.settled + number] = why }

@@ -12,7 +12,7 @@ package struct EtcdConfiguration: Sendable, Hashable {
     /// Unit: entries of a group's log between two snapshots; half of them are kept for members
     /// that lag behind.
     package var snapshotCount = Defaults.snapshotCount
-    /// The id that `member add` has given to a member that came later.
+    /// The ID that `member add` assigned, for a member that joined an existing cluster.
     package var addedID: UInt64?
 
     /// The defaults are those of an etcd that is started without flags.
@@ -28,7 +28,7 @@ package struct EtcdConfiguration: Sendable, Hashable {
         self.clusterToken = clusterToken
     }
 
-    /// Takes the value of `--quota-backend-bytes`: nil and 0 stand for etcd's default, less for none.
+    /// Applies `--quota-backend-bytes`. Nil and 0 select etcd's default, and a negative value means no limit.
     ///
     /// Upstream: etcd server/storage/quota.go `NewBackendQuota`.
     package mutating func setQuota(_ bytes: Int64?) {
@@ -50,8 +50,8 @@ package struct EtcdConfiguration: Sendable, Hashable {
         StoreMember(id: memberID, name: name, peerURLs: [peerURL], clientURLs: [clientURL])
     }
 
-    /// A member's id follows from where its peers reach it, from the cluster's token and, for one
-    /// that came later, from the time.
+    /// Computes a member's ID from its peer URLs, the cluster token and, for a member that was
+    /// added later, the time.
     ///
     /// Unit: `seconds` since 1970.
     ///
@@ -63,7 +63,7 @@ package struct EtcdConfiguration: Sendable, Hashable {
         return firstEightBytes(of: Array(text.utf8))
     }
 
-    /// `members` in any order.
+    /// Computes the cluster ID from the member IDs, which may be in any order.
     package static func clusterID(of members: [UInt64]) -> UInt64 {
         firstEightBytes(
             of: members.sorted().flatMap { id in

@@ -7,12 +7,12 @@ package import Simulation
 ///                     ▲
 ///   API server ───────┘ or, while none runs, "connection refused"
 /// ```
-/// To its users it is what etcd's client library is: while no process answers it tries again for
-/// a while, and then gives up with gRPC's text.
+/// It behaves like etcd's client library: while no process is running, it retries for a while and
+/// then fails with gRPC's error message.
 ///
 /// **Invariants**
-/// 1. What a process has acknowledged, the next one has: the data outlive it, in a directory or,
-///    without one, in memory, as the disk of a simulated machine.
+/// 1. Acknowledged writes survive a restart. The data is kept in a directory or, if there is none,
+///    in memory that acts as the simulated machine's disk.
 /// 2. A dead process answers nothing more, and its watches end.
 package final class EtcdMember: ProcessBacked {
     package let configuration: EtcdConfiguration
@@ -36,9 +36,9 @@ package final class EtcdMember: ProcessBacked {
     private let state: Confined<State>
     private let arrivals: WaitQueue
 
-    /// Reads what is in `dataDirectory`, or begins with nothing; starts no process.
+    /// Loads the data in `dataDirectory`, or starts with no data. Does not start a process.
     ///
-    /// - Throws: `.disk` with a sentence if the directory cannot be used or is damaged.
+    /// - Throws: `.disk` if the directory cannot be used or is damaged.
     package init(
         simulation: Simulation, dataDirectory: String? = nil,
         configuration: EtcdConfiguration = EtcdConfiguration()
@@ -67,7 +67,7 @@ package final class EtcdMember: ProcessBacked {
     /// `group` are the members with which the group began. One that was added later is not among
     /// them, and gets its whole log from the leader. `onNews` receives the member's Raft events.
     ///
-    /// - Throws: `.disk` with a sentence if the directory cannot be used or is damaged.
+    /// - Throws: `.disk` if the directory cannot be used or is damaged.
     package init(
         simulation: Simulation, configuration: EtcdConfiguration, group: [EtcdConfiguration],
         dataDirectory: String? = nil, transport: any PeerTransport,
@@ -89,7 +89,7 @@ package final class EtcdMember: ProcessBacked {
     /// The member's Raft status; nil while it is down, or for a single member.
     package var standing: MemberStanding? { groupLog?.standing }
 
-    /// The same with its election timer.
+    /// The member's Raft status, including its election timer.
     package var details: MemberDetails? { groupLog?.details }
 
     /// The end of its Raft log; empty while no process runs.
@@ -119,7 +119,7 @@ package final class EtcdMember: ProcessBacked {
     /// Whether a process serves.
     package var isRunning: Bool { state.value.process != nil }
 
-    /// Why the disk refuses writes; nil if it takes them.
+    /// Why the disk refuses writes; nil if it accepts them.
     package var refusal: EtcdError? { state.value.process?.commits.refusal }
 
     /// The values of all keys below `prefix`, in the order of the keys, while no process runs.
@@ -138,7 +138,7 @@ package final class EtcdMember: ProcessBacked {
     /// Starts a process on the data, with the values of `--quota-backend-bytes`, `--name` and
     /// `--advertise-client-urls`.
     ///
-    /// - Throws: `.disk` if they have been damaged meanwhile.
+    /// - Throws: `.disk` if the data has been damaged since the last run.
     package func start(quotaBytes: Int64? = nil, name: String? = nil, clientURL: String? = nil)
         throws(EtcdError)
     {
@@ -168,7 +168,7 @@ package final class EtcdMember: ProcessBacked {
         process.halt()
     }
 
-    /// Ends the process and lets go of the directory, as when the program ends.
+    /// Ends the process and releases the directory, as when the program ends.
     package func close() {
         stop()
         disk?.close()
@@ -177,7 +177,7 @@ package final class EtcdMember: ProcessBacked {
 
     // MARK: - The data as a whole
 
-    /// What a single member holds, whether a process runs or not, or a running member of a group.
+    /// The data of a single member, running or not, or of a running group member.
     private func contents() throws(EtcdError) -> DiskContents {
         if let known = state.value.process?.contents ?? state.value.resting { return known }
         return try disk?.validContents(now: simulation.now) ?? DiskContents()
@@ -186,19 +186,19 @@ package final class EtcdMember: ProcessBacked {
     /// The file that `etcdctl snapshot save` would write now.
     package func snapshotFile() throws(EtcdError) -> [UInt8] { SnapshotFile(try contents()).bytes }
 
-    /// Replaces all data of a single member by those of a snapshot, or by none.
+    /// Replaces all data of a single member with a snapshot, or erases it if `snapshot` is nil.
     ///
     /// The revision goes back to the snapshot's.
     ///
     /// Order: While no process runs.
     ///
-    /// - Throws: `.disk` with a sentence, and changes nothing then.
+    /// - Throws: `.disk`. The data is then unchanged.
     package func replaceData(by snapshot: [UInt8]?) throws(EtcdError) {
         var new = DiskContents()
         if let snapshot { new = try SnapshotFile(snapshot).contents }
         _ = try MVCCStore(restoring: new, now: simulation.now)
         let old = try contents().header
-        // A directory notices a lost commit by its number, so that never goes back.
+        // The commit number must never decrease, because it is used to detect lost commits.
         new.header.raftIndex = old.raftIndex + 1
         new.header.instant = simulation.now
         try disk?.replace(by: DiskBatch(new))
@@ -209,7 +209,7 @@ package final class EtcdMember: ProcessBacked {
     ///
     /// Order: Before its first start.
     ///
-    /// - Throws: `.disk` with a sentence.
+    /// - Throws: `.disk` with a message for the user.
     package func restore(_ snapshot: [UInt8]) throws(EtcdError) {
         guard let group else { return try replaceData(by: snapshot) }
         var contents = try SnapshotFile(snapshot).contents
@@ -223,7 +223,7 @@ package final class EtcdMember: ProcessBacked {
 
     // MARK: - The client
 
-    /// The process that runs; waits a while for one.
+    /// The running process. If there is none, waits a limited time for one to start.
     private func connection() async throws(EtcdError) -> EtcdProcess {
         let deadline = simulation.now.advanced(by: Defaults.clientRetryMax)
         while true {
@@ -239,13 +239,13 @@ package final class EtcdMember: ProcessBacked {
     ) async throws(EtcdError) -> Response {
         let process = try await connection()
         do { return try await body(process) } catch {
-            // The process died over the request; its client sees the connection end.
+            // The process died during the request, so the client sees a closed connection.
             guard error == .unavailable, state.value.process !== process else { throw error }
             throw .unreachable(Self.endOfFile)
         }
     }
 
-    /// A member that is alone is on its client's own machine.
+    /// The error for a refused connection. A single member runs on its client's machine.
     ///
     /// Upstream: grpc-go, as an API server passes it on.
     private var refused: String {

@@ -49,7 +49,7 @@ extension EtcdProcess {
 
     // MARK: - Reading
 
-    /// Users may look at themselves.
+    /// Users may read their own roles.
     func rolesOfUser(_ name: String, by caller: EtcdCaller) async throws(EtcdError) -> NameList {
         try await settle()
         let author = try author(caller)
@@ -64,7 +64,7 @@ extension EtcdProcess {
         return NameList(header: header, names: machine.auth.users.keys.sorted())
     }
 
-    /// Users may look at the roles they have.
+    /// Users may read the permissions of their own roles.
     func permissionsOfRole(
         _ name: String, by caller: EtcdCaller
     ) async throws(EtcdError) -> RolePermissions {

@@ -77,7 +77,6 @@ private struct MemberWatch: KeyValueWatch {
 }
 
 extension EtcdAnswer {
-    /// The answer to `.transaction`.
     var transaction: TransactionResponse {
         guard case .transaction(let response) = self else {
             preconditionFailure("a transaction is answered by its response")

@@ -50,7 +50,7 @@ extension EtcdProcess {
         return LeaseList(header: header, ids: machine.store.lessor.all.map(\.id))
     }
 
-    /// Revokes the lease when its time is up, however often that is put off.
+    /// Revokes the lease when it expires. Each renewal postpones that.
     func expireInTime(_ id: Int64) {
         simulation.spawn("etcd lease") { [self] in
             while let lease = watchable.machine.value.store.lessor[id], watchable.failure == nil {
@@ -59,7 +59,8 @@ extension EtcdProcess {
                         _ = try await propose(.revokeLease(id), by: .leader)
                         return
                     } catch {
-                        // The disk refused. Its keys stay until it takes writes again.
+                        // The disk rejected the revocation. The lease's keys remain until the disk
+                        // accepts writes again.
                         guard (try? await simulation.sleep(for: .seconds(1))) != nil else { return }
                         continue
                     }

@@ -17,7 +17,7 @@ extension EtcdProcess {
         return MemberList(header: timelessHeader, members: machine.members.all, changed: member)
     }
 
-    /// Membership is not part of the keys' history: its answers name no revision.
+    /// A header without a revision, because membership is not part of the key history.
     private var timelessHeader: ResponseHeader { completed(ResponseHeader(revision: 0)) }
 
     private var voters: [StoreMember] { machine.members.all.filter { !$0.isLearner } }
@@ -27,12 +27,12 @@ extension EtcdProcess {
         return member.id == own || group?.transport.connects(own, member.id) == true
     }
 
-    /// Whether those of `members` that have ever started are a quorum of `count` voters.
+    /// Whether the `members` that have started at least once form a quorum of `count` voters.
     private static func areEnoughStarted(_ members: [StoreMember], for count: Int) -> Bool {
         members.count { !$0.name.isEmpty } > count / 2
     }
 
-    /// - Throws: Unless the quorum would hold while the new member is not running yet.
+    /// - Throws: If the cluster would have no quorum until the new member starts.
     ///
     /// Upstream: etcd server/etcdserver/server.go, `mayAddMember`.
     /// Differs: for a change of members, a peer counts as soon as it can be reached; upstream wants it to have been
@@ -74,7 +74,7 @@ extension EtcdProcess {
                     id: id, name: "", peerURLs: peerURLs.sorted(), clientURLs: [],
                     isLearner: isLearner))
         case .promote(let id):
-            // One that has not even started cannot be in sync.
+            // A learner that has never started cannot be in sync.
             if let member = machine.members[id], member.isLearner, member.name.isEmpty {
                 throw .learnerNotReady
             }

@@ -11,7 +11,7 @@ package import Simulation
 /// ```
 ///
 /// **Invariants**
-/// 1. A write is answered, shown to readers and told to watchers only once it is on the disk.
+/// 1. A write is answered, shown to readers and sent to watchers only once it is on the disk.
 /// 2. A write that the disk refuses leaves no trace; reads go on.
 ///
 /// Its services are in extensions: keys, leases, maintenance, members, users.
@@ -25,15 +25,15 @@ package final class EtcdProcess: ProcessBacked {
     let commits: CommitQueue
     /// The log that is shared with other members; nil for a member that is alone.
     let group: GroupLog?
-    /// What the member's machine keeps of that log.
+    /// The member's persistent copy of the group's log.
     let memberDisk: MemberDisk?
-    /// Both are hashes, and in the header of every answer.
+    /// The cluster ID and the member ID are hashes, and appear in every response header.
     private let clusterID: UInt64
     private let memberID: UInt64
 
     /// Starts etcd, on the state it finds in `dataDirectory`, or in memory without one.
     ///
-    /// - Throws: `.disk` with a sentence if the directory cannot be used or is damaged.
+    /// - Throws: `.disk` if the directory cannot be used or is damaged.
     package static func open(
         simulation: Simulation, dataDirectory: String? = nil,
         configuration: EtcdConfiguration = EtcdConfiguration()
@@ -62,7 +62,7 @@ package final class EtcdProcess: ProcessBacked {
         // Each start is an election that this member wins.
         contents.header.raftTerm += 1
         contents.header.raftIndex += 1
-        // New data, or those of a member with another address.
+        // The data is new, or was written by a member with a different address.
         if contents.settings.members[memberID] == nil {
             contents.settings.members = MemberTable([configuration.member])
         }
@@ -103,7 +103,7 @@ package final class EtcdProcess: ProcessBacked {
         try await body(self)
     }
 
-    /// Ends etcd as a kill would, and lets go of the disk.
+    /// Ends etcd as a kill would, and releases the disk.
     package func stop() {
         halt()
         commits.close()
@@ -127,10 +127,8 @@ package final class EtcdProcess: ProcessBacked {
 
     // MARK: - What the services stand on
 
-    /// The state, for reading.
     var machine: EtcdStateMachine { watchable.machine.value }
 
-    /// Authenticates `caller`, for log entries and for reads.
     func author(_ caller: EtcdCaller) throws(EtcdError) -> Author {
         try watchable.machine.value.author(caller, now: simulation.now)
     }
@@ -163,13 +161,13 @@ package final class EtcdProcess: ProcessBacked {
         try await group.settle()
     }
 
-    /// The same for a read that may see an older state, and so needs nobody else.
+    /// Like `settle`, but for a serializable read, which does not involve other members.
     func settleHere() async throws(EtcdError) {
         if group == nil { try await commits.settle() }
         try checkServing()
     }
 
-    /// `header` with the numbers that only the member knows.
+    /// `header` with the cluster ID, the member ID and the Raft term added.
     func completed(_ header: ResponseHeader) -> ResponseHeader {
         ResponseHeader(
             clusterID: clusterID, memberID: memberID,

@@ -2,7 +2,7 @@
 /// can restart it, or a wrapper of either that acts as a given caller.
 protocol ProcessBacked: EtcdService {
     var caller: EtcdCaller { get }
-    /// Has the process that runs carry out `body`.
+    /// Runs `body` on the running process.
     func call<Response>(
         _ body: (EtcdProcess) async throws(EtcdError) -> Response
     ) async throws(EtcdError) -> Response

@@ -11,7 +11,6 @@ package import Simulation
 /// Upstream: etcd client/v3/retry.go `isSafeRetryImmutableRPC`.
 package final class EtcdBalancer: ProcessBacked {
     private let members: [EtcdMember]
-    /// Whether the client's machine reaches a member's.
     private let reaches: @Sendable (EtcdMember) -> Bool
     private let current: Confined<Int>
 
@@ -66,7 +65,7 @@ package final class EtcdBalancer: ProcessBacked {
 }
 
 extension EtcdError {
-    /// Whether another member may do better.
+    /// Whether the error is specific to one member, so that another member may succeed.
     fileprivate var isOfMember: Bool {
         switch self {
         case .requestTimedOut, .unavailable, .leaderChanged, .stopped, .unreachable, .timeout: true

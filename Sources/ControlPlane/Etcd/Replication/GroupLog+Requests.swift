@@ -3,7 +3,7 @@ import Simulation
 
 /// Client requests that go through the Raft group.
 extension GroupLog {
-    /// Has the group agree on `command`, and gives the answer of this member's own state machine.
+    /// Replicates `command` through the group, and returns the result from this member's state machine.
     ///
     /// - Throws: `.requestTimedOut` if no majority has agreed in time; it may still do so later.
     func carryOut(_ command: EtcdCommand) async throws(EtcdError) -> EtcdAnswer {
@@ -43,7 +43,7 @@ extension GroupLog {
     ///
     /// Source: dissertation §6.4.
     ///
-    /// - Throws: `.requestTimedOut` if no leader can say so in time.
+    /// - Throws: `.requestTimedOut` if no leader confirms the read index in time.
     func settle() async throws(EtcdError) {
         let deadline = simulation.now.advanced(by: Defaults.requestTimeout)
         while true {
@@ -67,7 +67,7 @@ extension GroupLog {
         }
     }
 
-    /// Keeps a lease alive at the leader; returns its seconds.
+    /// Asks the leader to renew a lease, and returns its time to live in seconds.
     func renewLease(_ lease: Int64) async throws(EtcdError) -> Int64 {
         let deadline = simulation.now.advanced(by: Defaults.requestTimeout)
         while true {
@@ -106,7 +106,7 @@ extension GroupLog {
         while state.value.node.leader != NodeID(target) { try await wait(until: deadline) }
     }
 
-    /// Waits for news, at most until `deadline`.
+    /// Waits for progress, at most until `deadline`.
     ///
     /// - Throws: `.requestTimedOut` if that has passed, `.unavailable` once the process is dead.
     private func wait(until deadline: SimulatedInstant) async throws(EtcdError) {

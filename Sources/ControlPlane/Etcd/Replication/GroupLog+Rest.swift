@@ -26,7 +26,8 @@ extension GroupLog {
         return true
     }
 
-    /// Nil also while a request waits, because it tries again at each heartbeat.
+    /// The node's idle state. It is nil while a request waits, because the request is retried at
+    /// each heartbeat.
     private var rest: Rest? {
         watchable.failure == nil && progress.isEmpty ? state.value.node.rest : nil
     }

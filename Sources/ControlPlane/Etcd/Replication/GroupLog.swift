@@ -9,8 +9,8 @@ import Simulation
 ///   peers    ──▶ step ───────────────┘                   └─▶ 3. EtcdStateMachine ──▶ answers, watchers
 /// ```
 /// **Invariants**
-/// 1. Nothing leaves a member, neither message nor answer, before its disk has what it says.
-/// 2. Entries are applied in the order of the log, each once for each life of the process.
+/// 1. A member sends a message or a response only after the state that it reports is on disk.
+/// 2. Entries are applied in the order of the log, each once per run of the process.
 ///
 /// Upstream: etcd server/etcdserver/raft.go, server.go.
 final class GroupLog: Sendable {
@@ -18,19 +18,20 @@ final class GroupLog: Sendable {
         var node: RaftNode<LoggedCommand>
         /// Initialized from the clock, so that request numbers do not repeat after a restart.
         var lastRequest: UInt64
-        /// Requests of this member that wait; nil until their entry is applied.
+        /// The pending requests of this member. A result is nil until the request's entry is applied.
         var answers: [UInt64: Result<EtcdAnswer, EtcdError>?] = [:]
-        /// Reads that wait; nil until the leader has said which index they need.
+        /// The pending reads. An index is nil until the leader has provided it.
         var reads: [UInt64: LogIndex?] = [:]
-        /// Leases whose renewal the leader was asked for: the seconds, -1 for no such lease.
+        /// The pending lease renewals. Each result is the time to live in seconds, or -1 for an
+        /// unknown lease.
         var renewals: [UInt64: Int64?] = [:]
-        /// States that came with snapshots that are not installed yet.
+        /// The states that arrived with snapshots and are not installed yet.
         var arrived: [LogIndex: DiskContents] = [:]
         /// On a follower, when its leader has last found the group at rest.
         var lastFoundAtRest = SimulatedInstant.distantPast
         /// On a follower, when the latest message or skipped heartbeat has arrived.
         var lastHeard = SimulatedInstant.distantPast
-        /// For how long nobody has led, as far as this member knows.
+        /// The number of ticks for which this member has known no leader.
         var leaderlessTicks = 0
         /// Leases that this leader has proposed to revoke.
         var expiring: Set<Int64> = []
@@ -45,7 +46,7 @@ final class GroupLog: Sendable {
     let simulation: Simulation
     let watchable: WatchableStore
     let state: Confined<State>
-    /// Woken whenever an answer, an index or a leader may be there.
+    /// Woken when a result, a read index or a leader may have become available.
     let progress: WaitQueue
     private let disk: MemberDisk
     let transport: any PeerTransport
@@ -70,7 +71,7 @@ final class GroupLog: Sendable {
             base: found.base.position, entries: found.entries,
             commitIndex: found.hardState.commitIndex)
         if found.entries.isEmpty, found.base.position == Position(), member.addedID == nil {
-            // A new group: each member begins with the same list of all.
+            // In a new group, every member starts with the same member list.
             let members = group.map(\.member).sorted { $0.id < $1.id }
             log = RaftLog.bootstrap(
                 members.map { member in
@@ -119,7 +120,7 @@ final class GroupLog: Sendable {
 
     // MARK: - What comes in
 
-    /// Starts the member's clock and says to the others how clients find it.
+    /// Starts the member's clock, and publishes its client URLs to the other members.
     func run(_ member: StoreMember) {
         pump()
         every(Defaults.raftTick, as: .check, named: "etcd raft clock") { [self] in tick() }
@@ -219,8 +220,8 @@ final class GroupLog: Sendable {
 
     /// Processes every pending `Ready`, then wakes the waiting requests.
     ///
-    /// Without a `Ready` it wakes none: two requests that cannot propose would wake each other
-    /// forever.
+    /// Without a `Ready`, it wakes no request, so that two requests that cannot propose do not wake
+    /// each other forever.
     func pump() {
         guard state.value.node.hasReady else { return }
         while state.value.node.hasReady {
@@ -315,7 +316,7 @@ final class GroupLog: Sendable {
 
     // MARK: - Leases
 
-    /// The leader, and nobody else, ends the leases whose time is up.
+    /// Revokes expired leases. Only the leader does this.
     private func expireLeases() -> Routine.Outcome {
         guard state.value.node.role == .leader else { return .repeats }
         let leases = watchable.machine.value.store.lessor.all

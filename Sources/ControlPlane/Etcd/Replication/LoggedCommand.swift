@@ -4,7 +4,7 @@ import Raft
 struct LoggedCommand: RaftCommand {
     /// The member that proposed it.
     var origin: UInt64
-    /// The number of the request there.
+    /// The request's number on the member that proposed it.
     var request: UInt64
     var command: EtcdCommand
 

@@ -3,12 +3,12 @@ import Simulation
 
 /// The state of a group member that survives a crash: its hard state, latest snapshot and log.
 ///
-/// In memory it lives as long as the simulation, as the disk of a simulated machine; with a
-/// `MemberFile` it outlives the program. Whatever changes goes to the file first.
+/// Without a file, it lasts as long as the simulation and acts as a simulated machine's disk. With
+/// a `MemberFile`, it outlives the program, and every change is written to the file first.
 final class MemberDisk: Sendable {
     struct Contents: Sendable {
         var hardState = HardState()
-        /// What the entries continue.
+        /// The snapshot that the log entries follow.
         var base = SnapshotMetadata(position: Position(), membership: Membership())
         /// The state as of `base`.
         var state = DiskContents()
@@ -24,10 +24,10 @@ final class MemberDisk: Sendable {
     /// The seed and start time of the simulation that created the data.
     let origin: DiskOrigin
 
-    /// The disk of one of `members` members, with what `directory` holds; in memory without one.
+    /// Opens the disk of a member in a group of size `members`. It is in memory if `directory` is nil.
     ///
-    /// - Throws: `.disk` with a sentence if the directory cannot be used, is damaged, or belongs to
-    ///   a group of another size.
+    /// - Throws: `.disk` if the directory cannot be used, is damaged, or belongs to a group of
+    ///   another size.
     init(_ simulation: Simulation, directory: String?, members: Int) throws(EtcdError) {
         self.simulation = simulation
         state = Confined(simulation, State())
@@ -53,7 +53,7 @@ final class MemberDisk: Sendable {
 
     /// Reloads the file for another start of the member.
     ///
-    /// - Throws: `.disk` if that has been damaged meanwhile.
+    /// - Throws: `.disk` if the file has been damaged since the last run.
     func begin() throws(EtcdError) {
         guard let file else { return }
         let found = try file.load()
@@ -62,8 +62,8 @@ final class MemberDisk: Sendable {
         try commit(MemberFile.Change())
     }
 
-    /// Writes what `ready` wants to be safe before its messages leave; `arrived` is the state that
-    /// its snapshot stands for.
+    /// Writes the parts of `ready` that must be durable before its messages are sent. `arrived` is
+    /// the state that belongs to its snapshot.
     ///
     /// - Throws: `.noSpace` or `.disk`; nothing has been written then.
     func write(_ ready: Ready<LoggedCommand>, arrived: DiskContents?) throws(EtcdError) {
@@ -74,7 +74,7 @@ final class MemberDisk: Sendable {
             change.base = (snapshot, arrived)
             change.dropsLog = true
         }
-        // A commit index alone may be forgotten: the next leader says it again.
+        // A change of only the commit index need not be durable, because the next leader sends it again.
         if ready.mustSync {
             do { try commit(change) } catch {
                 state.value.header.hardState = before
@@ -93,7 +93,7 @@ final class MemberDisk: Sendable {
         state.value.contents.entries += ready.entries
     }
 
-    /// Puts the member's own snapshot in the place of everything up to its position.
+    /// Replaces the log up to the snapshot's position with the member's own snapshot.
     func save(_ base: SnapshotMetadata, _ contents: DiskContents) throws(EtcdError) {
         try commit(MemberFile.Change(base: (base, contents)))
         let dropped = base.position.index - state.value.contents.base.position.index

@@ -47,7 +47,7 @@ extension MemberFile.Found {
         }
         for row in try connection.run("SELECT * FROM entry ORDER BY position") {
             let entry = try EntryRow(row).entry()
-            // The log goes on where the snapshot ends, without gaps, and terms only grow.
+            // The log must continue from the snapshot without gaps, and its terms must never decrease.
             let last = contents.entries.last?.position ?? contents.base.position
             guard entry.index == last.index.next, entry.term >= last.term else {
                 throw EtcdError.disk("entry \(entry.index) does not follow entry \(last.index)")
@@ -145,7 +145,7 @@ struct EntryRow {
     }
 }
 
-/// FNV-1a over numbers and what follows them.
+/// The FNV-1a hash of `numbers` followed by `bytes`.
 func checksum(of numbers: [UInt64], _ bytes: [UInt8]) -> Int64 {
     var hash = FNV1a64()
     for number in numbers { hash.combine(number: number) }

@@ -37,11 +37,11 @@ final class MemberFile: Sendable {
 
     /// What one commit writes, besides the header.
     struct Change {
-        /// A snapshot in the place of all up to its position.
+        /// A snapshot that replaces all entries up to its position.
         var base: (metadata: SnapshotMetadata, state: DiskContents)?
-        /// Whether the entries above the snapshot go, too: they were never this member's.
+        /// Whether the entries after the snapshot are also dropped, as for a snapshot from the leader.
         var dropsLog = false
-        /// In the place of all from the first one's index on.
+        /// Entries that replace the log from the index of the first one onward.
         var entries: [Entry<LoggedCommand>] = []
     }
 
@@ -49,7 +49,7 @@ final class MemberFile: Sendable {
 
     /// Opens the directory, creating it if need be.
     ///
-    /// - Throws: `.disk` with a sentence for the user.
+    /// - Throws: `.disk` with a message for the user.
     init(_ directory: String, members: Int, origin: DiskOrigin) throws(EtcdError) {
         let kind = DataDirectory.Kind(schema: Self.schema, version: Self.version)
         files = try DataDirectory(directory, kind) { connection in
@@ -60,7 +60,7 @@ final class MemberFile: Sendable {
         }
     }
 
-    /// The names below `directory` that are directories of members of a group.
+    /// The names of the subdirectories of `directory` that belong to group members.
     static func members(below directory: String) -> [String] {
         (1...Defaults.groupMembersMax).map { "etcd\($0)" }.filter { name in
             sizeOfFile("\(directory)/\(name)/etcd.db") != nil
@@ -69,8 +69,8 @@ final class MemberFile: Sendable {
 
     /// Everything that was committed.
     ///
-    /// - Throws: `.disk` with a sentence, and closes the file, if it is damaged: such a log is
-    ///   never followed.
+    /// - Throws: `.disk` if the file is damaged. The file is then closed, and its log is never
+    ///   used.
     func load() throws(EtcdError) -> Found {
         do {
             return try files.load { connection in

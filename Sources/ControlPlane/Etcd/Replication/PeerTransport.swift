@@ -3,9 +3,9 @@ import Raft
 /// A message between two members of a group; opaque to the transport.
 package struct PeerMessage: Sendable {
     enum Body: Sendable {
-        /// A step of Raft, and the state that a snapshot stands for.
+        /// A Raft message, with the state if the message is a snapshot.
         case raft(Message<LoggedCommand>, state: DiskContents?)
-        /// A follower's client keeps a lease alive: only the leader knows when leases end.
+        /// A follower forwards a client's lease renewal, because only the leader tracks lease expiry.
         case renewLease(Int64, request: UInt64)
         case renewed(request: UInt64, seconds: Int64?)
     }
@@ -27,7 +27,8 @@ package struct PeerMessage: Sendable {
         case handOver
     }
 
-    /// With the sender's term. Nil for refusals, and for messages about reads, proposals and leases.
+    /// The message's purpose and the sender's term. Nil for rejections, and for messages about
+    /// reads, proposals and leases.
     package var purpose: (purpose: Purpose, term: UInt64)? {
         guard case .raft(let message, _) = body else { return nil }
         let purpose: Purpose? =
@@ -50,7 +51,8 @@ package protocol PeerTransport: Sendable {
     func send(_ message: PeerMessage)
     /// Whether the member `other` runs, and `one` has a connection to it.
     func connects(_ one: UInt64, _ other: UInt64) -> Bool
-    /// The way of a heartbeat in `term` that need not be sent; nil if it or its answer would be lost, or observed.
+    /// The link for a heartbeat in `term` that can be skipped; nil if the heartbeat or its response
+    /// would be lost or is being observed.
     func idleLink(from leader: UInt64, to follower: UInt64, term: UInt64) -> PeerLink?
 }
 
@@ -62,10 +64,10 @@ extension PeerTransport {
     }
 }
 
-/// A member that another one reaches, and that reaches the other.
+/// A working two-way connection to another member.
 package struct PeerLink: Sendable {
     let member: EtcdMember
-    /// The time of one message, either way.
+    /// The one-way delay of a message.
     let latency: Duration
 
     /// A link to `member`.
@@ -87,7 +89,7 @@ package struct MemberStanding: Sendable, Hashable {
     package var appliedIndex: UInt64
 }
 
-/// A member's status with the details that a picture of it needs.
+/// A member's status with the details that a visualization needs.
 package struct MemberDetails: Sendable {
     package let standing: MemberStanding
     /// The term of the last entry in its log.

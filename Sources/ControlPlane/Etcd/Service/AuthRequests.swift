@@ -13,9 +13,9 @@ package enum AuthChange: Sendable, Hashable {
     case revokePermission(role: String, KeyRange)
 }
 
-/// How a user proves who they are.
+/// How a user authenticates.
 package enum Credential: Sendable, Hashable {
-    /// Only by a certificate with their name.
+    /// No password: the user authenticates only with a certificate in their name.
     case none
     case password(String)
     /// The form stored in the log, so that passwords cannot be read from a disk.

@@ -5,7 +5,7 @@
 package struct EtcdCaller: Sendable, Hashable {
     /// What `authenticate` returned.
     package var token: String?
-    /// The common name of the certificate that the client came with.
+    /// The common name of the client's certificate.
     package var commonName: String?
 
     package init(token: String? = nil, commonName: String? = nil) {

@@ -7,7 +7,7 @@ extension EtcdError {
         var text: String
     }
 
-    /// Every error that has one text, with it.
+    /// The errors that have a fixed message, each with its code and message.
     ///
     /// Upstream: etcd api/v3rpc/rpctypes/error.go.
     static let known: [EtcdError: Wire] = {

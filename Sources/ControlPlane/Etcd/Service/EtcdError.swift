@@ -1,4 +1,4 @@
-/// Why etcd did not do what it was asked.
+/// An error from etcd.
 package enum EtcdError: Error, Hashable, Sendable, CustomStringConvertible {
     // Keys and revisions.
     case emptyKey
@@ -62,15 +62,15 @@ package enum EtcdError: Error, Hashable, Sendable, CustomStringConvertible {
     case tooManyRequests
     case notCapable
 
-    // The client's own.
+    // Errors that the client generates.
     /// No answer in time: no quorum, or the member is down.
     case timeout
     case cancelled
-    /// Nobody answers at etcd's address; the text is gRPC's.
+    /// No server answers at etcd's address; the text is gRPC's.
     case unreachable(String)
     /// The disk refused or is damaged; the text says which file and why.
     case disk(String)
-    /// An error of a foreign etcd that this one does not know.
+    /// An unrecognized error from a real etcd.
     case other(GRPCCode, String)
 
     /// etcd's own text.
@@ -95,7 +95,7 @@ package enum EtcdError: Error, Hashable, Sendable, CustomStringConvertible {
 
     /// The error that came as `message` over gRPC.
     ///
-    /// `compactRevision` of a compacted range is not in the message; 0 stands for it.
+    /// `compactRevision` of a compacted range is not in the message; it is set to 0.
     package init(_ code: GRPCCode, _ message: String) {
         if message == EtcdError.compactedText {
             self = .compacted(compactRevision: 0)

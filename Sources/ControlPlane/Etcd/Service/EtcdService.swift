@@ -11,7 +11,7 @@
 ///
 /// Upstream: etcd api/etcdserverpb/rpc.proto.
 package protocol EtcdService: KeyValueStore {
-    /// The same endpoint, asked in the name of `caller`.
+    /// The same endpoint, with requests made as `caller`.
     func acting(as caller: EtcdCaller) -> any EtcdService
 
     // MARK: Leases
@@ -32,7 +32,7 @@ package protocol EtcdService: KeyValueStore {
     func status() async throws(EtcdError) -> StoreStatus
     @discardableResult
     func alarm(_ request: AlarmRequest) async throws(EtcdError) -> AlarmResponse
-    /// Gives the space of what was compacted back to the file system.
+    /// Returns the space of compacted data to the file system.
     @discardableResult
     func defragment() async throws(EtcdError) -> ResponseHeader
     /// The hash of everything that the endpoint keeps.
@@ -47,7 +47,7 @@ package protocol EtcdService: KeyValueStore {
 
     // MARK: Cluster
 
-    /// A linearizable list needs a quorum; else it is what this endpoint knows.
+    /// A linearizable list needs a quorum. Otherwise the endpoint returns its local member list.
     func members(isLinearizable: Bool) async throws(EtcdError) -> MemberList
     /// Carries out one change of the membership; returns the members after it.
     @discardableResult

@@ -12,7 +12,7 @@ package struct Key: Hashable, Comparable, Sendable, CustomStringConvertible {
     }
 }
 
-/// Which keys: one, all between two, all with a prefix, or all from one on.
+/// A selection of keys: one key, an interval, a prefix, or all keys from a given key onward.
 package enum KeyRange: Hashable, Sendable {
     case key(Key)
     /// From the first (included) to the second (excluded).

@@ -2,8 +2,8 @@
 /// (a disk, `etcdctl`) asks for bytes.
 package protocol StoredPayload: Sendable {
     var bytes: [UInt8] { get }
-    /// How many bytes there are, for the limit on a request's size. Asked for with every write:
-    /// a payload that knows (or can estimate) it without encoding should say so.
+    /// The size in bytes, for the request size limit. It is read for every write, so a payload
+    /// should compute or estimate it without encoding itself.
     var byteCount: Int { get }
 }
 
@@ -28,7 +28,7 @@ package struct KeyValue: Sendable {
     package var modRevision: Int64
     /// How often it was written since it was created; 1 on creation.
     package var version: Int64
-    /// The lease it ends with; 0 for none.
+    /// The ID of the key's lease; 0 if it has none.
     package var lease: Int64
 
     package init(

@@ -1,7 +1,7 @@
 package struct LeaseGrant: Sendable, Hashable {
     package var header: ResponseHeader
     package var id: Int64
-    /// Unit: seconds granted, perhaps more than asked for.
+    /// The granted time to live, which may be longer than requested. Unit: seconds.
     package var timeToLive: Int64
 
     package init(header: ResponseHeader, id: Int64, timeToLive: Int64) {
@@ -14,7 +14,7 @@ package struct LeaseGrant: Sendable, Hashable {
 package struct LeaseRenewal: Sendable, Hashable {
     package var header: ResponseHeader
     package var id: Int64
-    /// Unit: seconds it lives from now.
+    /// The time to live from now. Unit: seconds.
     package var timeToLive: Int64
 
     package init(header: ResponseHeader, id: Int64, timeToLive: Int64) {

@@ -16,7 +16,7 @@ package struct StoreStatus: Sendable {
     package var isLearner = false
     package var raftIndex: UInt64 = 0
     package var raftAppliedIndex: UInt64 = 0
-    /// What is wrong, in sentences: no leader, alarms.
+    /// The endpoint's problems as messages, such as a missing leader or an alarm.
     package var errors: [String] = []
 
     package var revision: Int64 { header.revision }
@@ -30,7 +30,7 @@ package struct StoreStatus: Sendable {
 /// An alarm that makes a member reject writes until it is disarmed.
 package struct Alarm: Sendable, Hashable {
     package enum Kind: Int, Sendable, Comparable {
-        /// In requests: any kind.
+        /// In a request, this matches any kind.
         case none
         case noSpace
         case corrupt

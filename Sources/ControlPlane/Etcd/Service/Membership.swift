@@ -1,7 +1,7 @@
 /// One etcd of the cluster, as `etcdctl member list` shows it.
 package struct StoreMember: Sendable, Hashable {
     package var id: UInt64
-    /// Empty until it has started.
+    /// Empty until the member has started.
     package var name: String
     package var peerURLs: [String]
     package var clientURLs: [String]

@@ -1,4 +1,4 @@
-/// Which keys to read, as of when, and how to give them back.
+/// The keys to read, the revision to read them at, and the form of the result.
 package struct RangeRequest: Sendable, Hashable {
     package enum SortOrder: Int, Sendable { case none, ascend, descend }
     package enum SortTarget: Int, Sendable { case key, version, create, mod, value }
@@ -10,7 +10,8 @@ package struct RangeRequest: Sendable, Hashable {
     package var limit: Int = 0
     package var keysOnly = false
     package var countOnly = false
-    /// Answered by the member itself, perhaps stale; else linearizable.
+    /// If true, the member answers from its local state, which may be stale. Otherwise the read is
+    /// linearizable.
     package var isSerializable = false
     /// With `.none`, results are in ascending order of `sortTarget`.
     package var sortOrder = SortOrder.none
@@ -41,7 +42,7 @@ package struct RangeRequest: Sendable, Hashable {
 package struct RangeResponse: Sendable {
     package var header: ResponseHeader
     package var keyValues: [KeyValue]
-    /// How many keys match, whatever the limit and the bounds on revisions.
+    /// How many keys match, regardless of the limit and the revision filters.
     package var count: Int
     package var hasMore: Bool
 

@@ -1,4 +1,4 @@
-/// If all of `compare` hold, `success` is carried out, else `failure`; as one revision.
+/// Runs `success` if all conditions in `compare` hold, and `failure` otherwise, in one revision.
 package struct TransactionRequest: Sendable {
     package var compare: [Compare]
     package var success: [Operation]
@@ -68,7 +68,7 @@ extension TransactionRequest.Operation {
         .put(PutRequest(key, value, lease: lease))
     }
 
-    /// A deletion that does not ask for what was there.
+    /// A deletion that does not return the previous values.
     package static func delete(_ range: KeyRange) -> Self {
         .deleteRange(DeleteRangeRequest(range))
     }
@@ -77,9 +77,9 @@ extension TransactionRequest.Operation {
 package struct PutRequest: Sendable {
     package var key: Key
     package var value: any StoredPayload
-    /// The lease it ends with; 0 for none.
+    /// The ID of the lease to attach the key to; 0 for none.
     package var lease: Int64
-    /// Whether the answer shall hold what the key held before.
+    /// Whether the response includes the key's previous value.
     package var withPrevious: Bool
     /// Keeps the present value, so that only the lease changes.
     package var ignoresValue = false
@@ -98,7 +98,7 @@ package struct PutRequest: Sendable {
 
 package struct DeleteRangeRequest: Sendable, Hashable {
     package var range: KeyRange
-    /// Whether the answer shall hold what was deleted.
+    /// Whether the response includes the deleted keys and values.
     package var withPrevious: Bool
 
     package init(_ range: KeyRange, withPrevious: Bool = false) {
@@ -155,7 +155,7 @@ package struct DeleteRangeResponse: Sendable {
 // MARK: - Single writes
 
 extension KeyValueStore {
-    /// One put: a transaction of that alone.
+    /// Runs a transaction that has only this put.
     @discardableResult
     package func put(_ request: PutRequest) async throws(EtcdError) -> PutResponse {
         let response = try await transaction(TransactionRequest(success: [.put(request)]))
@@ -164,7 +164,7 @@ extension KeyValueStore {
         return answer
     }
 
-    /// One deletion: a transaction of that alone.
+    /// Runs a transaction that has only this deletion.
     @discardableResult
     package func deleteRange(
         _ request: DeleteRangeRequest

@@ -1,4 +1,4 @@
-/// Which keys to watch, and from when on.
+/// The keys to watch, and the revision to start from.
 package struct WatchRequest: Sendable, Hashable {
     package var range: KeyRange
     /// The first revision to report; 0 for changes from now on.
@@ -8,8 +8,8 @@ package struct WatchRequest: Sendable, Hashable {
     package var excluded: Set<KeyValueEvent.Kind> = []
     /// Whether to send periodic progress notifications while there are no events.
     package var wantsProgress = false
-    /// Whether the watch is to end when its member has had no leader for a while; else it stays
-    /// open, and silent.
+    /// Whether the watch ends when its member has had no leader for a while. Otherwise it stays
+    /// open without events.
     ///
     /// Upstream: etcd client/v3/ctx.go `WithRequireLeader`; `hasleader: true` on the wire.
     package var requiresLeader = false
@@ -20,7 +20,7 @@ package struct WatchRequest: Sendable, Hashable {
 package struct KeyValueEvent: Sendable {
     package enum Kind: Sendable { case put, delete }
     package var kind: Kind
-    /// For a deletion: the key, and as modRevision the revision of the deletion.
+    /// For a deletion, this has only the key, and the deletion's revision as `modRevision`.
     package var keyValue: KeyValue
     /// What the key held before, if asked for.
     package var previous: KeyValue?
@@ -51,10 +51,10 @@ package struct WatchResponse: Sendable {
 ///
 /// It has no id: etcd's watch ids belong to the shared gRPC stream, so the wire layer assigns them.
 package protocol KeyValueWatch: Sendable {
-    /// What comes next; nil once the watch is cancelled.
+    /// The next response; nil once the watch is cancelled.
     ///
     /// - Throws: `.compacted` when the start lies before the last compaction, `.cancelled` when the
-    ///   reading task is.
+    ///   reading task is cancelled.
     func nextResponse() async throws(EtcdError) -> WatchResponse?
     /// Asks for a progress notification, once the watch has caught up.
     func requestProgress()

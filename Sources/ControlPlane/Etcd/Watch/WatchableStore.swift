@@ -28,7 +28,7 @@ final class WatchableStore: Sendable {
     /// The last revision published to watchers.
     var published: Int64 { state.value.published }
 
-    /// Why nothing is served any more, if so.
+    /// The reason why the store has stopped serving, if it has.
     var failure: EtcdError? { state.value.failure }
 
     /// How many watches are open.
@@ -45,14 +45,13 @@ final class WatchableStore: Sendable {
 
     func remove(_ watcher: Watcher) { state.value.watchers.removeAll { $0 === watcher } }
 
-    /// Delivers one revision to the watchers.
     func publish(_ records: [Record]) {
         guard let revision = records.first?.revision.main else { return }
         state.value.published = revision
         for watcher in state.value.watchers { watcher.deliver(records, of: revision) }
     }
 
-    /// Puts the store back to `contents`, of which everything has been published.
+    /// Resets the store to `contents`, all of whose revisions have already been published.
     func restore(_ contents: DiskContents) throws(EtcdError) {
         machine.value = try EtcdStateMachine(restoring: contents, now: simulation.now)
     }
@@ -64,7 +63,7 @@ final class WatchableStore: Sendable {
         for watcher in state.value.watchers { watcher.skipAhead() }
     }
 
-    /// Ends every watch; from now on `failure` is the answer to everything.
+    /// Ends every watch. All later requests fail with `failure`.
     func fail(_ failure: EtcdError) {
         simulation.noteChange()
         state.value.failure = failure
@@ -80,8 +79,8 @@ final class WatchableStore: Sendable {
         for watcher in orphans { watcher.end(.unavailable) }
     }
 
-    /// What was published from `start` on and concerns `request`, at most `watchBatchRevisions` of
-    /// such revisions; `nextRevision` is where the rest begins.
+    /// The published events from `start` onward that match `request`, for at most
+    /// `watchBatchRevisions` revisions. `nextRevision` is where the next batch begins.
     ///
     /// - Throws: `.compacted` if `start` lies before the last compaction.
     ///
@@ -128,7 +127,6 @@ final class WatchableStore: Sendable {
 }
 
 extension WatchRequest {
-    /// Whether the watch reports this write.
     func wants(_ record: Record) -> Bool {
         range.contains(record.keyValue.key)
             && (excluded.isEmpty || !excluded.contains(record.isTombstone ? .delete : .put))

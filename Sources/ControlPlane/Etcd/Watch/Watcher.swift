@@ -14,8 +14,8 @@ import Simulation
 /// A *synced* watcher is handed each revision as it happens. An *unsynced* one reads the history
 /// at its own pace; if a compaction overtakes it, it ends with `.compacted`.
 ///
-/// A notice of progress is only given while it is synced and has nothing unread, since it says
-/// that all up to its revision has been told.
+/// A progress notification promises that all events up to its revision have been delivered. It is
+/// therefore sent only when the watcher is synced and has no unread events.
 ///
 /// Upstream: etcd server/storage/mvcc/watcher.go, watchable_store.go.
 final class Watcher: KeyValueWatch {
@@ -29,7 +29,7 @@ final class Watcher: KeyValueWatch {
         var owesProgress = false
         /// Whether anything was sent since the last progress check.
         var wasTold = false
-        /// Why it has ended, if that is not the store's own end.
+        /// Why the watch has ended, unless the whole store has failed.
         var failure: EtcdError?
     }
 
@@ -48,7 +48,7 @@ final class Watcher: KeyValueWatch {
 
     var phase: Phase { state.value.phase }
 
-    /// Takes note of the writes of one revision, the newest there is.
+    /// Delivers the writes of the newest revision.
     func deliver(_ records: [Record], of revision: Int64) {
         guard state.value.phase == .synced, state.value.nextRevision <= revision else { return }
         guard mailbox.count < Defaults.watcherBufferRevisions else {
@@ -104,15 +104,15 @@ final class Watcher: KeyValueWatch {
         store.remove(self)
     }
 
-    /// Lets the reader know that nothing will follow, and why.
+    /// Ends the watch, and tells the reader the reason.
     func end(_ failure: EtcdError? = nil) {
         state.value.phase = .over
         state.value.failure = failure
         mailbox.finish()
     }
 
-    /// What the history holds for this watcher, all of it unless it is long; nil when there is
-    /// nothing, and the watcher is synced.
+    /// The next batch of past events for this watcher. Returns nil if none are left, and the
+    /// watcher is then synced.
     private func catchUp() throws(EtcdError) -> WatchResponse? {
         do {
             let found = try store.history(from: state.value.nextRevision, for: request)

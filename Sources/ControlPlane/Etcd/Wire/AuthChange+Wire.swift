@@ -94,7 +94,7 @@ extension AuthChange {
 }
 
 extension Credential {
-    /// A password in field 2, or what was made of it in `hash`.
+    /// Reads a plain password from field 2, or a hashed password from the field `hash`.
     fileprivate init(
         _ fields: WireFields, hash: Int, isAbsent: Bool
     ) throws(WireError) {

@@ -2,8 +2,8 @@ import Encoding
 
 /// A log entry as bytes: what members send each other, and what their disks keep.
 ///
-/// One field says what the entry does, and its number which kind that is; field 100 says who asked.
-/// The numbers are upstream's, up to 1301; upstream keeps changes of the membership elsewhere.
+/// The number of the action's field identifies the kind of entry, and field 100 identifies the
+/// caller. The numbers up to 1301 are upstream's. Upstream stores membership changes separately.
 ///
 /// Upstream: etcd api/etcdserverpb/raft_internal.proto `InternalRaftRequest`.
 extension EtcdCommand: WireMessage {

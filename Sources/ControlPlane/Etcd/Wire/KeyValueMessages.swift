@@ -19,12 +19,12 @@ extension ResponseHeader: WireMessage {
 }
 
 extension WireFields {
-    /// The header of an answer; all its numbers are 0 if it is not there.
+    /// The header of a response. All its numbers are 0 if the header is missing.
     func header() throws(WireError) -> ResponseHeader {
         try message(1) ?? ResponseHeader(revision: 0)
     }
 
-    /// A range of keys, from the numbers of its first key and of its end.
+    /// Reads a key range. The arguments are the field numbers of its first key and its end.
     func range(_ key: Int, _ end: Int) throws(WireError) -> KeyRange {
         KeyRange(key: try bytes(key), rangeEnd: try bytes(end))
     }
@@ -156,10 +156,10 @@ extension DeleteRangeResponse: WireMessage {
     }
 }
 
-/// `Compact` forgets what was superseded before a revision.
+/// `Compact` drops the values that were superseded before a revision.
 package struct CompactionRequest: WireMessage, Hashable {
     package var revision: Int64
-    /// Whether the answer waits until the space is free. Here it always is.
+    /// Whether the response waits until the space is freed. Here the space is always freed first.
     package var isPhysical: Bool
 
     package init(revision: Int64, isPhysical: Bool) {

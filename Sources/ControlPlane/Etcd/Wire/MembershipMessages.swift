@@ -46,7 +46,7 @@ package struct MemberAddRequest: WireMessage, Hashable {
     }
 }
 
-/// The answer to `MemberAdd`, which alone names the member that changed.
+/// The response to `MemberAdd`, the only membership response that names the changed member.
 package struct MemberAddResponse: WireMessage, Hashable {
     package var list: MemberList
 

@@ -25,7 +25,7 @@ package struct NameMessage: WireMessage, Hashable {
     package func write(to writer: inout WireWriter) { writer.text(1, name) }
 }
 
-/// An answer that says only that it was done.
+/// A response that has only a header.
 package struct HeaderMessage: WireMessage, Hashable {
     package var header: ResponseHeader
 

@@ -1,6 +1,6 @@
 package import Encoding
 
-/// Transactions on the wire: compares, operations and their results, nested as deep as they come.
+/// Transactions on the wire: compares, operations and their results, nested to any depth.
 ///
 /// Upstream: etcd api/etcdserverpb/rpc.proto `TxnRequest`.
 extension TransactionRequest: WireMessage {
@@ -36,7 +36,7 @@ extension TransactionRequest.Compare: WireMessage {
         writer.int(1, relation.rawValue)
         writer.int(2, target.number)
         writer.content(3, first)
-        // What it is compared with is one of several fields, so a zero is written too.
+        // The operand is a `oneof` field, so it is written even if it is zero.
         switch target {
         case .version(let number): writer.varint(4, UInt64(bitPattern: number))
         case .createRevision(let number): writer.varint(5, UInt64(bitPattern: number))

@@ -1,7 +1,7 @@
 package import Encoding
 
-/// The watch service on the wire: one stream of messages each way, on which any number of watches
-/// live, told apart by ids.
+/// The watch service on the wire: one bidirectional stream carries any number of watches,
+/// identified by IDs.
 ///
 /// ```
 ///   client                                server
@@ -16,7 +16,7 @@ package enum WatchStreamRequest: Sendable, WireMessage {
     /// Opens a watch; with id 0 the server chooses one.
     case create(WatchRequest, id: Int64, fragments: Bool)
     case cancel(id: Int64)
-    /// Asks how far the stream's watches are.
+    /// Requests a progress notification for the stream's watches.
     case progress
 
     package init(_ fields: WireFields) throws(WireError) {
@@ -84,13 +84,13 @@ extension KeyValueEvent: WireMessage {
     }
 }
 
-/// What the server says of one watch of the stream.
+/// The server's message about one watch of the stream.
 package struct WatchStreamResponse: Sendable, WireMessage {
     package var header: ResponseHeader
     package var id: Int64
     package var isCreated = false
     package var isCanceled = false
-    /// Not 0 if the watch ended because its start was compacted away: the oldest revision left.
+    /// The oldest available revision if the watch ended because its start was compacted; otherwise 0.
     package var compactRevision: Int64 = 0
     package var cancelReason = ""
     /// Whether more events of the same revision follow in another message.

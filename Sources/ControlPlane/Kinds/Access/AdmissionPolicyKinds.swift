@@ -60,7 +60,7 @@ enum AdmissionPolicyKinds {
         }
     }
 
-    /// What both kinds must have right.
+    /// The checks that validating and mutating policies share.
     private static func commonPolicy(
         _ spec: Value?, _ path: FieldPath, _ declared: [String: CELType]
     ) -> [FieldError] {
@@ -177,7 +177,7 @@ enum AdmissionPolicyKinds {
         return errors
     }
 
-    /// An annotation is known by the policy's name and its own.
+    /// Validates an audit annotation. Its full key combines the policy's name and its own key.
     private static func annotation(
         _ item: Field, of policy: String, _ declared: [String: CELType]
     ) -> [FieldError] {
@@ -193,7 +193,7 @@ enum AdmissionPolicyKinds {
                 missing: "valueExpression is not specified")
     }
 
-    /// Each variable is judged with those before it.
+    /// Validates each variable, which may use only the variables before it.
     private static func variables(_ spec: Value?, _ path: FieldPath) -> [FieldError] {
         var errors: [FieldError] = []
         var before: [Value] = []
@@ -280,7 +280,7 @@ enum AdmissionPolicyKinds {
         return errors
     }
 
-    /// A rule may be for single objects.
+    /// Validates `resourceNames`, which restricts a rule to specific objects.
     private static func names(_ rule: Field) -> [FieldError] {
         let seen = Seen()
         return rule["resourceNames"].items.flatMap {

@@ -9,7 +9,7 @@ import Simulation
 ///   POST ──▶ pending ──/approval──▶ Approved ──/status (certificate)──▶ issued
 ///                          └──────▶ Denied
 /// ```
-/// The requester is the authenticated user, whatever the object says.
+/// The requester is the authenticated user, regardless of the values in the object.
 ///
 /// Upstream: kubernetes pkg/registry/certificates/certificates/strategy.go,
 /// pkg/apis/certificates/validation/validation.go.
@@ -96,7 +96,8 @@ struct CertificateRequestStrategy: Strategy {
         let wanted = given["status"]["conditions"].array ?? []
         switch context.subresource {
         case "approval":
-            // Only a decision may be added here; whether it stands is the validation's question.
+            // This subresource may only add a decision. Validation later checks whether the
+            // decision is allowed.
             var status = old["status"] ?? [:]
             status["conditions"] = .array(stamped(wanted, before: before, context))
             object = old

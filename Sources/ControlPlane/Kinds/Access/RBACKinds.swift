@@ -43,7 +43,7 @@ enum RBACKinds {
         }
     }
 
-    /// A ClusterRole may be put together from others, found by their labels.
+    /// Validates an aggregation rule, which selects other ClusterRoles by their labels.
     @Findings
     private static func aggregation(_ rule: Field) -> [FieldError] {
         if rule.isSet {

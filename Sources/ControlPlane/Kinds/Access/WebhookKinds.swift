@@ -57,7 +57,7 @@ package enum WebhookKinds {
             webhook["matchConditions"].value.array ?? [], webhook["matchConditions"].path)
     }
 
-    /// A webhook is named as if it were a host.
+    /// A webhook's name must be a fully qualified domain name.
     private static func name(_ name: Field) -> [FieldError] {
         if name.isEmpty { return [name.required()] }
         let problems = Names.dns1123Subdomain(name.text)
@@ -88,7 +88,7 @@ package enum WebhookKinds {
 
     // MARK: - Rules
 
-    /// What a webhook or a policy is asked about.
+    /// Validates a rule that selects requests for a webhook or a policy.
     @Findings
     static func rule(_ rule: Field) -> [FieldError] {
         star(rule["operations"], "operations")
@@ -148,7 +148,7 @@ package enum WebhookKinds {
         }
     }
 
-    /// A path may end in a slash, and otherwise has a name between every two.
+    /// A path may end in a slash, but must have no other empty segment.
     @Findings
     private static func path(_ path: Field) -> [FieldError] {
         if !path.text.hasPrefix("/") { path.invalid("must start with a '/'") }

@@ -21,8 +21,7 @@ extension Field {
             ] : []
     }
 
-    /// An endpoint address must identify a host: it may not be unspecified or loopback, for
-    /// example.
+    /// An endpoint address must be routable. For example, it may not be unspecified or loopback.
     @Findings
     func mustBeReachable() -> [FieldError] {
         if let address = NetworkAddress(lenient: text) {
@@ -67,7 +66,7 @@ extension Field {
     // MARK: - Warnings
 
     /// Warnings about a non-canonical IP address.
-    func doubtsOfAddress() -> [String] {
+    func addressWarnings() -> [String] {
         guard IPv4Address(text) == nil, let address = NetworkAddress(lenient: text),
             address.text != text
         else { return [] }
@@ -82,7 +81,7 @@ extension Field {
     }
 
     /// Warnings about a non-canonical CIDR: `10.1.2.3/8` may mean one address or many.
-    func doubtsOfBlock() -> [String] {
+    func cidrWarnings() -> [String] {
         guard let block = AddressBlock(lenient: text.trimmed) else { return [] }
         let given = GoText.quoted(text)
         var texts: [String] = []
@@ -112,7 +111,6 @@ extension NetworkAddress {
         self = address.isMapped ? NetworkAddress(bytes: Array(address.bytes.suffix(4))) : address
     }
 
-    /// `1.2.3.4` of `001.02.3.4`.
     fileprivate static func withoutZeros(_ text: String) -> String {
         text.split(separator: ".", omittingEmptySubsequences: false).map { part in
             let digits = part.drop { $0 == "0" }
@@ -130,6 +128,6 @@ extension AddressBlock {
             address.contains(":") ? text : NetworkAddress.withoutZeros(address) + text[end...])
     }
 
-    /// Whether Kubernetes would write such an address.
+    /// Whether the address is in a form that Kubernetes itself would write.
     fileprivate var isStandard: Bool { !address.isMapped }
 }

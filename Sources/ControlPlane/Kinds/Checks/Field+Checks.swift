@@ -7,39 +7,41 @@ package import API
 extension Field {
     func mustBeSet(_ detail: String = "") -> [FieldError] { isEmpty ? [required(detail)] : [] }
 
-    /// `rule` is one of `Names`; an empty text is judged, too.
+    /// Checks the text against `rule`, which is one of `Names`. An empty text is checked too.
     package func mustObey(_ rule: (String) -> [String]) -> [FieldError] {
         rule(text).map { .invalid(path, .string(text), $0) }
     }
 
-    /// A text that may be missing or empty, but must not be wrong.
+    /// Checks the text against `rule`, unless it is missing or empty.
     func mayObey(_ rule: (String) -> [String]) -> [FieldError] { isEmpty ? [] : mustObey(rule) }
 
-    /// A text that may be missing; one that is given is judged, an empty one too.
+    /// Checks the text against `rule` if it is present, even if it is empty.
     func mustObeyIfSet(_ rule: (String) -> [String]) -> [FieldError] {
         isSet ? mustObey(rule) : []
     }
 
-    /// A name that is wanted: a missing one is told as such.
+    /// Checks a required name. A missing name gets a Required error.
     func mustBeSetAndObey(_ rule: (String) -> [String]) -> [FieldError] {
         isEmpty ? [required()] : mustObey(rule)
     }
 
     // MARK: - Closed sets
 
-    /// One of the texts; a missing one is required, one that is not known is not supported.
+    /// The value must be one of `supported`. The error is Required if it is missing, and
+    /// NotSupported otherwise.
     package func mustBeOneOf(_ supported: String...) -> [FieldError] { mustBeOneOf(supported) }
 
     func mustBeOneOf(_ supported: [String]) -> [FieldError] {
         isEmpty ? [required()] : mayBeOneOf(supported)
     }
 
-    /// The same where Go has a pointer: an empty text is given, and wrong.
+    /// Like `mustBeOneOf`, for a field that is a pointer in Go: an empty string counts as set, and
+    /// is invalid.
     func mustBeSetToOneOf(_ supported: [String]) -> [FieldError] {
         isSet ? mayBeOneOf(supported) : [required()]
     }
 
-    /// Nothing, or one of the texts.
+    /// The value must be missing or one of `supported`.
     package func mayBeOneOf(_ supported: String...) -> [FieldError] { mayBeOneOf(supported) }
 
     package func mayBeOneOf(_ supported: [String]) -> [FieldError] {
@@ -54,13 +56,12 @@ extension Field {
         return [invalid("must be greater than or equal to 0")]
     }
 
-    /// A missing number is fine; one outside of the range is not.
+    /// The number must be in `range` if it is present.
     func mustBeWithin(_ range: ClosedRange<Int>) -> [FieldError] {
         guard let number, !range.contains(number) else { return [] }
         return [invalid("must be between \(range.lowerBound) and \(range.upperBound), inclusive")]
     }
 
-    /// The number of a user or group.
     func mustBeID() -> [FieldError] { mustBeWithin(0...Int(Int32.max)) }
 
     /// A missing number counts as 0, which is not a valid port.
@@ -75,7 +76,7 @@ extension Field {
 
     // MARK: - Quantities
 
-    /// An amount that is not below zero, whole where the resource is counted in pieces.
+    /// The quantity must not be negative, and must be an integer if the resource is counted in whole units.
     func mustBeAmount(of resource: String = "") -> [FieldError] {
         guard let quantity else { return [] }
         var errors: [FieldError] = []
@@ -96,7 +97,7 @@ extension Field {
 
     // MARK: - Labels
 
-    /// The keys and values of labels, all told at the map's path.
+    /// Validates label keys and values. All errors have the path of the map.
     package func mustBeLabels() -> [FieldError] {
         keys.flatMap { key -> [FieldError] in
             let label = entry(key).text
@@ -110,7 +111,7 @@ extension Field {
 
     @Findings
     package func mustBeAnnotations() -> [FieldError] {
-        // Upstream is case-insensitive here only.
+        // Upstream ignores case when it validates annotation keys.
         for key in keys {
             for problem in Names.qualifiedName(key.lowercased()) {
                 invalid(problem, showing: .string(key))
@@ -171,7 +172,7 @@ extension Field {
             : [invalid("name is neither a standard finalizer name nor is it fully qualified")]
     }
 
-    /// Whether the text has a path, or is one of Kubernetes' own finalizers.
+    /// Whether the name has a domain prefix, or is one of Kubernetes' own finalizers.
     package var isQualifiedFinalizer: Bool {
         text.contains("/") || Self.standardFinalizers.contains(text)
     }
@@ -203,7 +204,7 @@ enum Resources {
 
     static func isHugePages(_ name: String) -> Bool { name.hasPrefix("hugepages-") }
 
-    /// Whether Kubernetes itself gives it: names of others have a domain.
+    /// Whether Kubernetes defines the resource. Other resources have a third-party domain.
     static func isNative(_ name: String) -> Bool {
         !name.contains("/") || name.contains("kubernetes.io/")
     }
@@ -217,7 +218,7 @@ enum Resources {
     /// Resources counted in whole units.
     static func isCounted(_ name: String) -> Bool { counted.contains(name) || isExtended(name) }
 
-    /// Whether more may be used than was asked for.
+    /// Whether the limit may be higher than the request.
     static func allowsOvercommit(_ name: String) -> Bool { isNative(name) && !isHugePages(name) }
 
     /// Validates a resource name, wherever it is used.
@@ -228,7 +229,7 @@ enum Resources {
             ? [] : ["must be a standard resource type or fully qualified"]
     }
 
-    /// What is wrong with the name of a resource that a container asks for.
+    /// Validates the name of a resource that a container requests.
     static func problems(ofContainers name: String) -> [String] {
         var errors = problems(of: name)
         if name.contains("/") {

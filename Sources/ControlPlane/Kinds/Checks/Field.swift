@@ -17,16 +17,16 @@ package struct Field {
         self.path = path
     }
 
-    /// A member of the object, whether it is there or not.
+    /// The field `name` of the object, which may be missing.
     package subscript(name: String) -> Field {
         let member = value[name]
         return Field(member, member.object == nil ? path.leaf(name) : path.child(name))
     }
 
-    /// The same, under the name that messages know it by.
+    /// The field `name`, which error messages call `shown`.
     func named(_ name: String, _ shown: String) -> Field { Field(value[name], path.child(shown)) }
 
-    /// What a map holds for `key`: `limits[cpu]`.
+    /// The map's entry for `key`, with a path such as `limits[cpu]`.
     package func entry(_ key: String) -> Field { Field(value[key], path.key(key)) }
 
     /// The items of a list.
@@ -47,7 +47,7 @@ package struct Field {
     var quantity: Quantity? { value.flatMap { Quantity($0) } }
     package var texts: [String] { (value.array ?? []).map { $0.string ?? "" } }
 
-    /// Whether it is missing, or a text, list or map without content.
+    /// Whether the value is missing, or is an empty string, list or map.
     package var isEmpty: Bool {
         switch value {
         case nil, .null?: true
@@ -70,7 +70,7 @@ package struct Field {
     package func notSupported(_ supported: [String], showing shown: Value? = nil) -> FieldError {
         .notSupported(path, shown ?? value ?? "", supported: supported)
     }
-    /// The list is longer than `limit`.
+    /// The error for a list that is longer than `limit`.
     func tooMany(_ limit: Int) -> FieldError {
         .tooMany(path, count: value.array?.count ?? 0, limit: limit)
     }

@@ -71,9 +71,9 @@ package enum GoStruct {
         object = Object(uniqueMembers: members)
     }
 
-    /// What changed from `old` to `new`, to stand behind a message; nothing if nothing did.
+    /// The diff from `old` to `new`, for appending to a message; empty if they are equal.
     ///
-    /// `hidden` are fields of the type that the message does not go into.
+    /// `hidden` are fields of the type that the diff omits.
     static func difference(
         _ old: Value?, _ new: Value?, as typeName: String, hidden: Set<String> = []
     ) -> String {
@@ -103,7 +103,7 @@ package enum GoStruct {
         case (let value?, _): return value
         // An int-or-string field that is not a pointer in Go.
         case (nil, .intOrString) where field.isRequired || field.name == "targetPort": return 0
-        // A pointer that points nowhere.
+        // A nil pointer.
         case (nil, _) where field.zero == .kept: return .null
         case (nil, .object(let name)): return shown([:], as: name)
         case (nil, .string): return ""
@@ -113,7 +113,8 @@ package enum GoStruct {
         }
     }
 
-    /// A JSON schema, or what may stand in its place; inside there is a field for each.
+    /// Formats a value that is either a JSON schema or an alternative. The internal type has a
+    /// field for each.
     private static func choice(_ value: Value, _ field: FieldSchema) -> Value {
         func schema(_ value: Value) -> Value {
             shown(value, as: "apiextensions/v1.JSONSchemaProps")
@@ -127,7 +128,7 @@ package enum GoStruct {
         }
     }
 
-    /// Inside, what a pod shares with its host belongs to its security context.
+    /// In the internal type, the host namespace fields belong to the pod's security context.
     private static func moveHostFields(_ spec: inout Object) {
         var context = Object()
         for name in [
@@ -140,11 +141,11 @@ package enum GoStruct {
             context[member.name] = member.value
         }
         spec["SecurityContext"] = .object(context)
-        // The older name of the same field.
+        // This is a deprecated alias, which the internal type does not have.
         spec["ServiceAccount"] = nil
     }
 
-    /// How Go calls the package that the group's internal types are in.
+    /// The name of the Go package that has the group's internal types.
     package static func package(of group: String) -> String {
         group.isEmpty ? "core" : String(group.prefix { $0 != "." })
     }

@@ -68,7 +68,7 @@ struct APIServiceStrategy: Strategy {
         }
     }
 
-    /// What this server serves itself needs no certificate.
+    /// A local APIService must not have TLS settings.
     @Findings
     private static func local(_ spec: Field) -> [FieldError] {
         if !spec["caBundle"].isEmpty {

@@ -54,7 +54,7 @@ struct NamespaceStrategy: Strategy {
         }
     }
 
-    /// The phase follows from whether the namespace is to go.
+    /// The phase must be Terminating if the namespace is being deleted, and Active otherwise.
     func validateUpdate(
         _ object: Value, old: Value, _ context: StrategyContext
     ) -> [FieldError] {
@@ -72,7 +72,7 @@ struct NamespaceStrategy: Strategy {
             ]
     }
 
-    /// What keeps a namespace is checked as any object's finalizers are.
+    /// Validates `spec.finalizers` with the same rules as `metadata.finalizers`.
     @Findings
     static func finalizerProblems(_ finalizers: Field) -> [FieldError] {
         for finalizer in finalizers.items {
@@ -91,7 +91,7 @@ struct NamespaceStrategy: Strategy {
 ///
 /// Upstream: kubernetes pkg/registry/core/node/strategy.go.
 struct NodeStrategy: Strategy {
-    /// A new node keeps the status it comes with, so it is this strategy that protects it later.
+    /// False so that a new node keeps its status. This strategy itself protects the status on updates.
     var hasStatus: Bool { false }
     var selectableFields: [String] { ["spec.unschedulable"] }
     private static let node = DefaultFields("core/v1.Node")
@@ -116,7 +116,7 @@ struct NodeStrategy: Strategy {
         }
     }
 
-    /// `podCIDR` and the first of `podCIDRs` are one; the older field decides.
+    /// Keeps `podCIDR` equal to the first of `podCIDRs`. If they differ, `podCIDR` takes precedence.
     private static func pairRanges(_ spec: inout Object) {
         if let range = spec["podCIDR"] {
             if spec["podCIDRs"].array?.first != range {
@@ -136,7 +136,7 @@ struct NodeStrategy: Strategy {
         if context.subresource.isEmpty { object["status"] = old["status"] }
     }
 
-    /// Kubelets took their configuration from the cluster once; the fields are left over.
+    /// Drops the fields of dynamic kubelet configuration, a feature that Kubernetes has removed.
     private func dropSource(_ node: inout Value) {
         if node["spec"]["configSource"] != nil { node["spec"]["configSource"] = nil }
         if node["status"]["config"] != nil { node["status"]["config"] = nil }
@@ -147,7 +147,7 @@ struct NodeStrategy: Strategy {
         let texts =
             spec["externalID"].isEmpty
             ? [] : ["spec.externalID: this field is deprecated, and is unused by Kubernetes"]
-        return old != nil ? texts : texts + spec["podCIDRs"].items.flatMap { $0.doubtsOfBlock() }
+        return old != nil ? texts : texts + spec["podCIDRs"].items.flatMap { $0.cidrWarnings() }
     }
 
     func validate(_ object: Value, _ context: StrategyContext) -> [FieldError] {

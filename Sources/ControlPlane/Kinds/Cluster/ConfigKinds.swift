@@ -57,7 +57,7 @@ enum ConfigKinds {
             }
         }
         for key in binary.keys { self.key(binary.entry(key), key) }
-        // The path is empty, which upstream writes so.
+        // Upstream reports this error with an empty path.
         if data.keys.reduce(0, { $0 + data.entry($1).text.utf8.count }) + decodedCount(binary)
             > sizeLimit
         {
@@ -69,7 +69,7 @@ enum ConfigKinds {
         Names.configMapKey(key).map { entry.invalid($0, showing: .string(key)) }
     }
 
-    /// Unit: bytes, of all values of a map that are base64.
+    /// The total decoded size of a map's base64 values. Unit: bytes.
     private static func decodedCount(_ map: Field) -> Int {
         map.keys.reduce(0) { sum, key in
             let text = map.entry(key).text.utf8
@@ -96,7 +96,7 @@ enum ConfigKinds {
 
     private static let secretFields = DefaultFields("core/v1.Secret")
 
-    /// `stringData` is only a way to write `data`.
+    /// Merges the write-only field `stringData` into `data`.
     @Sendable private static func foldStringData(_ object: inout Object) {
         if let texts = object["stringData"].object {
             var data = object["data"].object ?? Object()
@@ -156,7 +156,6 @@ enum ConfigKinds {
 
     // MARK: ServiceAccount
 
-    /// Of a reference to a Secret only the name counts.
     private static func nameSecretsOnly(_ account: inout Object) {
         account.editItems("secrets") { $0 = Object($0.filter { $0.name == "name" }) }
     }
@@ -218,7 +217,7 @@ enum ConfigKinds {
     private static func eventNamespace(_ object: Value) -> [FieldError] {
         let inside = object["involvedObject"]["namespace"].string ?? ""
         let own = object["metadata"]["namespace"].string ?? ""
-        // Events of cluster-scoped objects lie in the default namespace.
+        // Events of cluster-scoped objects are in the default namespace.
         if inside == own || (inside.isEmpty && own == "default") { return [] }
         return [
             .invalid(

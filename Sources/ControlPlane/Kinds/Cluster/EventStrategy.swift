@@ -28,7 +28,7 @@ struct EventStrategy: Strategy {
         }
     }
 
-    /// What only older clients write, and what it was called then.
+    /// The deprecated fields that only older clients write, with their former names.
     private static let older = [
         ("deprecatedFirstTimestamp", "firstTimestamp"),
         ("deprecatedLastTimestamp", "lastTimestamp"),
@@ -51,7 +51,7 @@ struct EventStrategy: Strategy {
         }
     }
 
-    /// How often it was seen.
+    /// Validates `series`, which records how often the event occurred.
     @Findings
     private static func series(_ series: Field) -> [FieldError] {
         if series.isSet {
@@ -65,7 +65,7 @@ struct EventStrategy: Strategy {
     private func namespace(_ object: Value) -> [FieldError] {
         let inside = object["regarding"]["namespace"].string ?? ""
         let own = object["metadata"]["namespace"].string ?? ""
-        // Events of cluster-scoped objects lie in the default namespace.
+        // Events of cluster-scoped objects are in the default namespace.
         if inside == own || (inside.isEmpty && own == "default") { return [] }
         return [
             .invalid(
@@ -77,7 +77,7 @@ struct EventStrategy: Strategy {
     func validateUpdate(
         _ object: Value, old: Value, _ context: StrategyContext
     ) -> [FieldError] {
-        // What an older client wrote may lack what is wanted now.
+        // An Event from an older client may lack the fields that are now required.
         (old["eventTime"].string ?? "").isEmpty
             ? namespace(object) : Self.change(Field(object), Field(old))
     }

@@ -6,7 +6,7 @@ import API
 enum NodeValidation {
     @Findings
     static func problems(_ object: Value) -> [FieldError] {
-        // Upstream has them in the metadata.
+        // Upstream reports errors in taints under the path `metadata`.
         taints(Field(object["spec"]["taints"], "metadata.taints"))
         let ranges = Field(object)["spec"]["podCIDRs"]
         for range in ranges.items { range.mustBeBlock() }
@@ -31,7 +31,6 @@ enum NodeValidation {
         }
     }
 
-    /// Validates the resources that the kubelet reports.
     @Findings
     static func resources(_ object: Value) -> [FieldError] {
         let status = Field(object)["status"]
@@ -46,7 +45,7 @@ enum NodeValidation {
         }
     }
 
-    /// Labels, taints and `unschedulable` may change; what the node got once stays.
+    /// Labels, taints and `unschedulable` may change. Other spec fields are immutable once they are set.
     @Findings
     static func change(_ new: Value, _ old: Value) -> [FieldError] {
         let spec = Field(new)["spec"]

@@ -67,12 +67,12 @@ package enum AutoscalerConversion {
         object["metadata"]["annotations"][prefix + name] = .string(JSONWriter.text(value))
     }
 
-    /// The behavior is written as Go has it inside: `{"ScaleUp":{"StabilizationWindowSeconds":0,...`.
+    /// Encodes `behavior` with Go's internal field names: `{"ScaleUp":{"StabilizationWindowSeconds":0,...`.
     private static func oldBehavior(_ behavior: Value) -> Value {
         GoStruct.shown(behavior, as: "autoscaling/v2.HorizontalPodAutoscalerBehavior")
     }
 
-    /// Reads that again. Go does not look at capitals there.
+    /// Decodes the result of `oldBehavior`. As in Go, the field names are case-insensitive.
     private static func newBehavior(_ old: Value) -> Value {
         if let items = old.array { return .array(items.map(newBehavior)) }
         guard let object = old.object else { return old }
@@ -83,7 +83,7 @@ package enum AutoscalerConversion {
                 }))
     }
 
-    /// A metric as `v1` writes it in its annotation: the target's parts beside the name.
+    /// A metric in the format of the `v1` annotation, in which the target's fields are next to the name.
     private static func oldSpec(_ metric: Value) -> Value {
         let type = metric["type"].string ?? ""
         let name = member(of: type)
@@ -223,7 +223,7 @@ package enum AutoscalerConversion {
         return .object(Object([("type", .string(type)), (name, .object(source))]))
     }
 
-    /// What a metric is called, in the shape of `v2`.
+    /// The fields that identify a metric, in the format of `v2`.
     private static func named(_ old: Value?, _ type: String) -> Object {
         var source = Object()
         if type == "Resource" || type == "ContainerResource" {

@@ -40,7 +40,7 @@ package struct KindConversion: Sendable {
         return object
     }
 
-    /// An event as the other group has it, which also writes other fields when they are empty.
+    /// Converts an Event to the other API group, which serializes a different set of empty fields.
     private static func mapEvent(
         _ event: Value, _ names: [String: String], to version: GroupVersion
     ) -> Value {
@@ -53,7 +53,7 @@ package struct KindConversion: Sendable {
     }
 }
 
-/// How the members of an event are called in the two groups that serve them.
+/// The names of an Event's fields in the two groups that serve Events.
 private enum EventFields {
     static let coreToNew = [
         "involvedObject": "regarding", "message": "note", "source": "deprecatedSource",

@@ -42,7 +42,7 @@ enum DeviceSliceValidation {
         spec["nodeName"].mustNotChange(from: before["nodeName"])
     }
 
-    /// Several slices are one pool; a newer generation replaces them all.
+    /// Validates the pool that a slice belongs to. A newer generation replaces all slices of a pool.
     @Findings
     private static func pool(_ pool: Field) -> [FieldError] {
         poolName(pool["name"])
@@ -66,7 +66,7 @@ enum DeviceSliceValidation {
         }
     }
 
-    /// From which nodes the devices can be reached.
+    /// Validates the fields that say which nodes can reach the devices.
     @Findings
     private static func place(_ spec: Field) -> [FieldError] {
         if spec["nodeName"].isSet, spec["nodeName"].isEmpty {
@@ -83,7 +83,7 @@ enum DeviceSliceValidation {
     private static let placesOfDevice = ["nodeName", "nodeSelector", "allNodes"]
     private static let ownPlace = "`nodeName`, `nodeSelector`"
 
-    /// A device may have a place of its own, if the slice leaves it to its devices.
+    /// A device may select its own nodes only if the slice enables per-device node selection.
     @Findings
     private static func place(of device: Field, isOwn: Bool) -> [FieldError] {
         if isOwn {
@@ -102,7 +102,7 @@ enum DeviceSliceValidation {
         }
     }
 
-    /// What a slice and a device may both say of nodes.
+    /// Validates the node selection fields, which both a slice and a device can have.
     @Findings
     private static func selection(_ owner: Field) -> [FieldError] {
         owner["nodeName"].mayObey(Names.dns1123Subdomain)
@@ -115,7 +115,7 @@ enum DeviceSliceValidation {
     private static func oneOf(
         _ names: [String], _ owner: Field, _ text: String, ifSeveral several: String
     ) -> [FieldError] {
-        // An empty name and a `false` say nothing.
+        // An empty name and `false` count as not set.
         let given = names.filter { name in
             owner[name].isTrue || !owner[name].text.isEmpty || owner[name].value.object != nil
         }
@@ -128,7 +128,7 @@ enum DeviceSliceValidation {
         ]
     }
 
-    /// Amounts that several devices share: a set of them, or what a device takes from it.
+    /// Validates a set of shared counters, or a device's consumption of such a set.
     @Findings
     private static func counters(_ set: Field, _ name: String) -> [FieldError] {
         set[name].mustBeSetAndObey(Names.dns1123Label)

@@ -9,7 +9,7 @@ enum DeviceStatusValidation {
     private static let usersMax = 256
     private static let interfaceNameMax = 256
     private static let hardwareAddressMax = 128
-    /// How upstream's own names of devices are printed.
+    /// The value that upstream prints for its internal device ID type.
     private static let shownDevice: Value = [
         "Driver": [:], "Pool": [:], "Device": [:], "ShareID": [:],
     ]
@@ -59,7 +59,7 @@ enum DeviceStatusValidation {
         }
     }
 
-    /// What drivers say of the devices that the claim has.
+    /// Validates the device statuses that drivers report for the claim.
     @Findings
     private static func devices(_ devices: Field, _ results: Field) -> [FieldError] {
         let allocated = Set(results.items.map(identity))

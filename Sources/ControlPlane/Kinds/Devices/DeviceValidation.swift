@@ -14,7 +14,7 @@ enum DeviceValidation {
         let spec = Field(object)["spec"]
         for name in (spec["metadata"].value.object ?? Object()).names
         where !["labels", "annotations"].contains(name) {
-            // Upstream writes the first letter small and the others as Go does.
+            // Upstream lowercases only the first letter of the Go name, so `UID` becomes `uID`.
             spec["metadata"][name == "uid" ? "uID" : name].forbidden("cannot be set")
         }
         spec["metadata"]["labels"].mustBeLabels()
@@ -55,7 +55,7 @@ enum DeviceValidation {
                     name.mustBeAttributeName(isQualified: true)
                 }
             } else {
-                // Upstream says so, though none is set.
+                // Upstream uses this message even if no field is set.
                 constraint.required(
                     "exactly one of \"matchAttribute\" or \"distinctAttribute\" is required, but "
                         + "multiple fields are set")
@@ -67,7 +67,7 @@ enum DeviceValidation {
         configurations(devices["config"])
     }
 
-    /// The requests, `one`, and their alternatives, `one/small`.
+    /// The names of the requests, such as `one`, and of their alternatives, such as `one/small`.
     static func names(of requests: Field) -> [String] {
         requests.items.flatMap { request in
             [request["name"].text]
@@ -96,7 +96,7 @@ enum DeviceValidation {
         }
     }
 
-    /// Devices of one class, or the first of several alternatives that can be had.
+    /// Validates a request for devices of one class, or for the first available of several alternatives.
     @Findings
     private static func request(_ request: Field) -> [FieldError] {
         let exactly = request["exactly"]
@@ -161,7 +161,7 @@ enum DeviceValidation {
         }
     }
 
-    /// `device.attributes["gpu.example.com"].memory > 4`: a question about one device.
+    /// Validates a device selector such as `device.attributes["gpu.example.com"].memory > 4`.
     private static func expression(_ source: Field) -> [FieldError] {
         do throws(CompileIssues) {
             let program = try Program(
@@ -200,7 +200,7 @@ enum DeviceValidation {
 }
 
 extension Field {
-    /// `model`, or with its owner's domain `gpu.example.com/model`.
+    /// An attribute name such as `model`, or `gpu.example.com/model` with a domain.
     @Findings
     func mustBeAttributeName(isQualified: Bool = false) -> [FieldError] {
         let parts = text.split(separator: "/", omittingEmptySubsequences: false).map(String.init)

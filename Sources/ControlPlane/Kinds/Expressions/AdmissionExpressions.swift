@@ -16,8 +16,8 @@ package enum AdmissionExpressions {
         return table
     }()
 
-    /// With the messages that mutations write down: `JSONPatch`, and `Object` with the types of its
-    /// fields, which are called by their paths and may hold anything.
+    /// The functions plus the types that mutations construct: `JSONPatch`, `Object`, and the types
+    /// of its fields. The field types are named by their paths and accept any content.
     ///
     /// Upstream: kubernetes apiserver/pkg/cel/mutation/typeresolver.go, jsonpatch.go.
     package static let mutationFunctions: FunctionTable = {
@@ -34,7 +34,6 @@ package enum AdmissionExpressions {
     }()
     private static let jsonPatch = "JSONPatch"
 
-    /// The result type that a mutation must have.
     static func mutationType(isJSONPatch: Bool) -> CELType {
         let name = isJSONPatch ? jsonPatch : "Object"
         let type = mutationFunctions.message(name).map { CELType.object($0) } ?? .dyn
@@ -100,13 +99,13 @@ package enum AdmissionExpressions {
 
     private static func fits(_ type: CELType, _ wanted: CELType) -> Bool {
         switch (type, wanted) {
-        // A list of anything, such as an empty one, fits any; so does what a mutation leaves open.
+        // A list of `dyn`, such as an empty list, matches any list type. A `dyn` result matches
+        // lists and objects.
         case (.list(.dyn), .list), (.dyn, .list), (.dyn, .object): true
         default: type == wanted
         }
     }
 
-    /// A type by its full name.
     private static func name(of type: CELType) -> String {
         switch type {
         case .null: "null_type"
@@ -116,7 +115,7 @@ package enum AdmissionExpressions {
         }
     }
 
-    /// What the expressions of a policy may use: each variable sees those before it.
+    /// The variables that a policy's expressions may use. Each variable can use the ones before it.
     package static func variables(
         ofPolicy spec: Value?, object: CELType = .dyn, parameter: CELType = .dyn
     ) -> (declared: [String: CELType], programs: [String: Program]) {

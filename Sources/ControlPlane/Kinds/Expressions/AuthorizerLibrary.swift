@@ -77,7 +77,7 @@ extension FunctionTable {
         }
     }
 
-    /// Source: library/cost.go: a question costs as much as 350,000 steps.
+    /// The CEL cost of one authorization check. Source: library/cost.go.
     private static let costOfQuestion = 350_000
 
     private static func decide(
@@ -95,7 +95,7 @@ extension FunctionTable {
         let answers: [(String, CELType, @Sendable (AccessDecision) -> CELValue)] = [
             ("allowed", .bool, { .bool($0.isAllowed) }),
             ("reason", .string, { .string($0.reason) }),
-            // The authorizers here always come to a decision.
+            // The authorizers in Kubarium never return an error.
             ("errored", .bool, { _ in .bool(false) }), ("error", .string, { _ in .string("") }),
         ]
         for (name, result, answer) in answers {

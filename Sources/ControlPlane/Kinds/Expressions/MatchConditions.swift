@@ -10,7 +10,7 @@ package struct MatchConditions: Sendable {
 
     package var isEmpty: Bool { programs.isEmpty }
 
-    /// `list` as it was validated; what cannot be compiled is left out.
+    /// Compiles the already validated `list`. Conditions that do not compile are omitted.
     package init(_ list: [Value], variables: [String: CELType] = AdmissionExpressions.variables()) {
         programs = list.compactMap { item in
             let expression = item["expression"].string ?? ""
@@ -22,7 +22,7 @@ package struct MatchConditions: Sendable {
 
     /// False if one condition does not hold.
     ///
-    /// - Throws: What went wrong if that is not known.
+    /// - Throws: The evaluation error, if a condition fails and no condition is false.
     package func hold(_ lookup: Evaluator.Lookup, _ budget: inout Budget) throws(CELError) -> Bool {
         var failures: [String] = []
         for (expression, program) in programs {
@@ -36,7 +36,7 @@ package struct MatchConditions: Sendable {
         return true
     }
 
-    /// What is wrong with conditions as they stand in a configuration.
+    /// Validates the match conditions in a configuration.
     static func problems(
         _ list: [Value], _ path: FieldPath,
         variables: [String: CELType] = AdmissionExpressions.variables()

@@ -25,7 +25,7 @@ enum AddressValidation {
         }
     }
 
-    /// A second family may be added; else a range stays as it is.
+    /// A range of the second IP family may be added. Otherwise the ranges are immutable.
     @Findings
     static func rangeChange(_ new: Value, _ old: Value) -> [FieldError] {
         let ranges = Field(new)["spec"]["cidrs"]

@@ -99,7 +99,7 @@ enum EndpointValidation {
         slice["addressType"].string == "FQDN"
             ? ["spec.addressType: FQDN endpoints are deprecated"]
             : Field(slice)["endpoints"].items.flatMap { $0["addresses"].items }
-                .flatMap { $0.doubtsOfAddress() }
+                .flatMap { $0.addressWarnings() }
     }
 
     // MARK: - Endpoints
@@ -107,7 +107,7 @@ enum EndpointValidation {
     static func warnings(ofEndpoints object: Value) -> [String] {
         Field(object)["subsets"].items.flatMap {
             $0["addresses"].items + $0["notReadyAddresses"].items
-        }.flatMap { $0["ip"].doubtsOfAddress() }
+        }.flatMap { $0["ip"].addressWarnings() }
     }
 
     @Findings

@@ -23,7 +23,7 @@ enum IngressValidation {
 
     private static let classAnnotation = "kubernetes.io/ingress.class"
 
-    /// The annotation that named the class before the field did may not contradict it.
+    /// The deprecated class annotation must not contradict `spec.ingressClassName`.
     static func annotation(_ object: Value) -> [FieldError] {
         guard let old = object["metadata"]["annotations"][classAnnotation],
             let name = object["spec"]["ingressClassName"], old != name
@@ -158,7 +158,7 @@ enum IngressValidation {
 }
 
 extension Field {
-    /// `example.com/name`, by which controllers are told apart.
+    /// A domain-prefixed path such as `example.com/name`, which identifies a controller.
     func mustBePrefixedPath() -> [FieldError] {
         if isEmpty { return [required()] }
         let parts = text.split(separator: "/", maxSplits: 1, omittingEmptySubsequences: false)

@@ -34,7 +34,7 @@ enum NetworkPolicyValidation {
             port.mustBePortNumber()
             if let last = end.number {
                 if last < number {
-                    // Upstream shows the port, not its end.
+                    // Upstream's error shows `port`, not `endPort`.
                     end.invalid("must be greater than or equal to `port`", showing: port.value)
                 }
                 end.mustBePortNumber()

@@ -18,7 +18,7 @@ enum NetworkingKinds {
                 object.editItems("ports", slicePort.fill)
                 object.editItems("endpoints") { endpoint in
                     sliceEndpoint.fill(&endpoint)
-                    // What `v1beta1` had; nothing keeps it any more.
+                    // This field is from `v1beta1`, and is no longer stored.
                     endpoint["deprecatedTopology"] = nil
                 }
             },
@@ -69,7 +69,7 @@ enum NetworkingKinds {
     private static let policySpec = DefaultFields("networking/v1.NetworkPolicySpec")
     private static let policyPort = DefaultFields("networking/v1.NetworkPolicyPort")
 
-    /// A policy isolates ingress always, and egress if it has rules for it.
+    /// By default, a policy applies to ingress, and also to egress if it has egress rules.
     @Sendable private static func networkPolicy(_ object: inout Object) {
         object.edit("spec") { spec in
             policySpec.fill(&spec)

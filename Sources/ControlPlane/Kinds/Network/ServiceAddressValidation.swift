@@ -36,7 +36,7 @@ package enum ServiceAddressValidation {
         let seen = Seen()
         for family in spec["ipFamilies"].items {
             if ["IPv4", "IPv6"].contains(family.text) {
-                // This cluster has addresses of one family, as most have.
+                // This cluster is single-stack IPv4.
                 if family.text == "IPv6", !isFree {
                     family.invalid("not configured on this cluster")
                 }
@@ -87,7 +87,7 @@ package enum ServiceAddressValidation {
         balancer(Field(service)["spec"], old["spec"])
     }
 
-    /// What was agreed with a load balancer stays as long as there is one.
+    /// Checks the fields that are immutable while the Service has a load balancer.
     @Findings
     private static func balancer(_ spec: Field, _ before: Value?) -> [FieldError] {
         if spec["type"].text == "LoadBalancer", before["type"].string == "LoadBalancer" {
@@ -103,7 +103,7 @@ package enum ServiceAddressValidation {
         }
     }
 
-    /// An address once given stays as long as the Service needs one.
+    /// An allocated cluster IP is immutable as long as the Service's type needs one.
     private static func address(_ service: Value, old: Value) -> [FieldError] {
         let external = "ExternalName"
         guard service["spec"]["type"].string != external, old["spec"]["type"].string != external,

@@ -90,7 +90,7 @@ package enum ServiceDefaults {
         }
     }
 
-    /// A load balancer's address is one that packets are sent to, unless it says otherwise.
+    /// Defaults the `ipMode` of a load balancer's address to `VIP`.
     private static func fillAddresses(_ balancer: inout Object) {
         balancer.editItems("ingress") { entry in
             if entry["ip"].string?.isEmpty == false { ingress.fill(&entry) }
@@ -122,8 +122,7 @@ package enum ServiceDefaults {
         }
     }
 
-    /// The families of the addresses, which the server decides after the client's part: nobody is
-    /// their manager.
+    /// Sets the IP families. The server does this after field tracking, so they have no manager.
     static func fillFamilies(_ spec: inout Object) {
         guard ["ClusterIP", "NodePort", "LoadBalancer"].contains(spec["type"].string) else {
             return
@@ -141,13 +140,13 @@ package enum ServiceDefaults {
     }
 
     /// Whether the Service is headless and has no selector. Its manually listed endpoints may be of
-    /// any IP family, whichever the cluster supports.
+    /// any IP family, regardless of what the cluster supports.
     static func isListedByHand(_ spec: Object) -> Bool {
         (spec["clusterIP"] ?? spec["clusterIPs"].array?.first) == "None"
             && spec["selector"].object?.isEmpty != false
     }
 
-    /// `clusterIP` and the first of `clusterIPs` are one.
+    /// Keeps `clusterIP` equal to the first of `clusterIPs`.
     static func pairAddresses(_ object: inout Object) {
         object.edit("spec") { spec in
             if let address = spec["clusterIP"], address.string?.isEmpty == false {
@@ -158,7 +157,7 @@ package enum ServiceDefaults {
         }
     }
 
-    /// What the server had chosen stays when an update leaves it out.
+    /// Keeps the values that the server allocated if an update omits them.
     ///
     /// Upstream: `patchAllocatedValues`, `normalizeClusterIPs`, `dropTypeDependentFields`.
     package static func carryAllocated(_ object: inout Object, old: Value) {
@@ -184,7 +183,7 @@ package enum ServiceDefaults {
         }
     }
 
-    /// Fields that only some services have, and which those are.
+    /// The fields that only some Services have, each with the condition for having it.
     private static let conditional: [(field: String, isWanted: @Sendable (Value?) -> Bool)] = [
         ("externalTrafficPolicy", isOpen), ("allocateLoadBalancerNodePorts", isBalanced),
         ("loadBalancerClass", isBalanced),
@@ -198,13 +197,13 @@ package enum ServiceDefaults {
         spec["type"].string == "LoadBalancer"
     }
 
-    /// Whether every node listens for it.
+    /// Whether the Service has node ports.
     package static func hasNodePorts(_ spec: Value?) -> Bool {
         spec["type"].string == "NodePort"
             || isBalanced(spec) && spec["allocateLoadBalancerNodePorts"].bool ?? true
     }
 
-    /// Whether it can be reached from outside of the cluster.
+    /// Whether the Service can be reached from outside the cluster.
     @Sendable static func isOpen(_ spec: Value?) -> Bool {
         switch spec["type"].string {
         case "LoadBalancer", "NodePort": true

@@ -33,7 +33,7 @@ enum ServiceValidation {
 
     private static func isHeadless(_ spec: Field) -> Bool { spec["clusterIP"].text == "None" }
 
-    /// What does not go with the type.
+    /// Checks the fields that depend on the Service's type.
     @Findings
     private static func ofType(_ spec: Field) -> [FieldError] {
         let type = spec["type"].text
@@ -63,7 +63,7 @@ enum ServiceValidation {
         }
     }
 
-    /// A name of the DNS; a dot at its end says that it is complete.
+    /// Validates a DNS name. A trailing dot is allowed and marks a fully qualified name.
     private static func externalName(_ name: Field) -> [FieldError] {
         let text = name.text.hasSuffix(".") ? String(name.text.dropLast()) : name.text
         return Field(.string(text), name.path).mustBeSetAndObey(Names.dns1123Subdomain)
@@ -101,7 +101,7 @@ enum ServiceValidation {
         }
     }
 
-    /// Ports of the nodes, and of the service, each once for a protocol.
+    /// Checks that no node port or Service port is used twice with the same protocol.
     @Findings
     private static func duplicates(_ ports: Field, type: String) -> [FieldError] {
         let given = ports.items.filter { $0["nodePort"].number ?? 0 != 0 }
@@ -126,11 +126,11 @@ enum ServiceValidation {
         }
     }
 
-    /// What only a load balancer has.
+    /// Validates the fields that only a LoadBalancer Service may have.
     @Findings
     private static func balancer(_ spec: Field) -> [FieldError] {
         let isBalanced = spec["type"].text == "LoadBalancer"
-        // Upstream's path has a capital here.
+        // Upstream's error path capitalizes this field name.
         let ranges = Field(spec["loadBalancerSourceRanges"].value, "spec.LoadBalancerSourceRanges")
         if !ranges.isEmpty, !isBalanced { ranges.forbidden(onlyBalanced) }
         for range in ranges.items {
@@ -143,7 +143,6 @@ enum ServiceValidation {
         if isBalanced { spec["loadBalancerClass"].mustObeyIfSet(Names.qualifiedName) }
     }
 
-    /// Which of its endpoints traffic goes to.
     @Findings
     private static func policies(_ spec: Field) -> [FieldError] {
         let external = spec["externalTrafficPolicy"]

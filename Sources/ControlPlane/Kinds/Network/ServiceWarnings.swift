@@ -17,8 +17,8 @@ enum ServiceWarnings {
         }
         let addresses =
             spec["clusterIPs"].items + spec["externalIPs"].items + [spec["loadBalancerIP"]]
-        return texts + addresses.flatMap { $0.doubtsOfAddress() }
-            + spec["loadBalancerSourceRanges"].items.flatMap { $0.doubtsOfBlock() }
+        return texts + addresses.flatMap { $0.addressWarnings() }
+            + spec["loadBalancerSourceRanges"].items.flatMap { $0.cidrWarnings() }
     }
 
     /// The blocks of addresses that a NetworkPolicy names.
@@ -26,7 +26,7 @@ enum ServiceWarnings {
         [("ingress", "from"), ("egress", "to")].flatMap { direction, peers in
             Field(policy)["spec"][direction].items.flatMap { $0[peers].items }.flatMap { peer in
                 let block = peer["ipBlock"]
-                return ([block["cidr"]] + block["except"].items).flatMap { $0.doubtsOfBlock() }
+                return ([block["cidr"]] + block["except"].items).flatMap { $0.cidrWarnings() }
             }
         }
     }

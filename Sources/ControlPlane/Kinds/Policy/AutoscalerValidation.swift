@@ -4,7 +4,7 @@ import API
 ///
 /// Upstream: kubernetes pkg/apis/autoscaling/validation/validation.go.
 enum AutoscalerValidation {
-    /// The member that each type of metric fills. Of several the first alone is looked into.
+    /// The source field for each metric type. If several are set, only the first is validated.
     private static let sources = [
         ("Object", "object"), ("External", "external"), ("Pods", "pods"),
         ("Resource", "resource"), ("ContainerResource", "containerResource"),
@@ -45,7 +45,7 @@ enum AutoscalerValidation {
         target["name"].mustBeSetAndObey(Names.pathSegment)
     }
 
-    /// Of the core group only a ReplicationController can be scaled.
+    /// In the core group, only a ReplicationController can be scaled.
     private static func group(of target: Field) -> [FieldError] {
         let version = target["apiVersion"]
         let kind = target["kind"].text

@@ -26,7 +26,7 @@ enum LimitRangeValidation {
         }
     }
 
-    /// Which resources can be limited; those of containers are told more strictly.
+    /// Validates the resource names. The rules for container resources are stricter.
     @Findings
     private static func names(_ item: Field) -> [FieldError] {
         let isOfPods = ["Pod", "Container"].contains(item["type"].text)

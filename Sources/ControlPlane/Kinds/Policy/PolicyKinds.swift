@@ -26,7 +26,7 @@ enum PolicyKinds {
     private static let oldSpec = DefaultFields(
         "autoscaling/v1.HorizontalPodAutoscalerSpec", only: ["targetCPUUtilizationPercentage": 80])
 
-    /// Without metrics it aims at 80 % of the requested CPU.
+    /// Without metrics, the target is 80% of the requested CPU.
     @Sendable private static func autoscaler(_ object: inout Object) {
         let isV1 = object["apiVersion"].string == "autoscaling/v1"
         let hasMetrics =

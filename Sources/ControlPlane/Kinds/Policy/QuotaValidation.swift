@@ -14,7 +14,7 @@ enum QuotaValidation {
     private static let compute: Set<String> = [
         "pods", "cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory",
     ]
-    /// The scopes, and the names of resources that each goes with; nil for any.
+    /// The scopes, each with the resource names that it supports.
     private static let scopes: [String: Set<String>] = [
         "Terminating": compute, "NotTerminating": compute, "NotBestEffort": compute,
         "PriorityClass": compute, "CrossNamespacePodAffinity": compute, "BestEffort": ["pods"],
@@ -30,7 +30,7 @@ enum QuotaValidation {
         selector(spec["scopeSelector"], hard.keys)
     }
 
-    /// What may be used, or is: resources that can be counted, and how much of each.
+    /// Validates a map of hard limits or of usage: its resource names and its quantities.
     @Findings
     static func amounts(_ map: Field) -> [FieldError] {
         for name in map.keys {

@@ -33,7 +33,7 @@ enum BatchRows {
         return "Running"
     }
 
-    /// A job without `completions` wants one of its `parallelism` pods to succeed.
+    /// A Job without `completions` needs one of its `parallelism` pods to succeed.
     private static func completions(_ job: Value) -> String {
         let succeeded = job["status"]["succeeded"].int ?? 0
         if let wanted = job["spec"]["completions"].int { return "\(succeeded)/\(wanted)" }

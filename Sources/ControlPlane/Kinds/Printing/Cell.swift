@@ -48,8 +48,8 @@ package enum Cell {
         ]
     }
 
-    /// A label selector as `kubectl` writes it: `a=b,c in (x,y),!d`; `<none>` if it selects nothing
-    /// or is missing, and so for an empty one.
+    /// A label selector as `kubectl` writes it: `a=b,c in (x,y),!d`; `<none>` if it is missing,
+    /// empty, or selects nothing.
     static func selector(_ selector: Value?) -> Value {
         var terms: [(key: String, text: String)] = []
         for label in selector["matchLabels"].object ?? Object() {
@@ -70,7 +70,6 @@ package enum Cell {
         return joined(terms.sorted { $0.key < $1.key }.map(\.text))
     }
 
-    /// The condition of this type among `status.conditions`.
     static func condition(_ object: Value, _ type: String) -> Value? {
         object["status"]["conditions"]?.item(where: "type", is: type)
     }

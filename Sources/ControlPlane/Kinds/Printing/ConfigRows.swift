@@ -32,7 +32,8 @@ enum ConfigRows {
         },
     ]
 
-    /// `pods: 2/10, requests.cpu: 1/2`; what begins with `limits.` has its own column.
+    /// Formats usage as `pods: 2/10, requests.cpu: 1/2`. Resources that begin with `limits.` have a
+    /// separate column.
     private static func quota(_ object: Value, _ now: SimulatedInstant) -> [Value] {
         var requests: [String] = []
         var limits: [String] = []

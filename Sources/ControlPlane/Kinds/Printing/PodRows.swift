@@ -46,15 +46,15 @@ enum PodRows {
 
 /// What the READY, STATUS and RESTARTS cells say of a pod.
 ///
-/// STATUS is the phase unless something below tells more: the pod's own reason, a gate, the first
-/// init container that is not done (`Init:1/3`, `Init:Error`), the first container that waits or
-/// has ended (`CrashLoopBackOff`, `Completed`), and `Terminating` above all.
+/// STATUS is the phase, unless something more specific applies: the pod's own reason, a scheduling
+/// gate, the first unfinished init container (`Init:1/3`, `Init:Error`), or the first waiting or
+/// terminated container (`CrashLoopBackOff`, `Completed`). `Terminating` overrides all of these.
 struct PodSummary {
     private(set) var ready = 0
     private(set) var total: Int
     private(set) var reason: String
     private(set) var restarts = 0
-    /// RFC 3339: when the last of the containers that were restarted had ended.
+    /// The latest time at which a restarted container had terminated, in RFC 3339 format.
     private(set) var lastRestart: String?
 
     init(_ pod: Value) {
@@ -78,7 +78,7 @@ struct PodSummary {
         }
     }
 
-    /// Restarts of sidecars count beside those of containers, once the pod is initialised.
+    /// Once the pod is initialized, the restarts of sidecars are added to those of regular containers.
     private var sidecarRestarts = 0
     private var lastSidecarRestart: String?
 
@@ -134,7 +134,7 @@ struct PodSummary {
                 ready += 1
             }
         }
-        // A pod of which one container is done is still running by the others.
+        // If one container has completed but another still runs, the pod is not completed.
         if reason == "Completed", hasRunning {
             let isReady = Pod(pod).isReady
             reason = isReady ? "Running" : "NotReady"
@@ -149,7 +149,7 @@ struct PodSummary {
 
     private static func advance(_ latest: inout String?, _ status: Value) {
         guard let ended = status["lastState"]["terminated"]["finishedAt"].string else { return }
-        // Times of one form compare as texts.
+        // Timestamps in the same format can be compared as strings.
         if latest.map({ $0 < ended }) ?? true { latest = ended }
     }
 }

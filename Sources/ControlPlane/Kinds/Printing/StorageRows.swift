@@ -47,7 +47,7 @@ enum StorageRows {
         return table
     }()
 
-    /// An object on its way out shows that instead of its phase.
+    /// An object that is being deleted shows `Terminating` instead of its phase.
     private static func phase(_ object: Value) -> Value {
         object["metadata"]["deletionTimestamp"] != nil
             ? "Terminating" : Cell.text(object["status"]["phase"])

@@ -3,13 +3,13 @@ package import Simulation
 
 /// How objects of one resource become rows.
 package struct TableDefinition: Sendable {
-    /// Makes the cells of one object, as many as there are columns.
+    /// Builds the cells of one object, one for each column.
     package typealias Cells = @Sendable (_ object: Value, _ now: SimulatedInstant) -> [Value]
     typealias Order = @Sendable (_ first: Value, _ second: Value) -> Bool
 
     var columns: [TableColumn]
     var cells: Cells
-    /// The order of a list's rows, where it is not the list's own.
+    /// The sort order of the rows, if it differs from the order of the list.
     var areInOrder: Order?
 
     package init(columns: [TableColumn], cells: @escaping Cells) {
@@ -39,7 +39,7 @@ package struct TableColumn: Sendable {
     var name: String
     /// `string`, `integer`, `boolean` or `date`: how a client may sort it.
     package var type: String
-    /// `name` marks the column by which `kubectl` knows an object.
+    /// The format `name` marks the column that has the object's name.
     var format: String
     /// 0 is always shown, 1 only by `-o wide`.
     var priority: Int
@@ -56,7 +56,6 @@ package struct TableColumn: Sendable {
         self.description = description
     }
 
-    /// As a member of `columnDefinitions`.
     var value: Value {
         [
             "name": .string(name), "type": .string(type), "format": .string(format),

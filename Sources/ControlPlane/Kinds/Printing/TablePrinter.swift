@@ -3,14 +3,14 @@ package import Simulation
 
 /// Server-side printing: objects as the `Table` that `kubectl get` asks for.
 ///
-/// Columns and their types are data in `TableDefinitions`; how a cell is made of an object stands
-/// in a file per family (`PodRows`, `NodeRows`, ...).
+/// Columns and their types are data in `TableDefinitions`; the code that computes the cells is in
+/// one file per family (`PodRows`, `NodeRows`, ...).
 ///
 /// Upstream: kubernetes pkg/printers/internalversion/printers.go.
 package enum TablePrinter {
     /// A `Table` with a row per object.
     ///
-    /// `listMetadata` becomes its metadata: of the list, or, for one object, `resourceVersion` only.
+    /// `listMetadata` becomes the table's metadata. For a single object, it has only `resourceVersion`.
     package static func table(
         resource: GroupVersionResource, objects: [Value], listMetadata: Value, options: TableOptions
     ) -> Value {
@@ -66,12 +66,12 @@ package struct TableOptions: Sendable {
         case object = "Object"
     }
 
-    /// Ages are counted up to here.
+    /// The current time, from which ages are computed.
     package var now: SimulatedInstant
     /// Leaves the column definitions out, as the later events of a watch do.
     package var noHeaders: Bool
     package var includeObject: IncludeObject
-    /// Of `meta.k8s.io`.
+    /// The version of `meta.k8s.io` to use.
     package var version: String
 
     package init(

@@ -102,11 +102,11 @@ package enum WorkloadRows {
     }
 }
 
-/// The TARGETS cell of an autoscaler: what is measured and what is aimed at, `cpu: 12%/80%`.
+/// The TARGETS cell of an autoscaler: the current and the target value, as in `cpu: 12%/80%`.
 ///
 /// Upstream: kubernetes pkg/printers/internalversion/printers.go formatHPAMetrics.
 enum AutoscalerTargets {
-    /// How many metrics are shown; of the others there is only the number.
+    /// How many metrics are shown. The remaining ones are only counted.
     private static let shownMax = 2
 
     static func text(_ object: Value) -> String {

@@ -24,12 +24,11 @@ enum ClaimValidation {
         spec["volumeAttributesClassName"].mayObey(Names.dns1123Subdomain)
     }
 
-    /// How a volume may be used: by one node, by many, by one pod.
     @Findings
     static func modes(_ modes: Field, detail: String = "") -> [FieldError] {
         if modes.isEmpty { modes.required(detail) }
         for mode in modes.items {
-            // All are told at the place of the list.
+            // All errors are reported at the path of the list.
             Field(mode.value, modes.path).mayBeOneOf(accessModes)
         }
         if modes.texts.contains("ReadWriteOncePod"), Set(modes.texts).count > 1 {
@@ -37,7 +36,7 @@ enum ClaimValidation {
         }
     }
 
-    /// What a new volume is filled with.
+    /// Validates the data source from which a new volume is populated.
     @Findings
     private static func source(_ source: Field) -> [FieldError] {
         source["name"].mustBeSet()
@@ -57,7 +56,7 @@ enum ClaimValidation {
         "NodeResizeInfeasible", "NodeResizePending",
     ]
 
-    /// What the claim has, and how far the volume's growth is.
+    /// Validates a claim's status: its capacity and the progress of a resize.
     @Findings
     static func status(_ status: Field) -> [FieldError] {
         for name in status["capacity"].keys {
@@ -74,20 +73,21 @@ enum ClaimValidation {
             resources.notSupported(["storage"], showing: .string(name))
         }
         for name in states.keys where !resizeStates.contains(states.entry(name).text) {
-            // Upstream shows the resource, not its state.
+            // Upstream's error shows the resource name instead of the invalid state.
             states.notSupported(resizeStates, showing: .string(name))
         }
     }
 
     // MARK: - Changes
 
-    /// The binder sets the volume's name; a bound claim may grow, and shrink what has not grown yet.
+    /// Validates an update. The volume name can be set once. A bound claim's request may grow, or
+    /// shrink if the expansion has not happened yet.
     static func change(_ new: Value, _ old: Value) -> [FieldError] {
         let isBound = old["status"]["phase"].string == "Bound"
         var left = new["spec"] ?? .null
         if (old["spec"]["volumeName"].string ?? "").isEmpty {
             left["volumeName"] = old["spec"]["volumeName"]
-            // A class that comes late was the default one, or the annotation of old.
+            // A missing class may be set later, to the default class or from the deprecated annotation.
             if old["spec"]["storageClassName"] == nil { left["storageClassName"] = nil }
         }
         if isBound {
@@ -95,7 +95,7 @@ enum ClaimValidation {
             left["volumeAttributesClassName"] = old["spec"]["volumeAttributesClassName"]
         }
         return frozen(left, old["spec"]) + size(Field(new), Field(old))
-            // Upstream names it without `spec`.
+            // Upstream's error path omits `spec`.
             + Field(new["spec"]["volumeMode"], "volumeMode").mustNotChange(
                 from: old["spec"]["volumeMode"])
     }

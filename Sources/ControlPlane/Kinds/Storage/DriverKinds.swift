@@ -10,7 +10,7 @@ enum DriverKinds {
             hasStatus: false, allowsUnconditionalUpdate: false, stamp: countChanges,
             defaults: { $0.edit("spec", driverSpec.fill) }, validation: { driver(Field($0)) },
             updateValidation: { new, old in
-                // Upstream misspells the first.
+                // Upstream's error path misspells the first of these fields.
                 [
                     ("attachRequired", "attachedRequired"),
                     ("volumeLifecycleModes", "volumeLifecycleModes"),
@@ -50,7 +50,7 @@ enum DriverKinds {
 
     private static let driverSpec = DefaultFields("storage/v1.CSIDriverSpec")
 
-    /// The generation of a driver counts its changes from nothing.
+    /// A CSIDriver's generation starts at 0 and increases with each change.
     @Sendable private static func countChanges(
         _ driver: inout Value, _ old: Value?, _ context: StrategyContext
     ) {
@@ -110,7 +110,6 @@ enum DriverKinds {
         }
     }
 
-    /// The drivers that run on a node.
     @Findings
     private static func drivers(_ drivers: Field) -> [FieldError] {
         let names = Seen()

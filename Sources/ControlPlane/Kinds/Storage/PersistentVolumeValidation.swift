@@ -59,8 +59,8 @@ enum PersistentVolumeValidation {
         for name in capacity.keys { capacity.entry(name).mustBePositive() }
     }
 
-    /// What a volume can be made of, in the order in which upstream looks. All but the first
-    /// are forbidden, except for a flexVolume.
+    /// The volume sources in upstream's order of validation. If several are set, all but the first
+    /// are forbidden, except a flexVolume.
     private static let sourceOrder = [
         "hostPath", "gcePersistentDisk", "awsElasticBlockStore", "glusterfs", "flocker", "nfs",
         "rbd", "quobyte", "cephfs", "iscsi", "cinder", "fc", "flexVolume", "azureFile",
@@ -73,7 +73,7 @@ enum PersistentVolumeValidation {
         let kinds = sourceOrder.filter { spec[$0].isSet }
         for kind in kinds {
             if kind == kinds.first || kind == "flexVolume" {
-                // Inside, this one has another name.
+                // Upstream's internal type has a different name for this source.
                 source(
                     kind == "gcePersistentDisk" ? spec.named(kind, "persistentDisk") : spec[kind],
                     kind)
@@ -94,7 +94,7 @@ enum PersistentVolumeValidation {
         }
     }
 
-    /// What is wrong with a source, beyond what pods have it for too.
+    /// The checks for a source in addition to those that also apply to a pod's volumes.
     @Findings
     private static func source(_ source: Field, _ kind: String) -> [FieldError] {
         VolumeSources.problems(source, kind)
@@ -120,7 +120,7 @@ enum PersistentVolumeValidation {
         }
     }
 
-    /// What holds the data stays; how it is asked for may change.
+    /// Validates an update. The volume source is immutable, but fields such as the capacity may change.
     @Findings
     static func change(_ new: Value, _ old: Value) -> [FieldError] {
         if sources(new["spec"]) != sources(old["spec"])
@@ -133,7 +133,7 @@ enum PersistentVolumeValidation {
                         old["spec"], new["spec"], as: "core/v1.PersistentVolumeSpec",
                         hidden: plainFields))
         }
-        // Upstream names these two without `spec`.
+        // Upstream's error paths for these two fields omit `spec`.
         Field(new["spec"]["volumeMode"], "volumeMode").mustNotChange(
             from: old["spec"]["volumeMode"])
         if let affinity = old["spec"]["nodeAffinity"] {

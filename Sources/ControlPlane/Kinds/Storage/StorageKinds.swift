@@ -41,7 +41,7 @@ enum StorageKinds {
         object.edit("status", status.fill)
     }
 
-    /// When the phase has changed, unless the client says itself when.
+    /// Sets the time of the last phase transition, unless the client has set it.
     ///
     /// Upstream: kubernetes pkg/registry/core/persistentvolume/strategy.go.
     @Sendable private static func stampPhase(
@@ -94,12 +94,12 @@ enum StorageKinds {
     }
 
     private static let claimSpec = DefaultFields("core/v1.PersistentVolumeClaimSpec")
-    /// What the older field may name: a claim, or a snapshot.
+    /// The kinds that `dataSource` may refer to: a claim or a snapshot.
     private static let olderSources: [(group: String, kind: String)] = [
         ("", "PersistentVolumeClaim"), ("snapshot.storage.k8s.io", "VolumeSnapshot"),
     ]
 
-    /// `dataSource` and the newer `dataSourceRef`, which may name anything, say the same.
+    /// Keeps `dataSource` equal to the newer `dataSourceRef`, which may refer to any kind.
     ///
     /// Upstream: kubernetes pkg/api/persistentvolumeclaim/util.go NormalizeDataSources.
     @Sendable private static func pairSources(_ claim: inout Value) {
@@ -148,7 +148,7 @@ enum StorageKinds {
         topologies(storage["allowedTopologies"])
     }
 
-    /// What the provisioner is told; it is kept small.
+    /// Validates the provisioner's parameters, whose number and size are limited.
     @Findings
     private static func parameters(_ map: Field) -> [FieldError] {
         if map.keys.count > 512 { .tooLong(map.path, limit: 512) }
@@ -160,7 +160,7 @@ enum StorageKinds {
         }
     }
 
-    /// Where volumes may be made: each key and value once.
+    /// Validates the allowed topologies, which may not have duplicate keys or values.
     @Findings
     private static func topologies(_ list: Field) -> [FieldError] {
         for term in list.items {

@@ -58,7 +58,7 @@ struct IndexList {
 }
 
 extension Field {
-    /// The indexes that it lists; `problems` tells why there are none.
+    /// Parses the listed indexes. If the list is invalid, `problems` explains why.
     func indexes(below completions: Int) -> (list: IndexList?, problems: [FieldError]) {
         guard isSet else { return (nil, []) }
         do {

@@ -50,7 +50,7 @@ enum JobStatusValidation {
         } else if end.isSet {
             end.invalid("cannot set completionTime when there is no Complete=True condition")
         }
-        // Times of one form compare as texts.
+        // Timestamps in the same format can be compared as strings.
         if end.isSet, start.isSet, end.text < start.text {
             end.invalid("must be equal to or after `startTime`")
         }

@@ -55,7 +55,7 @@ struct JobStrategy: Strategy {
     }
 
     func prepareForCreate(_ object: inout Value, _ context: StrategyContext) {
-        // Labels that the client left out are those of the pods, and are marked with them.
+        // If the client set no labels, the Job shares its pods' labels, including the generated ones.
         let isUnlabelled = context.sent["metadata"]["labels"].object?.isEmpty ?? true
         if isUnlabelled, object["metadata"]["labels"] == Self.podLabels(object) {
             object["metadata"]["labels"] = nil
@@ -67,7 +67,7 @@ struct JobStrategy: Strategy {
         object["status"] = [:]
     }
 
-    /// Marks the pods with the job's name and uid, and selects by the latter.
+    /// Labels the pods with the Job's name and uid, and selects them by the uid.
     ///
     /// Upstream: `generateSelector`. Both the old and the prefixed labels are set.
     private func generateSelector(_ object: inout Value) {
@@ -94,7 +94,7 @@ struct JobStrategy: Strategy {
     private static let selector = DefaultFields("meta/v1.LabelSelector")
     private static let uidLabel = "batch.kubernetes.io/controller-uid"
 
-    /// The labels by which a job's pods are known, the older names among them.
+    /// The labels that identify a Job's pods, including the legacy label names.
     static func marks(_ job: Value) -> [String: String] {
         let name = job["metadata"]["name"].string ?? ""
         let uid = job["metadata"]["uid"].string ?? ""
@@ -133,7 +133,7 @@ struct JobStrategy: Strategy {
         "managedBy": nil, "successPolicy": "batch/v1.SuccessPolicy",
     ]
 
-    /// How often it must succeed; an indexed job grows and shrinks with its parallelism.
+    /// Validates a change of `completions`. An indexed Job may change it together with `parallelism`.
     private func completions(_ spec: Field, _ old: Value?) -> [FieldError] {
         let count = spec["completions"]
         if spec["completionMode"].text != "Indexed" {
@@ -153,7 +153,7 @@ struct JobStrategy: Strategy {
             + PodWarnings.problems(object["spec"]["template"], "spec.template")
     }
 
-    /// Takes over what says where pods run, and how much they get.
+    /// Copies the scheduling directives and resources from the new template.
     private func direct(_ template: inout Value?, as new: Value?) {
         for field in ["labels", "annotations"] {
             template["metadata"][field] = new["metadata"][field]

@@ -57,7 +57,7 @@ enum JobValidation {
         }
     }
 
-    /// A job's pods come to an end, unlike all others.
+    /// A Job's pods must be able to finish, so `restartPolicy: Always` is not allowed.
     @Findings
     private static func restartPolicy(_ spec: Field) -> [FieldError] {
         let policy = spec["template"]["spec"]["restartPolicy"]
@@ -200,7 +200,7 @@ enum JobValidation {
 
     // MARK: - Its name and its selector
 
-    /// The pods of an indexed job have its name and their index as host name.
+    /// The hostnames of an indexed Job's pods are the Job's name plus an index, and must be valid.
     static func name(_ job: Field) -> [FieldError] {
         let name = job["metadata"]["name"]
         let spec = job["spec"]
@@ -214,7 +214,7 @@ enum JobValidation {
         ]
     }
 
-    /// The job's pods are chosen by the labels that the server gave them, unless the client chooses.
+    /// The selector must use the generated labels, unless the client sets `manualSelector`.
     @Findings
     static func selector(_ job: Field) -> [FieldError] {
         let selector = job["spec"]["selector"]
@@ -233,7 +233,8 @@ enum JobValidation {
 
     // MARK: - CronJob
 
-    /// Its jobs have the name and a dash and ten digits, and their pods six characters more.
+    /// Limits the name's length. A Job's name adds a dash and ten digits, and a pod's name six more
+    /// characters.
     static func cronJobName(_ name: Field) -> [FieldError] {
         name.text.utf8.count > 52 ? [name.invalid("must be no more than 52 characters")] : []
     }

@@ -74,7 +74,7 @@ enum WorkloadKinds {
 
     private static let replicaSetSpec = DefaultFields("apps/v1.ReplicaSetSpec")
 
-    /// Without a selector it takes the template's labels, and so do its own labels.
+    /// If the selector or the object's labels are missing, they default to the template's labels.
     private static let replicationController = KindRules(
         initialStatus: ["replicas": 0], generationMembers: ["spec"], orphansByDefault: true,
         defaults: { object in
@@ -137,7 +137,7 @@ enum WorkloadKinds {
 
     private static let templateGeneration = "deprecated.daemonset.template.generation"
 
-    /// An annotation says which template it is by now.
+    /// Updates the annotation that counts the changes of the template.
     @Sendable private static func countTemplates(
         _ object: inout Value, _ old: Value?, _ context: StrategyContext
     ) {
@@ -204,7 +204,7 @@ enum WorkloadKinds {
 /// Labels and annotations that strategies set.
 package enum Metadata {
     static let fields = DefaultFields("meta/v1.ObjectMeta")
-    /// What clients set, beside the name.
+    /// The metadata fields that clients set, apart from the name.
     package static let ofClients = ["labels", "annotations", "finalizers", "ownerReferences"]
 
     package static func annotate(_ key: String, _ text: String, _ metadata: inout Object) {

@@ -6,7 +6,7 @@ import API
 enum WorkloadValidation {
     private static let mismatch = "`selector` does not match template `labels`"
 
-    /// Selector and template of a Deployment or ReplicaSet, which the messages do not tell apart.
+    /// Validates the selector and template of a Deployment or ReplicaSet. The messages are the same for both.
     @Findings
     private static func replicated(_ spec: Field) -> [FieldError] {
         selector(spec["selector"], for: "deployment")
@@ -47,7 +47,7 @@ enum WorkloadValidation {
         alwaysRunning(template, kind: kind)
     }
 
-    /// The pods of all kinds but jobs are restarted for ever.
+    /// The pods of all workloads except Jobs must have `restartPolicy: Always`.
     @Findings
     private static func alwaysRunning(_ template: Field, kind: String) -> [FieldError] {
         let policy = template["spec"]["restartPolicy"]
@@ -148,7 +148,7 @@ enum WorkloadValidation {
         spec["revisionHistoryLimit"].mustNotBeNegative()
     }
 
-    /// On a node the old pod ends first, or the new one begins first; not both.
+    /// Exactly one of `maxSurge` and `maxUnavailable` must be nonzero.
     @Findings
     private static func daemonSurge(_ rolling: Field) -> [FieldError] {
         let unavailable = rolling["maxUnavailable"]
@@ -190,7 +190,7 @@ enum WorkloadValidation {
         }
     }
 
-    /// What cannot change later is judged only once.
+    /// Validates the immutable fields, which need checking only on creation.
     @Findings
     @Sendable static func newStatefulSet(_ object: Value) -> [FieldError] {
         let spec = Field(object)["spec"]

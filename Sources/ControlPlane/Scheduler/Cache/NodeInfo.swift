@@ -1,10 +1,10 @@
 package import API
 import Encoding
 
-/// A node as the scheduler sees it; its members are those of `NodeState`.
+/// A node as the scheduler sees it; its properties are those of `NodeState`.
 ///
-/// A cycle copies hundreds of these for each pod. The array of one element makes a copy one
-/// reference, and is copied only on a change.
+/// A cycle copies hundreds of these for each pod. The state is stored in a one-element array, so a
+/// copy costs one reference until it is changed.
 @dynamicMemberLookup
 package struct NodeInfo: Sendable {
     private var state: [NodeState]
@@ -17,7 +17,7 @@ package struct NodeInfo: Sendable {
 
     package mutating func update(_ node: Node) { state[0].update(node) }
     package mutating func add(_ pod: PodInfo) { state[0].add(pod) }
-    /// Takes a later state of one of its pods; false if that has to be counted again.
+    /// Updates one of the node's pods. Returns false if the pod's requests must be counted again.
     mutating func update(_ pod: Pod) -> Bool { state[0].update(pod) }
     package mutating func remove(_ name: NamespacedName) { state[0].remove(name) }
 }
@@ -32,10 +32,10 @@ package struct NodeState: Sendable {
     /// Whether the node is cordoned.
     package private(set) var isUnschedulable: Bool
     package private(set) var allocatable: Resources
-    /// How many pods the node takes.
+    /// The maximum number of pods on the node.
     package private(set) var podsMax: Int
     package private(set) var requested = Resources()
-    /// What pods without requests are counted as, for scoring only.
+    /// The requests with defaults for pods that have none. Used only for scoring.
     package private(set) var nonZeroRequested = Resources()
     package private(set) var pods: [NamespacedName: PodInfo] = [:]
     /// The number of `pods`. Reading it from the dictionary would miss the processor's cache for each node.
@@ -45,7 +45,7 @@ package struct NodeState: Sendable {
     /// pod.
     private(set) var groupsWithAffinity = PodGroups()
     package private(set) var labels: [String: String]
-    /// Ports that its pods have taken on the host: how many pods want each.
+    /// The host ports in use, each with the number of pods that use it.
     package private(set) var usedPorts: [HostPort: Int] = [:]
     /// Unit: bytes of each image that the node has, by each of its names.
     private(set) var imageBytes: NameTable<Int>
@@ -62,7 +62,7 @@ package struct NodeState: Sendable {
     }
 
     fileprivate mutating func update(_ node: Node) {
-        // A heartbeat leaves most of a node as it was.
+        // A heartbeat leaves most fields of a node unchanged.
         let old = exchange(&self.node, with: node).value
         func isChanged(_ part: String, _ name: String) -> Bool {
             node.value[part][name] != old[part][name]

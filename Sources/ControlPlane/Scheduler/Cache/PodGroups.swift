@@ -1,6 +1,6 @@
 import API
 
-/// The pods of a node, grouped by all that affinity and topology spread read of them.
+/// The pods of a node, grouped by the fields that affinity and topology spread use.
 ///
 /// The replicas of a Deployment are one group, so a cycle matches one of them on each node.
 struct PodGroups: Sendable {

@@ -8,11 +8,11 @@ package import API
 package struct SchedulerCache: Sendable {
     /// In the order in which they joined the cluster.
     package private(set) var all: [NodeInfo] = []
-    /// Pods seen on a node that has not been seen itself; they count once it comes.
+    /// Pods whose node is not in the cache yet. They are counted when the node is added.
     private var early: [String: [NamespacedName: PodInfo]] = [:]
-    /// Where each pod counts.
+    /// The node on which each pod is counted.
     private var places: [NamespacedName: String] = [:]
-    /// Those of these pods that have pod affinity or anti-affinity.
+    /// The counted pods that have pod affinity or anti-affinity.
     private var withAffinity: Set<NamespacedName> = []
     /// The place of each node in `all`.
     private(set) var positions: [String: Int] = [:]
@@ -34,7 +34,6 @@ package struct SchedulerCache: Sendable {
 
     package var nodeCount: Int { all.count }
 
-    /// The node on which a pod counts.
     func node(of pod: NamespacedName) -> String? { places[pod] }
 
     package mutating func setNode(_ node: Node) {
@@ -48,7 +47,7 @@ package struct SchedulerCache: Sendable {
 
     package mutating func removeNode(_ name: String) {
         guard let index = positions.removeValue(forKey: name) else { return }
-        // Its pods are still bound to it, and count again if it comes back.
+        // The node's pods are still bound to it, and are counted again if it comes back.
         let pods = all.remove(at: index).pods
         if !pods.isEmpty { early[name] = pods }
         positions = positions.mapValues { $0 > index ? $0 - 1 : $0 }
@@ -81,7 +80,7 @@ package struct SchedulerCache: Sendable {
     /// Counts a pod on the node that it names; also confirms an assumed one.
     package mutating func setPod(_ pod: Pod) {
         let name = pod.namespacedName
-        // Most changes are of the status alone.
+        // Most updates change only the status.
         if !pod.isTerminal, let index = places[name].flatMap({ positions[$0] }),
             all[index].update(pod)
         {

@@ -15,7 +15,7 @@ import Encoding
 /// `kube-system`.
 /// Upstream: kubernetes pkg/scheduler/apis/config.
 package struct SchedulerConfiguration: Sendable {
-    /// At least one, each with another name.
+    /// The profiles. There is at least one, and their names are unique.
     package private(set) var profiles = [SchedulerProfile()]
 
     /// Why a file cannot be used.

@@ -25,7 +25,6 @@ package struct SchedulerProfile: Sendable {
         case queueSort = "QueueSort", filter = "Filter", postFilter = "PostFilter", score = "Score",
             bind = "Bind"
 
-        /// Upstream's plugins for this point.
         fileprivate var plugins: Set<String> {
             let both: Set = [
                 "TaintToleration", "NodeAffinity", "NodeResourcesFit", "VolumeBinding",

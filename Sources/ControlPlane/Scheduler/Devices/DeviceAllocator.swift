@@ -23,7 +23,7 @@ struct DeviceAllocator {
     }
     private struct Choice {
         var wish: Wish
-        /// As results name it.
+        /// The name that allocation results use for the request.
         var name: String
         var device: Int
     }
@@ -33,7 +33,7 @@ struct DeviceAllocator {
     private var chosen: [Choice] = []
     private var steps = 0
 
-    /// What each of `claims` gets on `node`, for its `status.allocation`; nil if one gets nothing.
+    /// The `status.allocation` of each claim on `node`; nil if any claim cannot be satisfied.
     static func allocate(
         _ claims: [ResourceClaim], from inventory: DeviceInventory, on node: Node
     ) -> [Value]? {

@@ -10,11 +10,11 @@ package struct DeviceInventory: Sendable {
 
     package struct Device: Sendable {
         package let id: DeviceID
-        /// Nil for one that can be used everywhere.
+        /// The nodes that can use the device; nil if all nodes can.
         package let place: ResourceSlice.Place?
         let value: Value
 
-        /// The value of an attribute; one without a domain is the driver's own.
+        /// The value of an attribute. A name without a domain is in the driver's domain.
         func attribute(_ name: String) -> Value? {
             let attributes = value["attributes"]
             let own = id.driver + "/"
@@ -50,7 +50,6 @@ package struct DeviceInventory: Sendable {
 
     private static func pool(_ slice: ResourceSlice) -> String { "\(slice.driver)/\(slice.pool)" }
 
-    /// The devices that a claim holds.
     private static func devices(of claim: ResourceClaim) -> [DeviceID] {
         (claim.allocation?["devices"]["results"].array ?? []).map { result in
             DeviceID(

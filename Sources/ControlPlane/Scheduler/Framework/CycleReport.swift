@@ -3,7 +3,7 @@ import Simulation
 
 /// What one scheduling cycle found for each node, for `why` and `draw`.
 package struct CycleReport: History.Report {
-    /// A report is kept for each pod, so it names only so many nodes besides the chosen one.
+    /// The most nodes that a report lists besides the chosen one, since a report is kept for every pod.
     private static let limit = 50
 
     private var nodes: [String]
@@ -12,7 +12,7 @@ package struct CycleReport: History.Report {
     private var decision: SchedulingCycle.Decision
     private let total: Int
 
-    /// What the cycle made of one node.
+    /// The result of the cycle for one node.
     package enum Outcome: Sendable {
         case rejected(Rejection)
         /// It passed the filters, and no scores were compared.
@@ -60,7 +60,7 @@ package struct CycleReport: History.Report {
         }
     }
 
-    /// A line for each node, and indented lines with the numbers behind it.
+    /// A line for each node, followed by indented lines with the details.
     package func lines() -> [String] {
         outcomes.flatMap { node, outcome -> [String] in
             switch outcome {

@@ -2,11 +2,11 @@
 package struct FitError: Hashable, Sendable, CustomStringConvertible {
     package let nodeCount: Int
     package private(set) var counts: [String: Int] = [:]
-    /// What came of the attempt to make room by preemption; nil if room is being made.
+    /// The result of the preemption attempt; nil if preemption is in progress.
     package var preemption: String?
     /// Whether pods that were preempted for this one are still ending.
     package var isWaitingForVictims = false
-    /// Why no node was even looked at.
+    /// Why the pod was rejected before any node was examined.
     private let refusal: String?
 
     package init(nodeCount: Int, refusal: String? = nil) {
@@ -19,13 +19,13 @@ package struct FitError: Hashable, Sendable, CustomStringConvertible {
         for reason in rejections.flatMap(\.reasons) { counts[reason, default: 0] += 1 }
     }
 
-    /// As the pod's condition and its Event have it.
+    /// The message for the pod's condition and its Event.
     ///
     /// `0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 Insufficient cpu. ...`
     package var description: String {
         guard nodeCount > 0 else { return "no nodes available to schedule pods" }
         let head = "0/\(nodeCount) nodes are available: "
-        // "not found" is what upstream's preemption says of nodes that no filter has seen.
+        // Upstream's preemption reports "not found" for nodes that no filter has examined.
         if let refusal { return head + refusal + ". not found" }
         let reasons = counts.map { "\($0.value) \($0.key)" }.sorted().joined(separator: ", ")
         guard let preemption else { return head + reasons + "." }

@@ -5,10 +5,12 @@
 struct NodeSearch: Sendable {
     private var start = 0
 
-    /// All up to 100 nodes; then 50 % of them, falling to 5 %, but at least 100.
+    /// How many feasible nodes are enough: all of up to 100 nodes. In larger clusters it is 50%,
+    /// falling to 5%, but at least 100.
     static func enough(of count: Int) -> Int { max(100, count * max(5, 50 - count / 125) / 100) }
 
-    /// The positions that were tested, ascending, with their rejections. `named` are those that the pod asks for.
+    /// The positions that were tested, ascending, with their rejections. `named` are the nodes that
+    /// the pod requires by name.
     mutating func run(count: Int, named: [Int], test: (Int) -> Rejection?) -> [(
         index: Int, rejection: Rejection?
     )] {
@@ -23,7 +25,7 @@ struct NodeSearch: Sendable {
             if tested.last?.rejection == nil { missing -= 1 }
         }
         start = (start + tested.count) % max(1, count)
-        // The search may have passed the last node and gone on with the first.
+        // The search may have wrapped around from the last node to the first.
         let wrap = tested.firstIndex { $0.index == 0 } ?? 0
         return Array(tested[wrap...] + tested[..<wrap])
     }

@@ -14,9 +14,9 @@ extension FilterPlugin {
 /// Says how well a node suits a pod.
 package protocol ScorePlugin: Sendable {
     var name: String { get }
-    /// How much this plugin's opinion counts.
+    /// The factor by which this plugin's scores are multiplied.
     var weight: Int { get }
-    /// 0 to 100, unless `normalize` makes it so.
+    /// A score from 0 to 100, or a raw score that `normalize` maps to that range.
     func score(_ pod: PodInfo, _ node: NodeInfo) -> Int
     /// Makes raw scores of all nodes comparable; most plugins leave them as they are.
     func normalize(_ scores: [Int]) -> [Int]

@@ -13,9 +13,9 @@ package struct PodClaims: Sendable {
 
     package init() {}
 
-    /// What each waiting claim gets on a node: a volume, or one that is to be made there.
+    /// The volume for each waiting claim on a node: an existing one, or one to be provisioned there.
     ///
-    /// Nil if one of them gets nothing.
+    /// Nil if any claim cannot be satisfied.
     package func choice(on node: Node) -> [Choice]? {
         var left = free
         var choices: [Choice] = []
@@ -30,7 +30,7 @@ package struct PodClaims: Sendable {
 
     package struct Choice: Sendable {
         package var claim: PersistentVolumeClaim
-        /// Nil if the class's provisioner is to make one.
+        /// Nil if the class's provisioner must create the volume.
         package var volume: PersistentVolume?
     }
 }

@@ -4,7 +4,7 @@ package import API
 package struct PodInfo: Sendable {
     package private(set) var pod: Pod
     let priority: Int
-    /// What the pod requests in all: `cpu` in thousandths, everything else in units.
+    /// The pod's total requests: `cpu` in thousandths, everything else in units.
     package let requests: Resources
     /// The requests, with 100m CPU and 200 MB for each container that names none.
     ///
@@ -18,7 +18,6 @@ package struct PodInfo: Sendable {
     package let labels: [String: String]
     /// Nil for a pod without pod affinity or anti-affinity.
     package let affinity: PodAffinityTerms?
-    /// The terms of its preferred node affinity.
     let preferredNodes: [PreferredSchedulingTerm]
     /// What `PeerSelectors` has found, for the pod that is being scheduled.
     var peers: [LabelSelector] = []
@@ -40,7 +39,7 @@ package struct PodInfo: Sendable {
         images = Set(pod.spec.containers.map { Self.withTag($0.image) }).sorted()
     }
 
-    /// The same for a later state of the pod; nil if the precomputed values may have changed.
+    /// This info for a later state of the pod; nil if the precomputed values may have changed.
     func updated(to new: Pod) -> PodInfo? {
         guard new.spec == pod.spec, new.metadata.value["labels"] == pod.metadata.value["labels"],
             new.metadata.isBeingDeleted == pod.metadata.isBeingDeleted

@@ -2,7 +2,7 @@ import API
 
 /// Schedules one pod: filters the nodes, scores them and picks one, or else tries preemption.
 ///
-/// Pure: given the same cluster, pod and draw it decides the same.
+/// Pure: the same cluster, pod and random draw give the same decision.
 /// Upstream: kubernetes pkg/scheduler/schedule_one.go schedulePod.
 package struct SchedulingCycle: Sendable {
     private let profile: SchedulerProfile
@@ -57,7 +57,8 @@ package struct SchedulingCycle: Sendable {
             draw: draw)
     }
 
-    /// The same after the `examined` nodes were filtered; if all are rejected, they must be all nodes.
+    /// Decides from the already filtered `examined` nodes. If all are rejected, they must be all
+    /// nodes of the cluster.
     func decide(
         _ pod: PodInfo, in cluster: Snapshot, examined: [NodeInfo], rejections: [Rejection?],
         draw: (Int) -> Int
@@ -88,14 +89,14 @@ package struct SchedulingCycle: Sendable {
         cluster.nodes.indices.map(test(for: pod, in: cluster))
     }
 
-    /// The same for one node, given its position.
+    /// Returns a function that filters one node, given its position.
     func test(for pod: PodInfo, in cluster: Snapshot) -> (Int) -> Rejection? {
         let now = testAsIs(pod, in: cluster)
         let promised = cluster.honouringNominations(before: pod).map { testAsIs(pod, in: $0) }
         return { promised?($0) ?? now($0) }
     }
 
-    /// Whether the pods of one node can decide if `pod` fits another, as with affinity to a zone.
+    /// Whether pods on one node can affect whether `pod` fits on another, as with zone affinity.
     func dependsOnOtherNodes(_ pod: PodInfo, in cluster: Snapshot) -> Bool {
         let fullest = cluster.honouringNominations(before: pod) ?? cluster
         return preFilters.contains { $0.preFilter(pod, fullest) != nil }

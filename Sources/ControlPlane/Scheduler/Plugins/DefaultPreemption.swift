@@ -23,7 +23,7 @@ struct DefaultPreemption: Sendable {
         case wait(String)
     }
 
-    /// `rejections` are what the filters said, a node's at the node's index.
+    /// `rejections` has the filters' result for each node, at the node's index.
     func postFilter(
         _ pod: PodInfo, in cluster: Snapshot, _ rejections: [Rejection]
     ) -> Result {
@@ -42,9 +42,9 @@ struct DefaultPreemption: Sendable {
                     Rejection(["Preemption is not helpful for scheduling"], isResolvable: false))
                 continue
             }
-            let (trial, position) =
+            let (snapshot, position) =
                 needsAllNodes ? (cluster, index) : (cluster.narrowed(to: index), 0)
-            switch victims(of: pod, at: position, in: trial) {
+            switch victims(of: pod, at: position, in: snapshot) {
             case .failure(let refusal): refusals.append(refusal.rejection)
             case .success(let candidate):
                 if best.map({ candidate.costs(lessThan: $0) }) ?? true { best = candidate }
@@ -73,7 +73,7 @@ struct DefaultPreemption: Sendable {
         var rejection: Rejection
     }
 
-    /// The fewest and least important pods of a node that must go.
+    /// The smallest set of least important pods that must be evicted from a node.
     private func victims(
         of pod: PodInfo, at index: Int, in cluster: Snapshot
     ) -> Swift.Result<PreemptionCandidate, Refusal> {
@@ -84,17 +84,17 @@ struct DefaultPreemption: Sendable {
             let text = "No preemption victims found for incoming pod"
             return .failure(Refusal(rejection: Rejection([text], isResolvable: false)))
         }
-        var trial = cluster
-        for victim in lesser { trial.nodes[index].remove(victim.pod.namespacedName) }
-        if let rejection = cycle.test(for: pod, in: trial)(index) {
+        var snapshot = cluster
+        for victim in lesser { snapshot.nodes[index].remove(victim.pod.namespacedName) }
+        if let rejection = cycle.test(for: pod, in: snapshot)(index) {
             return .failure(Refusal(rejection: rejection))
         }
         let (protected, others) = split(lesser, by: cluster.budgets)
         var candidate = PreemptionCandidate(node: cluster.nodes[index].name)
         for victim in protected + others {
-            trial.nodes[index].add(victim)
-            if cycle.test(for: pod, in: trial)(index) == nil { continue }
-            trial.nodes[index].remove(victim.pod.namespacedName)
+            snapshot.nodes[index].add(victim)
+            if cycle.test(for: pod, in: snapshot)(index) == nil { continue }
+            snapshot.nodes[index].remove(victim.pod.namespacedName)
             candidate.victims.append(victim)
             let name = victim.pod.namespacedName
             if protected.contains(where: { $0.pod.namespacedName == name }) {
@@ -129,7 +129,7 @@ package struct PreemptionCandidate: Sendable {
     package let node: String
     /// The most important first.
     package var victims: [PodInfo] = []
-    /// How many of them a PodDisruptionBudget would have kept.
+    /// How many of the evictions violate a PodDisruptionBudget.
     var violations = 0
 
     init(node: String) { self.node = node }
@@ -141,7 +141,8 @@ package struct PreemptionCandidate: Sendable {
         let own = priorities
         let others = other.priorities
         if own.first != others.first { return (own.first ?? .min) < (others.first ?? .min) }
-        // Priorities may be negative; counted from the lowest, more pods are always a greater sum.
+        // Priorities may be negative, so offset them from the lowest one. Then more pods always
+        // give a greater sum.
         let sums = [own, others].map { $0.reduce(0) { $0 + $1 + Int(Int32.max) + 1 } }
         if sums[0] != sums[1] { return sums[0] < sums[1] }
         if victims.count != other.victims.count { return victims.count < other.victims.count }
@@ -150,17 +151,17 @@ package struct PreemptionCandidate: Sendable {
 
     private var priorities: [Int] { victims.map(\.pod.spec.priority) }
 
-    /// When the first of the most important victims started.
+    /// The earliest start time among the victims with the highest priority.
     private var earliestStart: String {
         victims.filter { $0.pod.spec.priority == priorities.first }.map(\.started).min() ?? ""
     }
 }
 
 extension PodInfo {
-    /// RFC 3339, so that texts compare as times do; a pod that has not started is the latest.
+    /// The start time in RFC 3339 format, which sorts chronologically. A pod that has not started sorts last.
     fileprivate var started: String { pod.status.startTime ?? "~" }
 
-    /// Of equal priority the pod that has run longer is the more important one.
+    /// With equal priorities, the pod that has run longer is more important.
     fileprivate func isMoreImportant(than other: PodInfo) -> Bool {
         let own = priority
         let others = other.priority
@@ -171,7 +172,7 @@ extension PodInfo {
 }
 
 extension PodDisruptionBudget {
-    /// Whether the pod counts for this budget, and has not been counted as gone already.
+    /// Whether the pod counts for this budget, and is not already counted as disrupted.
     fileprivate func covers(_ pod: Pod) -> Bool {
         metadata.namespace == pod.metadata.namespace && !spec.selector.isEmpty
             && spec.selector.matches(pod.metadata.labels)

@@ -33,7 +33,8 @@ struct DeviceBinder: Sendable {
     let claims: Informer<ResourceClaim>
     let classes: Informer<DeviceClass>
     let slices: Informer<ResourceSlice>
-    /// Claims as written here, until the informer shows them so: nobody may get a device twice.
+    /// The claims that this binder wrote, kept until the informer shows them, so that no device is
+    /// allocated twice.
     private let written: Confined<[String: ResourceClaim]>
 
     init(client: KubeClient, _ informers: SharedInformers) {
@@ -62,9 +63,9 @@ struct DeviceBinder: Sendable {
         written.value[claim.metadata.uid] ?? claim
     }
 
-    /// What the pod's claims ask.
+    /// Looks up the pod's ResourceClaims.
     ///
-    /// - Throws: If a claim is not there, belongs to another pod, or names no class that exists.
+    /// - Throws: If a claim is missing, belongs to another pod, or names an unknown class.
     func devices(of pod: Pod) throws(VolumeBinder.Refusal) -> PodDevices {
         var found = PodDevices()
         let names = pod.resourceClaims
@@ -107,7 +108,7 @@ struct DeviceBinder: Sendable {
         return found
     }
 
-    /// Writes into the claims what they got on `node`, and that `pod` uses them.
+    /// Writes the allocations on `node` into the claims, and reserves the claims for `pod`.
     func bind(_ devices: PodDevices, of pod: Pod, on node: Node) async throws(Status) {
         if devices.isEmpty { return }
         guard let choices = devices.choice(on: node) else {
@@ -144,14 +145,14 @@ package struct PodDevices: Sendable {
     var allocated: [ResourceClaim] = []
     /// Claims for which devices must be found on the pod's node.
     var waiting: [ResourceClaim] = []
-    /// Nil for a pod that wants none.
+    /// Nil for a pod that requests no devices.
     var inventory: DeviceInventory?
 
     package init() {}
 
     var isEmpty: Bool { allocated.isEmpty && waiting.isEmpty }
 
-    /// What each waiting claim gets on a node; nil if one gets nothing.
+    /// The allocation of each waiting claim on a node; nil if any claim cannot be satisfied.
     func choice(on node: Node) -> [Value]? {
         guard !waiting.isEmpty, let inventory else { return [] }
         return DeviceAllocator.allocate(waiting, from: inventory, on: node)

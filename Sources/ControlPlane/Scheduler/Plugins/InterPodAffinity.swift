@@ -12,7 +12,7 @@ struct InterPodAffinity: PreFilterPlugin, PreScorePlugin {
     func preFilter(_ pod: PodInfo, _ cluster: Snapshot) -> (any FilterPlugin)? {
         guard cluster.mayHaveAffinity || pod.affinity != nil else { return nil }
         var filter = InterPodAffinityFilter()
-        // By position, which copies only the few nodes that have such pods.
+        // Iterate by index, so that only the few nodes with such pods are copied.
         for index in cluster.nodes.indices
         where !cluster.nodes[index].groupsWithAffinity.all.isEmpty {
             let node = cluster.nodes[index]
@@ -78,7 +78,6 @@ private struct InterPodAffinityFilter: FilterPlugin {
     var avoided = Set<TopologyPair>()
     /// Domains with pods whose required anti-affinity matches the pod.
     var unwelcome = Set<TopologyPair>()
-    /// The topology keys of `unwelcome`.
     var unwelcomeKeys = Set<String>()
     /// Whether the pod matches its own affinity terms: then the first such pod may go anywhere.
     var isItsOwnNeighbour = false
@@ -138,7 +137,6 @@ private struct InterPodAffinityScore: ScorePlugin {
 }
 
 extension Set<TopologyPair> {
-    /// Adds the domain of `node` for the topology key of `term`.
     fileprivate mutating func insert(_ term: AffinityTerm, of node: NodeInfo) {
         if let place = TopologyPair(term.topologyKey, of: node) { insert(place) }
     }

@@ -93,7 +93,7 @@ struct ImageLocality: ScorePlugin {
 
     func score(_ pod: PodInfo, _ node: NodeInfo) -> Int {
         let bytes = pod.images.reduce(0) { $0 + (node.imageBytes[$1] ?? 0) }
-        // Below 23 MB an image is quickly pulled, above 1 GB for each container more is no better.
+        // The node's copies of the pod's images score 0 up to 23 MB in total, and 100 from 1 GB per container.
         let least = 23 << 20
         let most = (1000 << 20) * max(1, pod.images.count)
         return 100 * (min(max(bytes, least), most) - least) / (most - least)

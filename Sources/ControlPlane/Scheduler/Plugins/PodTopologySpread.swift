@@ -44,7 +44,8 @@ struct PodTopologySpread: PreFilterPlugin, PreScorePlugin {
             })
     }
 
-    /// Nodes need not have both labels for this; those without a zone count as one more zone.
+    /// The score for the default constraints. A node need not have both labels; nodes without a
+    /// zone count as one more zone.
     private func defaultScore(_ pod: PodInfo, _ nodes: [NodeInfo], _ cluster: Snapshot)
         -> any ScorePlugin
     {
@@ -111,7 +112,7 @@ private struct Spread: Sendable {
         }
     }
 
-    /// Whether a node counts that the pod could not go to for other reasons.
+    /// Whether a node is counted, given that the pod may be unable to use it for other reasons.
     private static func isEligible(
         _ node: NodeInfo, for pod: PodInfo, _ constraint: TopologySpreadConstraint
     ) -> Bool {

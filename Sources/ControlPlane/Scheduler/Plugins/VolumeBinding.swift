@@ -47,9 +47,9 @@ struct VolumeBinder: Sendable {
         var text: String
     }
 
-    /// What the pod's claims ask.
+    /// Looks up the pod's PersistentVolumeClaims.
     ///
-    /// - Throws: If a claim is not there, or is bound to nothing and does not wait for a node.
+    /// - Throws: If a claim is missing, or is unbound and does not use `WaitForFirstConsumer`.
     func claims(of pod: Pod) throws(Refusal) -> PodClaims {
         var found = PodClaims()
         for volume in pod.spec.volumes {
@@ -91,10 +91,9 @@ struct VolumeBinder: Sendable {
         return found
     }
 
-    /// Keeps the chosen volumes for their claims, or asks for new ones, and waits until all are
-    /// bound.
+    /// Reserves the chosen volumes or requests new ones, and waits until all are bound.
     ///
-    /// - Throws: If one was taken by somebody else meanwhile, or does not come.
+    /// - Throws: If another claim has taken a volume, or binding times out.
     func bind(_ choices: [PodClaims.Choice], on node: String) async throws(Status) {
         for choice in choices {
             if let volume = choice.volume {

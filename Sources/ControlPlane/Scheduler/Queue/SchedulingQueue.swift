@@ -17,41 +17,41 @@ package struct SchedulingQueue: Sendable {
         var pod: Pod
         var sequence: Int
         var attempts = 0
-        /// When the last attempt ended.
         var lastAttempt: SimulatedInstant
-        /// What led to the next attempt.
+        /// The change that triggers the next attempt.
         var cause = Cause.current
     }
-    private struct Turn: Sendable {
+    private struct QueuePosition: Sendable {
         var name: NamespacedName
         var priority: Int
         var sequence: Int
 
-        /// Whether this one's turn comes after `other`'s.
-        func isAfter(_ other: Turn) -> Bool {
+        /// Whether this pod is scheduled after `other`.
+        func isAfter(_ other: QueuePosition) -> Bool {
             priority != other.priority
                 ? priority < other.priority : sequence > other.sequence
         }
     }
     private var active: [NamespacedName: Waiting] = [:]
     /// The active pods, the next one last; names that have left `active` meanwhile are skipped.
-    private var turn: [Turn] = []
+    private var order: [QueuePosition] = []
     private var backoff: [NamespacedName: Waiting] = [:]
     private var unschedulable: [NamespacedName: Waiting] = [:]
-    /// The unschedulable pods that another pod may help. Names that have left `unschedulable` are skipped.
-    private var mindingNeighbours: Set<NamespacedName> = []
+    /// The unschedulable pods that binding another pod may make schedulable. Names that have left
+    /// `unschedulable` are skipped.
+    private var dependingOnOtherPods: Set<NamespacedName> = []
     /// When the pods of `backoff` and `unschedulable` are due, the earliest first. An entry is
-    /// skipped if its pod has left or has another time by now.
+    /// skipped if its pod has left these queues or is now due at another time.
     private var timers: ArraySlice<(due: SimulatedInstant, name: NamespacedName)> = []
-    /// The pod that is in its cycle now, with what it was popped as.
+    /// The pods that are in a scheduling cycle now, each with its queue entry from when it was popped.
     private var inFlight: [NamespacedName: Waiting] = [:]
-    /// Set when the world changed during a cycle: its pod then goes to back-off at once.
+    /// Set if the cluster changed during a cycle. The cycle's pod then goes directly to back-off.
     private var changedInFlight = false
     private var nextSequence = 0
 
     package init() {}
 
-    /// How many pods wait, by where.
+    /// The number of waiting pods in each sub-queue.
     var counts: [(queue: String, count: Int)] {
         [
             ("active", active.count), ("backoff", backoff.count),
@@ -61,19 +61,20 @@ package struct SchedulingQueue: Sendable {
 
     /// The pods that are active or in back-off, in the order in which they would be popped.
     var dueNames: [NamespacedName] {
-        let turns = (Array(active) + Array(backoff)).map { name, waiting in
-            Turn(name: name, priority: waiting.pod.spec.priority, sequence: waiting.sequence)
+        let positions = (Array(active) + Array(backoff)).map { name, waiting in
+            QueuePosition(
+                name: name, priority: waiting.pod.spec.priority, sequence: waiting.sequence)
         }
-        return turns.sorted { $1.isAfter($0) }.map(\.name)
+        return positions.sorted { $1.isAfter($0) }.map(\.name)
     }
 
     /// The pods that have been popped and are not done, in the order of their names.
     var namesInFlight: [NamespacedName] { inFlight.keys.sorted() }
 
-    /// A new pod, or a waiting one that changed.
+    /// Adds a new pod, or updates a waiting one.
     ///
-    /// An unschedulable pod whose spec changed is tried again after its back-off; a change of its
-    /// status, which the scheduler itself writes, is no reason to.
+    /// An unschedulable pod whose spec changed is tried again after its back-off. A change of its
+    /// status, which the scheduler itself writes, causes no retry.
     package mutating func add(_ pod: Pod, at now: SimulatedInstant) {
         let name = pod.namespacedName
         if inFlight[name] != nil { return }
@@ -97,13 +98,13 @@ package struct SchedulingQueue: Sendable {
         backoff[name] = nil
         unschedulable[name] = nil
         inFlight[name] = nil
-        mindingNeighbours.remove(name)
+        dependingOnOtherPods.remove(name)
     }
 
-    /// Takes the active pod with the highest priority; of equals, the one that came first.
+    /// Takes the active pod with the highest priority; on a tie, the one that was queued first.
     package mutating func pop(at now: SimulatedInstant) -> (pod: Pod, attempt: Int)? {
         flush(at: now)
-        while let next = turn.popLast() {
+        while let next = order.popLast() {
             let name = next.name
             guard let waiting = active[name], waiting.sequence == next.sequence else { continue }
             active[name] = nil
@@ -114,10 +115,10 @@ package struct SchedulingQueue: Sendable {
         return nil
     }
 
-    /// Why the popped pod is attempted; nil for a timer.
+    /// The cause of the popped pod's attempt; nil if a timer caused it.
     func cause(of name: NamespacedName) -> Cause? { inFlight[name]?.cause }
 
-    /// The popped pod has its node.
+    /// Records that the popped pod has been scheduled.
     package mutating func done(_ name: NamespacedName) { inFlight[name] = nil }
 
     /// Requeues the popped pod as unschedulable. With `retries`, the attempt failed with an error,
@@ -137,7 +138,7 @@ package struct SchedulingQueue: Sendable {
             backoff[name] = waiting
         } else {
             unschedulable[name] = waiting
-            if waiting.pod.spec.mindsNeighbours { mindingNeighbours.insert(name) }
+            if waiting.pod.spec.dependsOnOtherPods { dependingOnOtherPods.insert(name) }
         }
         setTimer(for: name)
     }
@@ -150,13 +151,13 @@ package struct SchedulingQueue: Sendable {
 
     /// Retries only the pods with pod affinity or topology spread, after a pod was bound or relabelled.
     package mutating func neighbourChanged(at now: SimulatedInstant) {
-        if inFlight.values.contains(where: \.pod.spec.mindsNeighbours) { changedInFlight = true }
-        retry(Array(mindingNeighbours), at: now)
+        if inFlight.values.contains(where: \.pod.spec.dependsOnOtherPods) { changedInFlight = true }
+        retry(Array(dependingOnOtherPods), at: now)
     }
 
     private mutating func retry(_ names: [NamespacedName], at now: SimulatedInstant) {
         if unschedulable.isEmpty, inFlight.isEmpty { return }
-        mindingNeighbours = []
+        dependingOnOtherPods = []
         for name in names {
             if let waiting = unschedulable.removeValue(forKey: name) { retry(name, waiting) }
         }
@@ -187,9 +188,9 @@ package struct SchedulingQueue: Sendable {
 
     private mutating func activate(_ name: NamespacedName, _ waiting: Waiting) {
         active[name] = waiting
-        let new = Turn(
+        let new = QueuePosition(
             name: name, priority: waiting.pod.spec.priority, sequence: waiting.sequence)
-        turn.insert(new, at: turn.partitioningIndex { !$0.isAfter(new) })
+        order.insert(new, at: order.partitioningIndex { !$0.isAfter(new) })
     }
 
     /// Activates the pods that are due; it does not look at the others.
@@ -217,7 +218,7 @@ package struct SchedulingQueue: Sendable {
 
 extension PodSpec {
     /// Whether binding another pod may make this one schedulable.
-    fileprivate var mindsNeighbours: Bool {
+    fileprivate var dependsOnOtherPods: Bool {
         affinity?.podAffinity != nil || !topologySpreadConstraints.isEmpty
     }
 }

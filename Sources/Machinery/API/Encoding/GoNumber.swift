@@ -9,12 +9,12 @@ package enum GoNumber {
         return isPlain ? plain(number) : scientific(number, exponentDigitsMin: 1)
     }
 
-    /// What a number is once Go has written it as JSON and read it back: 80.0 becomes 80.
+    /// The number after a round trip through Go's JSON encoder: 80.0 becomes 80.
     static func reread(_ number: Double) -> Value {
         Int64(json(number)).map(Value.int) ?? .double(number)
     }
 
-    /// As `%.1f` with `digits` places, as far as whole numbers reach.
+    /// Like `%.1f`, with `digits` decimal places. Numbers from 1e15 on use the general format.
     package static func fixed(_ number: Double, digits: Int) -> String {
         guard number.isFinite, number.magnitude < 1e15 else { return GoText.plain(.double(number)) }
         var scale: Int128 = 1
@@ -25,7 +25,7 @@ package enum GoNumber {
         return (number < 0 ? "-" : "") + String(whole) + (digits > 0 ? "." + places : "")
     }
 
-    /// The shortest digits, with an exponent from 1e21 on, as a number comes out of JSON.
+    /// The shortest decimal form, with an exponent for large (from 1e21) or tiny numbers.
     package static func shortest(_ number: Double) -> String {
         let (_, digits, exponent) = parts(number)
         let isPlain = exponent >= -4 && exponent < max(21, digits.count)
@@ -72,7 +72,7 @@ package enum GoNumber {
         let (sign, digits, exponent) = parts(number)
         let fraction = digits.count > 1 ? "." + digits.dropFirst() : ""
         var power = String(abs(exponent))
-        // Go always writes two digits; its JSON encoder then shortens e-09 to e-9, not e+09.
+        // Go writes two exponent digits. Its JSON encoder shortens e-09 to e-9, but not e+09.
         if power.count < 2, exponentDigitsMin > 1 || exponent > 0 { power = "0" + power }
         return sign + digits.prefix(1) + fraction + (exponent < 0 ? "e-" : "e+") + power
     }

@@ -19,7 +19,7 @@ package struct JSONError: Error, Hashable, CustomStringConvertible {
         JSONError("unexpected end of JSON input", at: offset)
     }
 
-    /// A byte that cannot stand here; `context` says what was expected, as Go does.
+    /// An unexpected byte. As in Go, `context` says what was expected.
     static func invalid(_ byte: UInt8, _ context: String, at offset: Int) -> JSONError {
         JSONError("invalid character \(quoted(byte)) \(context)", at: offset)
     }

@@ -18,7 +18,7 @@ package struct JSONParser {
     private let bytes: UnsafeBufferPointer<UInt8>
     private var position = 0
     private var depth = 0
-    /// Relative to the value being read; each enclosing value puts its own step in front.
+    /// Paths relative to the current value. Each enclosing value prepends its own step.
     private var duplicates: [String] = []
 
     /// Parses one value; anything but white space after it is an error.
@@ -31,7 +31,7 @@ package struct JSONParser {
         try parse(Array(text.utf8))
     }
 
-    /// Parses one value and lists the members it gives twice.
+    /// Parses one value and lists its duplicate members.
     package static func document(_ bytes: [UInt8]) throws(JSONError) -> Document {
         try bytes.withUnsafeBufferPointer { buffer throws(JSONError) in
             var parser = JSONParser(bytes: buffer)
@@ -161,7 +161,7 @@ package struct JSONParser {
         return name
     }
 
-    /// Puts one more step in front of the paths found inside a value: `spec.containers[0].foo`.
+    /// Prepends one step to the paths found inside a value: `spec.containers[0].foo`.
     private mutating func prefixDuplicates(from first: Int, _ step: String) {
         for index in first..<duplicates.count {
             let joint = duplicates[index].hasPrefix("[") ? "" : "."
@@ -285,7 +285,7 @@ extension JSONParser {
         throw .unexpectedEnd(at: position)
     }
 
-    /// A string from its first escape on: copied, since its bytes are not its text.
+    /// Reads a string that contains escapes, which must be copied to decode them.
     private mutating func escapedString(from start: Int) throws(JSONError) -> String {
         var text = Array(bytes[start..<position])
         while position < bytes.count {

@@ -60,7 +60,7 @@ package struct JSONWriter: ~Copyable {
         case .string(let text): write(text)
         case .array(let items): items.withUnsafeBufferPointer { write($0, depth: depth) }
         case .object(let object):
-            // Through buffers, which retain no member: a list has millions.
+            // A buffer pointer avoids retaining each member; a long list has millions.
             (sortsKeys ? object.sorted : object).members.withUnsafeBufferPointer { members in
                 if let earlier = written[members] { return output.appendAgain(earlier) }
                 let start = output.count
@@ -71,13 +71,13 @@ package struct JSONWriter: ~Copyable {
     }
 
     private mutating func write(_ items: UnsafeBufferPointer<Value>, depth: Int) {
-        // Indented text depends on its depth, and a sorted copy is freed while the writer runs.
+        // Text cannot be reused if it is indented, or comes from a temporary sorted copy.
         if items.count >= WrittenObjects.itemsMin, indent == 0, !sortsKeys { written.start() }
         output.append(UInt8(ascii: "["))
         let start = output.count
         for index in items.indices {
             if index > 0 { output.append(UInt8(ascii: ",")) }
-            // The first items tell about how long the list is; doubling would copy it many times.
+            // Estimate the size from the first items, so that the buffer is not regrown often.
             if index == WrittenObjects.itemsMin {
                 output.reserve(min((output.count - start) / index * items.count, 1 << 26))
             }
@@ -128,7 +128,7 @@ package struct JSONWriter: ~Copyable {
         func equal(_ word: UInt64, _ scalar: Unicode.Scalar) -> UInt64 {
             (word ^ ones &* UInt64(scalar.value)) &- ones
         }
-        // With one more bit set, `"` is `&` and `<` is `>`.
+        // Setting one bit turns `"` into `&`, and `<` into `>`, so one test finds both.
         let found =
             word | (word &- ones &* 0x20) | equal(word | ones &* 4, "&")
             | equal(word | ones &* 2, ">")
@@ -152,7 +152,7 @@ package struct JSONWriter: ~Copyable {
             case "\u{00}"..<"\u{20}": writeCode(UInt32(byte))
             case "<", ">", "&":
                 if escapesHTML { writeCode(UInt32(byte)) } else { output.append(byte) }
-            // The UTF-8 of U+2028 and U+2029, which JavaScript takes for line ends.
+            // The UTF-8 of U+2028 and U+2029, which JavaScript treats as line ends.
             case "\u{E2}" where bytes[index] == 0x80 && bytes[index + 1] | 1 == 0xA9:
                 writeCode(0x2028 + UInt32(bytes[index + 1] & 1))
                 index += 2

@@ -22,7 +22,7 @@ package enum Manifest {
 
     /// Why a manifest cannot be read.
     package struct Failure: Error, Hashable, CustomStringConvertible {
-        /// What kubectl prints behind `error parsing FILE: `.
+        /// The text that kubectl prints after `error parsing FILE: `.
         package var description: String
 
         package init(_ description: String) { self.description = description }
@@ -54,8 +54,8 @@ package enum Manifest {
         return documents
     }
 
-    /// The objects before the first that cannot be read, and why that one cannot: kubectl acts on
-    /// the former before it reports the latter.
+    /// The objects before the first parse error, and that error. kubectl processes those objects
+    /// before it reports the error.
     package static func partial(_ text: String) -> (documents: [Document], failure: Failure?) {
         var documents: [Document] = []
         do throws(Failure) {
@@ -97,7 +97,7 @@ package enum Manifest {
                 section = []
                 start = firstLine + index + 1
             } else {
-                // The last line gets its end here if the file lacks it: a block scalar ends with one.
+                // Add a newline even after the last line, because a block scalar needs it.
                 section += line
                 section.append(UInt8(ascii: "\n"))
             }
@@ -120,7 +120,7 @@ package enum Manifest {
 
     /// Whether `line` separates two documents.
     ///
-    /// - Throws: If it begins so and goes on with text: YAML allows that, kubectl does not.
+    /// - Throws: If text follows the `---`. YAML allows that, but kubectl does not.
     private static func isSeparator(_ line: ArraySlice<UInt8>) throws(Failure) -> Bool {
         guard line.starts(with: "---".utf8) else { return false }
         let rest = line.dropFirst(3).drop(while: isSpace)
@@ -162,7 +162,7 @@ package enum Manifest {
 }
 
 extension Value {
-    /// The tree as a client written in Go sends it on: `80.0` and `8e1` have become `80`.
+    /// The tree after a round trip through a Go client: `80.0` and `8e1` become `80`.
     fileprivate var withWholeNumbers: Value {
         switch self {
         case .double(let number): GoNumber.reread(number)

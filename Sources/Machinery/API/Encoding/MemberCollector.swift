@@ -1,12 +1,12 @@
 import Encoding
 
-/// Gathers the members of an object while its text is read; a name given twice keeps its place.
+/// Collects an object's members during parsing. A duplicate name keeps its first position.
 struct MemberCollector {
     private(set) var members: [Object.Member] = []
-    /// Where each name stands, once there are so many that walking them would be slow.
+    /// The position of each name. Filled only when a linear search would be slow.
     private var positions: [ExactString: Int] = [:]
 
-    /// Adds a member; false if its name was there already, and its value is now replaced.
+    /// Adds a member. Returns false if the name already existed; its value is then replaced.
     mutating func add(_ name: String, _ value: Value) -> Bool {
         if let position = position(of: name) {
             members[position].value = value

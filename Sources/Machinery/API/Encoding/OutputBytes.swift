@@ -44,7 +44,7 @@ struct OutputBytes: ~Copyable {
         count += times
     }
 
-    /// Appends bytes that were written before.
+    /// Appends a copy of bytes that are already in the buffer.
     mutating func appendAgain(_ earlier: Range<Int>) {
         reserve(earlier.count)
         (start + count).update(from: start + earlier.lowerBound, count: earlier.count)

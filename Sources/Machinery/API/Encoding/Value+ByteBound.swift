@@ -1,8 +1,8 @@
 extension Value {
-    /// More bytes than this value takes in protobuf or, nothing being escaped, in JSON.
+    /// An upper bound on this value's size in protobuf, or in JSON without escapes.
     package func byteBound() -> Int { bound }
 
-    /// Inlined, so that a walk retains only the lists and objects: every write walks its whole object.
+    /// Inlined, so that a walk retains only lists and objects. Every write walks its whole object.
     @inline(__always) private var bound: Int {
         switch self {
         case .null, .bool, .int, .double: 20

@@ -5,7 +5,7 @@
 ///
 /// Rules for the caller: every object must stay alive until the output is complete.
 struct WrittenObjects {
-    /// From this many items on, a list is worth the table.
+    /// The minimum number of list items for which this table pays off.
     static let itemsMin = 32
     private static let slotCount = 509
 

@@ -10,7 +10,7 @@ package struct CronSchedule: Sendable, Hashable {
     /// The values that one field matches.
     private struct Field: Hashable {
         var values: Set<Int> = []
-        /// Whether it began with a star: then it says nothing of the day.
+        /// Whether the field began with `*`. A day field then does not restrict the day.
         var isStar = false
     }
     private let minutes, hours, days, months, weekdays: Field
@@ -106,7 +106,7 @@ package struct CronSchedule: Sendable, Hashable {
         if ends.count > 2 { throw Failure(text: "too many hyphens: \(text)") }
         let first = try number(ends[0], bound)
         var last = ends.count > 1 ? try number(ends[1], bound) : first
-        // `5/15` means from five on.
+        // `5/15` means every 15, starting at 5.
         if ends.count == 1, parts.count == 2 { last = bound.max }
         if first < bound.min {
             throw Failure(
@@ -151,7 +151,7 @@ package struct CronSchedule: Sendable, Hashable {
             guard interval == nil, let change = zone.change(after: lastChange, through: due) else {
                 return due
             }
-            // The clocks are changed before that: search on from there, by the new time.
+            // The UTC offset changes first, so search again from there with the new offset.
             start = change.advanced(by: .seconds(-1))
             lastChange = change
             offset = zone.offset(at: change)
@@ -186,7 +186,7 @@ package struct CronSchedule: Sendable, Hashable {
         return nil
     }
 
-    /// A day of the month and a day of the week: both count if one is a star, else either.
+    /// Whether the day matches: both day fields if one is `*`, and otherwise either field.
     private func isDue(on day: CivilTime) -> Bool {
         guard months.values.contains(day.month) else { return false }
         let isDay = days.values.contains(day.day)

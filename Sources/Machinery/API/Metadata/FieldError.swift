@@ -4,7 +4,7 @@ import Encoding
 package struct FieldPath: Hashable, Sendable, CustomStringConvertible,
     ExpressibleByStringLiteral
 {
-    /// Validation makes a path for each field that it checks, and reads the text of very few.
+    /// Stored as steps, because validation builds a path for every field but prints very few.
     private enum Step: Sendable {
         case empty
         indirect case root(String)
@@ -25,7 +25,7 @@ package struct FieldPath: Hashable, Sendable, CustomStringConvertible,
         }
     }
     private let steps: Step
-    /// A last member that is not among `steps` yet, which saves the allocation of a step.
+    /// The last member, stored outside `steps` to save an allocation.
     private var member: String?
 
     package init(_ description: String = "") {
@@ -104,7 +104,7 @@ package struct FieldError: Hashable, Sendable, CustomStringConvertible {
         self.detail = detail
     }
 
-    /// What is wrong, without where: `Invalid value: "x": must be ...`.
+    /// The message without the field path: `Invalid value: "x": must be ...`.
     package var body: String {
         var text = kind.title
         if let value { text += ": " + Self.shown(value) }
@@ -123,7 +123,7 @@ package struct FieldError: Hashable, Sendable, CustomStringConvertible {
     }
 }
 
-// MARK: - The usual ones
+// MARK: - Common errors
 
 extension FieldError {
     package static func required(_ path: FieldPath, _ detail: String = "") -> FieldError {
@@ -177,7 +177,7 @@ extension [FieldError] {
         if !more.isEmpty { errors.append(contentsOf: more) }
     }
 
-    /// As `+=`.
+    /// Like `+=`, avoids allocating for empty lists.
     package static func + (errors: [FieldError], more: [FieldError]) -> [FieldError] {
         var errors = errors
         errors += more

@@ -42,7 +42,7 @@ package struct FieldSelector: Hashable, Sendable, CustomStringConvertible {
         matches { SelectableFields.text(of: $0, in: object) }
     }
 
-    /// The value that `field` must have, if the selector says so: lets a list be a single read.
+    /// The value that `field` must have, if any. A list request can then be a single read.
     package func exactValue(of field: String) -> String? {
         requirements.first { $0.field == field && $0.isEqual }?.value
     }
@@ -56,7 +56,7 @@ package struct FieldSelector: Hashable, Sendable, CustomStringConvertible {
 // MARK: - Reading
 
 extension FieldSelector {
-    /// The parts between commas that no backslash protects.
+    /// Splits at the commas that are not escaped.
     private static func terms(of text: String) -> [String] {
         var terms: [String] = []
         var term = ""

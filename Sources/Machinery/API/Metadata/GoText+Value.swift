@@ -21,7 +21,7 @@ extension GoText {
     /// `json.Marshal`: compact, with `<`, `>` and `&` escaped.
     package static func json(_ value: Value) -> String { JSONWriter.text(value) }
 
-    /// How Go calls the type of a value that was read without a schema.
+    /// Go's name for the type of a value that was read without a schema.
     package static func typeName(of value: Value) -> String {
         switch value {
         case .null: "<nil>"

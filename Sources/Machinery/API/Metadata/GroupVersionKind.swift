@@ -49,7 +49,7 @@ package struct GroupVersionKind: Hashable, Sendable, CustomStringConvertible {
     package var apiVersion: String { groupVersion.description }
     package var description: String { "\(group)/\(version), Kind=\(kind)" }
 
-    /// Few groups and versions have a kind of the same name.
+    /// Hashes only the kind, because few groups and versions share a kind's name.
     package func hash(into hasher: inout Hasher) { hasher.combine(kind) }
 }
 
@@ -69,7 +69,7 @@ package struct GroupVersionResource: Hashable, Sendable, CustomStringConvertible
     package var groupResource: GroupResource { GroupResource(group: group, resource: resource) }
     package var description: String { "\(group)/\(version), Resource=\(resource)" }
 
-    /// Few groups and versions have a resource of the same name.
+    /// Hashes only the resource, because few groups and versions share a resource's name.
     package func hash(into hasher: inout Hasher) { hasher.combine(resource) }
 }
 

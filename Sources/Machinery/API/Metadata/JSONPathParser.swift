@@ -8,7 +8,7 @@ struct JSONPathParser {
 
     private let input: [Character]
     private var position = 0
-    /// Filters and unions hold templates of their own; nobody needs many levels.
+    /// The nesting depth. Filters and unions contain templates, so it must be limited.
     private let depth: Int
     private static let depthLimit = 16
 
@@ -212,7 +212,7 @@ extension JSONPathParser {
         ]
     }
 
-    /// `[?(@.type=="Ready")]`: up to the parenthesis that no quotes protect.
+    /// Reads `[?(@.type=="Ready")]`, up to the first closing parenthesis outside quotes.
     private mutating func filter() throws(JSONPathError) -> JSONPath.Step {
         position += 3
         let start = position

@@ -37,7 +37,7 @@ package struct LabelSelector: ValueView {
         return matchExpressions.allSatisfy { $0.requirement?.accepts(label($0.key)) ?? false }
     }
 
-    /// The same as a query, as `kubectl` prints it and a list request sends it.
+    /// The selector in query form, as `kubectl` prints it and a list request sends it.
     ///
     /// - Throws: For an operator that does not exist.
     package func selector() throws(SelectorError) -> Selector {

@@ -134,7 +134,7 @@ package enum Names {
             ]
     }
 
-    /// The name of a header of HTTP.
+    /// The name of an HTTP header.
     package static func httpHeader(_ name: String) -> [String] {
         unless(
             !name.isEmpty && name.utf8.allSatisfy { isAlphanumeric($0) || $0 == dash },
@@ -142,7 +142,7 @@ package enum Names {
             examples: ["X-Header-Name"], pattern: "[-A-Za-z0-9]+")
     }
 
-    /// A name of the DNS that may begin with `*.`, as hosts of an Ingress do.
+    /// A DNS name that may begin with `*.`, like the hosts of an Ingress.
     package static func wildcardSubdomain(_ name: String) -> [String] {
         guard name.contains("*") else { return dns1123Subdomain(name) }
         return tooLong(name, limit: 253)
@@ -215,7 +215,7 @@ extension Names {
         isSubdomain(text) && !text.utf8.contains(dot)
     }
 
-    /// Labels between dots, each of which starts and ends with a small letter or a digit.
+    /// Labels between dots, each of which starts and ends with a lowercase letter or a digit.
     private static func isSubdomain(_ text: String) -> Bool {
         var text = text
         var previous = dot
@@ -247,7 +247,7 @@ extension Names {
         isAlphanumeric(byte) || byte == dash || byte == dot || byte == UInt8(ascii: "_")
     }
 
-    /// Upstream counts bytes everywhere, and since 1.36 says so of labels and their like.
+    /// Upstream always counts bytes, but its message says so only for some names, such as labels.
     private static func tooLong(
         _ text: String, limit: Int, unit: String = "characters"
     ) -> [String] {

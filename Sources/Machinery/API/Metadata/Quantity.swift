@@ -1,8 +1,8 @@
 /// An exact amount of a resource: `100m`, `1.5Gi`, `12e6`.
 ///
 /// Upstream keeps an integer with a scale, or a big decimal. Both are covered by one integer of
-/// billionths here, because upstream rounds everything finer up to a billionth and cuts everything
-/// above 2^63-1. Amounts are equal when they are equal as numbers: `1` is `1000m`.
+/// billionths here, because upstream rounds everything finer up to a billionth and caps values at
+/// 2^63-1. Amounts are equal when they are equal as numbers: `1` is `1000m`.
 ///
 /// Upstream: kubernetes apimachinery/pkg/api/resource/quantity.go.
 package struct Quantity: Sendable {
@@ -35,7 +35,7 @@ package struct Quantity: Sendable {
         self.init(nanos: Int128(units) * Self.nano, format: format)
     }
 
-    /// Thousandths, as CPU is counted.
+    /// An amount in thousandths, as CPU is counted.
     package init(milli: Int, format: Format = .decimalSI) {
         self.init(nanos: Int128(milli) * 1_000_000, format: format)
     }
@@ -51,7 +51,7 @@ package struct Quantity: Sendable {
         self = try QuantityParser.parse(text)
     }
 
-    /// As JSON holds it: a text or a plain number.
+    /// Parses a JSON string or number.
     package init?(_ value: Value) {
         switch value {
         case .string(let text): self.init(text)
@@ -92,7 +92,7 @@ extension Quantity: Hashable, Comparable {
     package func hash(into hasher: inout Hasher) { hasher.combine(nanos) }
     package static func < (left: Quantity, right: Quantity) -> Bool { left.nanos < right.nanos }
 
-    /// A sum is written like its first term, unless that is zero.
+    /// A sum has the format of its first term, unless that term is zero.
     package static func + (left: Quantity, right: Quantity) -> Quantity {
         Quantity(nanos: left.nanos + right.nanos, format: left.isZero ? right.format : left.format)
     }

@@ -1,7 +1,7 @@
 /// An error in parsing a quantity; the descriptions are upstream's.
 package enum QuantityError: Error, Hashable, Sendable, CustomStringConvertible {
     case wrongFormat
-    /// The letters behind the number mean nothing: `1i`.
+    /// The suffix is unknown, as in `1i`.
     case unknownSuffix
 
     package var description: String {
@@ -94,7 +94,7 @@ enum QuantityParser {
         guard let first = suffix.first, first == "e" || first == "E",
             let exponent = Int(suffix.dropFirst())
         else { throw .unknownSuffix }
-        // Beyond a thousand every amount is cut off or rounded up anyway.
+        // Beyond an exponent of ±1000, every amount is capped or rounded up anyway.
         return Multiplier(tens: min(max(exponent, -1000), 1000), format: .decimalExponent)
     }
 

@@ -4,7 +4,7 @@ import Encoding
 ///
 /// Upstream: kubernetes apimachinery/pkg/labels/selector.go.
 package struct Selector: Hashable, Sendable, CustomStringConvertible {
-    /// In the order of their keys.
+    /// The requirements, sorted by key.
     package private(set) var requirements: [LabelRequirement]
 
     /// Matches everything.
@@ -17,7 +17,7 @@ package struct Selector: Hashable, Sendable, CustomStringConvertible {
         self.requirements = ordered.map(\.element)
     }
 
-    /// All of these labels, as `spec.selector` of a Service has them.
+    /// Requires all of these labels, like the `spec.selector` of a Service.
     package init(matching labels: [String: String]) {
         self.init(
             labels.map { LabelRequirement(key: $0.key, operation: .equals, values: [$0.value]) })
@@ -43,7 +43,7 @@ package struct Selector: Hashable, Sendable, CustomStringConvertible {
         requirements.allSatisfy { $0.matches(labels) }
     }
 
-    /// As it is sent: `a=b,c in (x,y)`.
+    /// The selector as a request sends it: `a=b,c in (x,y)`.
     package var description: String { requirements.map(\.description).joined(separator: ",") }
 }
 
@@ -99,7 +99,7 @@ package struct LabelRequirement: Hashable, Sendable, CustomStringConvertible {
         }
     }
 
-    /// What upstream refuses when it makes a requirement; nil if all is well.
+    /// Upstream's validation error for this requirement; nil if it is valid.
     func problem() -> String? {
         switch operation {
         case .in, .notIn:

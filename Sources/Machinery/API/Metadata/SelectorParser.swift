@@ -106,7 +106,7 @@ struct SelectorParser {
         let first = peek()
         switch first.token {
         case .closedParenthesis:
-            // Nothing between the parentheses is the empty value, too.
+            // Empty parentheses mean the empty value.
             _ = take()
             return [""]
         case .identifier, .comma: break
@@ -118,7 +118,7 @@ struct SelectorParser {
         return values
     }
 
-    /// What stands between parentheses; `(,)` holds the empty value.
+    /// Reads the values between parentheses. `(,)` contains the empty value.
     private mutating func list() throws(SelectorError) -> [String] {
         var values: [String] = []
         while true {
@@ -190,7 +190,7 @@ extension SelectorParser {
         return items
     }
 
-    /// The longest run of symbol characters that means something.
+    /// Reads the longest run of symbol characters that forms a token.
     private static func symbol(in bytes: [UInt8], at position: inout Int) -> Item {
         var text = ""
         var best: Item?

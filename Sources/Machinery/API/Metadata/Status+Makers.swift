@@ -26,7 +26,7 @@ extension Status {
             details: details(resource, name))
     }
 
-    /// `Operation cannot be fulfilled on pods "web": ` and why.
+    /// `Operation cannot be fulfilled on pods "web": `, followed by the reason.
     package static func conflict(
         _ resource: GroupResource, _ name: String, _ why: String
     ) -> Status {
@@ -36,7 +36,7 @@ extension Status {
             details: details(resource, name))
     }
 
-    /// The conflict of two writers with one resourceVersion.
+    /// The conflict for an update with an outdated resourceVersion.
     package static func objectModified(_ resource: GroupResource, _ name: String) -> Status {
         conflict(
             resource, name,
@@ -44,7 +44,7 @@ extension Status {
                 + " again")
     }
 
-    /// `name` is empty for a collection; an empty resource stands for a path.
+    /// `name` is empty for a collection. An empty resource means a non-resource path.
     package static func forbidden(
         _ resource: GroupResource, _ name: String, _ why: String, causes: [Cause] = []
     ) -> Status {
@@ -62,7 +62,7 @@ extension Status {
             code: 403, reason: .forbidden, message: "\(subject): \(why)", details: details)
     }
 
-    /// A request for a resource that no authorizer allowed; `why` is what the last one said.
+    /// A request that no authorizer has allowed. `why` is the last authorizer's reason.
     package static func forbidden(_ request: RequestInfo, user: String, why: String = "")
         -> Status
     {
@@ -157,7 +157,7 @@ extension Status {
             details: Details())
     }
 
-    /// What was asked for cannot be shown in the form that the client wants.
+    /// The server cannot produce the media type that the client accepts.
     package static func notAcceptable(text: String) -> Status {
         Status(code: 406, reason: .notAcceptable, message: text)
     }
@@ -174,12 +174,12 @@ extension Status {
         Status(code: 410, reason: .expired, message: message)
     }
 
-    /// A watch from a version that the server has forgotten.
+    /// A watch from a resourceVersion that is older than the server's history.
     package static func tooOld(_ version: UInt64, oldest: UInt64) -> Status {
         expired("too old resource version: \(version) (\(oldest))")
     }
 
-    /// A read from a version that is yet to come.
+    /// A read from a resourceVersion that the server has not reached yet.
     package static func tooLargeResourceVersion(_ version: UInt64, current: UInt64) -> Status {
         let text = "Too large resource version"
         return Status(
@@ -210,7 +210,7 @@ extension Status {
             message: "Request entity too large: \(message)")
     }
 
-    /// `Internal error occurred: ` and what.
+    /// `Internal error occurred: `, followed by `message`.
     package static func internalError(_ message: String) -> Status {
         Status(
             code: 500, reason: .internalError, message: "Internal error occurred: \(message)",

@@ -24,7 +24,7 @@ extension Status {
             continueToken: value["metadata"]["continue"].string)
     }
 
-    /// What an immediate delete answers: `kind` is the resource, in the plural.
+    /// The response to an immediate delete. In it, `kind` is the plural resource name.
     package static func success(_ details: Details) -> Value {
         var object = head(status: "Success")
         object["details"] = details.value

@@ -4,11 +4,11 @@
 /// errors are in `Status+Makers.swift`.
 package struct Status: Error, Hashable, Sendable {
     package var code: Int
-    /// Nil for an internal error without one.
+    /// Nil for an internal error without a reason.
     package var reason: Reason?
     package var message: String
     package var details: Details?
-    /// Where a list whose `continue` token is too old can go on; nil for every other error.
+    /// For an expired `continue` token, a new token to continue the list with; otherwise nil.
     package var continueToken: String?
 
     package init(

@@ -22,11 +22,11 @@ package struct TimeZone: Sendable, Hashable {
     private struct Summer: Hashable {
         /// Unit: seconds east of UTC.
         var offset: Int
-        var begin: Turn
-        var end: Turn
+        var begin: Transition
+        var end: Transition
     }
     /// When summer time begins or ends: a day of the year, and the local time before the change.
-    private struct Turn: Hashable {
+    private struct Transition: Hashable {
         var month, week, weekday: Int
         /// Unit: seconds after midnight; may be negative, or lie on a later day.
         var time: Int
@@ -57,18 +57,20 @@ package struct TimeZone: Sendable, Hashable {
         }
         reader.skipName()
         let offset = reader.readTime().map { -$0 } ?? self.standard + 3600
-        guard let begin = Self.turn(parts[1]), let end = Self.turn(parts[2]) else { return nil }
+        guard let begin = Self.transition(parts[1]), let end = Self.transition(parts[2]) else {
+            return nil
+        }
         summer = Summer(offset: offset, begin: begin, end: end)
     }
 
     /// `M10.5.0/3`
-    private static func turn(_ text: String) -> Turn? {
+    private static func transition(_ text: String) -> Transition? {
         let halves = text.dropFirst().split(separator: "/", maxSplits: 1).map(String.init)
         let numbers = halves[0].split(separator: ".").compactMap { Int($0) }
         guard numbers.count == 3 else { return nil }
         var reader = RuleReader(halves.count > 1 ? halves[1] : "2")
         return reader.readTime().map {
-            Turn(month: numbers[0], week: numbers[1], weekday: numbers[2], time: $0)
+            Transition(month: numbers[0], week: numbers[1], weekday: numbers[2], time: $0)
         }
     }
 
@@ -78,7 +80,7 @@ package struct TimeZone: Sendable, Hashable {
         let year = CivilTime(instant, secondsFromUTC: standard).year
         let begin = self.instant(of: summer.begin, in: year, clock: standard)
         let end = self.instant(of: summer.end, in: year, clock: summer.offset)
-        // South of the equator summer lasts over the turn of the year.
+        // In the southern hemisphere, summer time spans the new year.
         let isSummer =
             begin < end ? instant >= begin && instant < end : instant >= begin || instant < end
         return isSummer ? summer.offset : standard
@@ -98,20 +100,23 @@ package struct TimeZone: Sendable, Hashable {
         }.filter { $0 > start && $0 <= end }.min()
     }
 
-    private func instant(of turn: Turn, in year: Int, clock offset: Int) -> SimulatedInstant {
-        let first = CivilTime(year: year, month: turn.month, day: 1, secondsFromUTC: offset)
-        var day = 1 + (turn.weekday - first.weekday + 7) % 7 + (turn.week - 1) * 7
+    private func instant(of transition: Transition, in year: Int, clock offset: Int)
+        -> SimulatedInstant
+    {
+        let first = CivilTime(year: year, month: transition.month, day: 1, secondsFromUTC: offset)
+        var day = 1 + (transition.weekday - first.weekday + 7) % 7 + (transition.week - 1) * 7
         // Week 5 is the last one, which in many months is the fourth.
         let next = CivilTime(
-            year: turn.month == 12 ? year + 1 : year, month: turn.month % 12 + 1, day: 1,
+            year: transition.month == 12 ? year + 1 : year, month: transition.month % 12 + 1,
+            day: 1,
             secondsFromUTC: offset)
         let length = first.instant.duration(to: next.instant) / .hours(24)
         while Double(day) > length { day -= 7 }
-        return first.instant.advanced(by: .hours(24) * (day - 1) + .seconds(turn.time))
+        return first.instant.advanced(by: .hours(24) * (day - 1) + .seconds(transition.time))
     }
 }
 
-/// Reads names and times off a rule, one after another.
+/// Reads the names and times of a rule, one after another.
 private struct RuleReader {
     private var rest: Substring
 

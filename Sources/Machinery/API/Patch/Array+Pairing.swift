@@ -1,8 +1,8 @@
 extension [Value] {
-    /// Whether both lists name the same items in the same order, each once; false for long lists.
+    /// Whether both lists have the same unique items in the same order. False for long lists.
     ///
-    /// An item is named by its member `key`, or by itself without one. This is the usual case for
-    /// a pod's conditions, and lets a caller do without dictionaries.
+    /// An item is identified by its member `key`, or by its value if `key` is nil. This is usually
+    /// true for a pod's conditions, and then a caller needs no dictionaries.
     package func pairsUp(with other: [Value], by key: String?) -> Bool {
         guard count == other.count, count <= 16 else { return false }
         func name(_ item: Value) -> String? {

@@ -27,7 +27,7 @@ enum Directive {
         case .array(let items):
             var result: [Value] = []
             for item in items {
-                // An item that only says `delete` deletes nothing here.
+                // A `delete` directive has nothing to delete here.
                 if item[patch].string == "delete" { continue }
                 result.append(try dropped(from: item))
             }

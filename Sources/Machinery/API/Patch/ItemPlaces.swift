@@ -26,7 +26,7 @@ package struct ItemPlaces {
         walked.first { $0.name == name }?.place ?? hashed[name]
     }
 
-    /// Notes a further item. An earlier one with the same name keeps its place.
+    /// Records another item. If its name is a duplicate, the earlier position is kept.
     package mutating func add(_ name: Value, at place: Int) {
         if walked.count < Self.walkedMax {
             walked.append((name, place))

@@ -77,7 +77,7 @@ package struct JSONPatch: Sendable {
         }
     }
 
-    /// Takes the number of values in `value` from the budget; stops when that is used up.
+    /// Subtracts the number of values in `value` from the budget, and stops when that is used up.
     private static func count(_ value: Value, _ budget: inout Int) {
         budget -= 1
         if budget < 0 { return }

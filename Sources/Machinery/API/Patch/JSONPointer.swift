@@ -50,7 +50,7 @@ package struct JSONPointer: Hashable, Sendable {
         return value
     }
 
-    /// False if there is no place for it.
+    /// Adds `value` at this path. Returns false if the path has no valid parent or index.
     package func add(_ value: Value, to document: inout Value) -> Bool {
         change(&document, tokens[...], to: value) { items, token in
             let index =
@@ -61,7 +61,7 @@ package struct JSONPointer: Hashable, Sendable {
         }
     }
 
-    /// False if there is no such item, or no object that could have such a member.
+    /// Returns false if the list item is missing, or the parent is not a list or an object.
     package func replace(with value: Value, in document: inout Value) -> Bool {
         change(&document, tokens[...], to: value) { items, token in
             guard let index = Self.index(token, in: items) else { return false }
@@ -70,7 +70,7 @@ package struct JSONPointer: Hashable, Sendable {
         }
     }
 
-    /// False if it is not there.
+    /// Returns false if there is no value at this path.
     package func remove(from document: inout Value) -> Bool {
         guard value(in: document) != nil else { return false }
         return change(&document, tokens[...], to: nil) { items, token in
@@ -115,7 +115,7 @@ package struct JSONPointer: Hashable, Sendable {
 
     private static func index(_ token: String, count: Int, forInsertion: Bool = false) -> Int? {
         guard let number = Int(token), number >= -count - 1, number <= count else { return nil }
-        // -1 is the last item; when inserting, the place behind it.
+        // -1 is the last item or, for an insertion, the position after it.
         let index = number < 0 ? number + count + (forInsertion ? 1 : 0) : number
         return index < 0 ? nil : index
     }

@@ -35,8 +35,8 @@ package enum MergePatch {
 
     /// What `kubectl apply` sends for custom resources.
     ///
-    /// What was applied before and is no longer asked for is removed; everything that is asked for
-    /// is set; the rest of `current` stays.
+    /// The patch removes fields that were applied before and are now absent, and sets all desired
+    /// fields. The rest of `current` stays.
     /// Upstream: kubernetes apimachinery/pkg/util/jsonmergepatch/patch.go.
     package static func createThreeWay(
         original: Object, modified: Object, current: Object
@@ -63,7 +63,7 @@ package enum MergePatch {
         return result.object
     }
 
-    /// One patch that does what two do, keeping nulls.
+    /// Combines two patches into one, and keeps their nulls.
     private static func combined(_ first: Object, _ second: Object) -> Object {
         var result = ObjectEditor(first, changes: second.count)
         for (name, value) in second {

@@ -41,7 +41,8 @@ package enum Patch: Sendable {
             if ValueDepth.exceeds(value, limit: PatchLimits.depth) { throw .unprocessable }
             return value
         }
-        // A merge is no deeper than its patch or its object; a JSON patch can copy into itself.
+        // A merge is no deeper than its patch or its object, so checking the patch is enough. A JSON
+        // patch can copy a value into itself, so its result is checked.
         switch self {
         case .json(let patch): return try shallow(patch.apply(to: object))
         case .merge(let patch): return MergePatch.apply(try shallow(.object(patch)), to: object)
@@ -76,9 +77,9 @@ extension Value {
 enum PatchLimits {
     /// Operations of one JSON patch. Upstream: apiserver/pkg/endpoints/handlers/patch.go.
     static let operations = 10_000
-    /// Values that the `copy` operations of one JSON patch may multiply.
+    /// The most values that the `copy` operations of one JSON patch may create.
     static let copiedValues = 300_000
-    /// Levels of a patched object; no object of the API comes near.
+    /// The maximum depth of a patched object. Real objects are far shallower.
     static let depth = 400
 }
 

@@ -9,7 +9,7 @@ package struct StrategicDiff<Schema: SchemaLookup> {
 
     package init(schema: Schema) { merger = StrategicMergePatch(schema: schema) }
 
-    /// Which differences count.
+    /// Which kinds of difference the patch includes.
     private struct Options {
         var ignoresDeletions = false
         var ignoresChanges = false
@@ -100,7 +100,7 @@ package struct StrategicDiff<Schema: SchemaLookup> {
     /// The items of a list that are new or differ, in the order of `modified`, and then
     /// `{"name": "x", "$patch": "delete"}` for those that are gone, in the order of their keys.
     ///
-    /// An item whose key stands twice in `original` and once in `modified` counts as gone, although
+    /// An item whose key occurs twice in `original` and once in `modified` counts as gone, although
     /// the server then removes both.
     private func diffItems(
         _ original: [Value], _ modified: [Value], _ key: String, _ type: TypeSchema?,
@@ -149,7 +149,7 @@ package struct StrategicDiff<Schema: SchemaLookup> {
 
     /// Matches the values of two lists, each of which may hold a value several times.
     ///
-    /// Gives their places in the order of the values as text: `b a b` and `b c` give
+    /// Returns pairs of positions, sorted by the values' text: `b a b` and `b c` give
     /// `(1, nil) (0, 0) (2, nil) (nil, 1)`.
     private static func paired(
         _ original: [Value], _ modified: [Value]

@@ -112,7 +112,7 @@ extension StrategicMergePatch {
         }
     }
 
-    /// The items of the patch must stand in the order that the patch itself asks for.
+    /// The patch's items must be in the order that its `$setElementOrder` gives.
     private func checkOrder(
         of items: [Value], _ order: [Value], _ key: String?
     ) throws(Status) {
@@ -153,8 +153,8 @@ extension StrategicMergePatch {
         return left[key] != nil && left[key] == right[key]
     }
 
-    /// The items that `order` names, in that order, woven with the others in the order of `server`:
-    /// one of the others comes first only where the server had it before the next named one.
+    /// Sorts the items that `order` names, and interleaves the others in the order of `server`.
+    /// Another item comes first only if the server had it before the next named item.
     static func ordered(
         _ items: [Value], by order: [Value], then server: [Value], key: String?
     ) -> [Value] {

@@ -9,8 +9,8 @@ import Encoding
 /// ```
 /// Directives: `$patch` (`replace`, `delete`), `$retainKeys`, `$setElementOrder/list`,
 /// `$deleteFromPrimitiveList/list`. The patch is either applied to an object, or joined with
-/// another patch (when `kubectl apply` makes one of deletions and changes): then directives are
-/// kept instead of obeyed.
+/// another patch (when `kubectl apply` combines deletions and changes). In a join, directives are
+/// kept and not applied.
 ///
 /// Upstream: kubernetes apimachinery/pkg/util/strategicpatch/patch.go.
 package struct StrategicMergePatch<Schema: SchemaLookup> {
@@ -18,7 +18,8 @@ package struct StrategicMergePatch<Schema: SchemaLookup> {
 
     package init(schema: Schema) { self.schema = schema }
 
-    /// The patched object; `type` nil merges members and replaces lists, as upstream refuses to.
+    /// The patched object. With a nil `type`, members are merged and lists replaced; upstream
+    /// refuses that case.
     ///
     /// - Throws: What the API server answers to a patch that does not fit.
     package func apply(
@@ -29,9 +30,9 @@ package struct StrategicMergePatch<Schema: SchemaLookup> {
 
     /// Whether directives are applied or kept.
     enum Mode {
-        /// The left side is an object.
+        /// The patch is applied to an object.
         case obeying
-        /// The left side is itself a patch.
+        /// The patch is merged into another patch.
         case joining
     }
 
@@ -128,7 +129,7 @@ package struct StrategicMergePatch<Schema: SchemaLookup> {
         original = original.keeping(retained.contains)
     }
 
-    /// Joining two patches: a directive of the second must be that of the first, if it has one.
+    /// Keeps a directive when joining two patches. Throws if the first patch has a different one.
     func keep(_ directive: Value, as name: String, in original: inout Object) throws(Status) {
         if let present = original[name], present != directive {
             throw .plainInternal(

@@ -1,6 +1,6 @@
 extension LinearPattern {
-    /// The parts of `text` that match, from the left, at most `limit`; of several that begin at one
-    /// place, the one that comes first in the pattern's own order.
+    /// Up to `limit` matches, from the left. Of several at one position, the pattern's earlier
+    /// alternative wins.
     package func finds(in text: String, limit: Int = .max) -> [String] {
         let scalars = text.unicodeScalars.map(\.value)
         var found: [String] = []

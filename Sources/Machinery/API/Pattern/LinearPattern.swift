@@ -14,12 +14,12 @@ package struct LinearPattern: Sendable {
 
     /// One instruction of the program.
     enum Instruction: Sendable {
-        /// Goes on if the character is one of these.
+        /// Continues if the character is in this set.
         case match(CharacterSet)
-        /// Goes on in both places.
+        /// Continues at both instructions.
         case split(Int, Int)
         case jump(Int)
-        /// Notes the position: slot 2n is the start of group n, the next one its end.
+        /// Saves the position: slot 2n is the start of group n, and slot 2n + 1 its end.
         case save(Int)
         case assert(Assertion)
         case accept
@@ -112,7 +112,7 @@ package struct LinearPattern: Sendable {
         }
     }
 
-    /// Adds what can be reached from `start` without a character; true if that is the end.
+    /// Adds the instructions that `start` reaches without reading input. Returns true on a match.
     private func follow(
         _ start: Int, _ threads: inout Threads, _ text: [UInt32], _ position: Int
     ) -> Bool {
@@ -198,12 +198,12 @@ struct LinearPatternCompiler {
         }
     }
 
-    /// The choice between another turn of a repetition and the end of the program so far.
+    /// The choice between another iteration and the current end of the program.
     private func turn(at place: Int, isLazy: Bool) -> LinearPattern.Instruction {
         isLazy ? .split(program.count, place + 1) : .split(place + 1, program.count)
     }
 
-    /// Each turn may be the last: `(x(x(x)?)?)?`.
+    /// Each iteration may be the last: `(x(x(x)?)?)?`.
     private mutating func emitOptional(
         _ inner: PatternNode, count: Int, isLazy: Bool
     ) throws(LinearPattern.Failure) {

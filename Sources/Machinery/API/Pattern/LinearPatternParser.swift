@@ -103,7 +103,7 @@ struct LinearPatternParser {
         }
     }
 
-    /// Whether `{2}`, `{2,}` or `{2,3}` comes next; any other brace stands for itself.
+    /// Whether `{2}`, `{2,}` or `{2,3}` comes next. Any other brace is a literal character.
     private var isCount: Bool {
         guard next == "{", let end = text[position...].firstIndex(of: "}") else { return false }
         let inner = string(position + 1..<end)
@@ -128,7 +128,7 @@ struct LinearPatternParser {
 
     // MARK: - Atoms
 
-    /// Nil for flags, which match nothing themselves.
+    /// Reads one atom. Returns nil for flags such as `(?i)`, which match nothing.
     private mutating func atom() throws(Failure) -> PatternNode? {
         guard let scalar = next else { return nil }
         position += 1
@@ -204,7 +204,7 @@ struct LinearPatternParser {
         }
     }
 
-    /// What stands behind a backslash, in or out of brackets.
+    /// Reads what follows a backslash, inside or outside brackets.
     private mutating func escapedSet() throws(Failure) -> CharacterSet {
         guard let scalar = next else {
             throw failure("trailing backslash at end of expression", "")
@@ -283,7 +283,7 @@ struct LinearPatternParser {
         ranges.count == 1 && ranges[0].count == 1 ? ranges[0].lowerBound : nil
     }
 
-    /// `[^\D]` and the like: a negated class among others, as ranges.
+    /// Converts a set to plain ranges, for a negated class inside brackets such as `[^\D]`.
     private func plainRanges(_ set: CharacterSet) throws(Failure) -> [ClosedRange<UInt32>] {
         guard set.isNegated else { return set.ranges }
         var ranges: [ClosedRange<UInt32>] = []
@@ -309,7 +309,7 @@ struct LinearPatternParser {
         return ranges
     }
 
-    /// With the other case of ASCII letters, if the pattern asks for it.
+    /// Adds the other case of each ASCII letter, if the pattern ignores case.
     private func folded(_ ranges: [ClosedRange<UInt32>]) -> CharacterSet {
         guard flags.ignoresCase else { return CharacterSet(ranges: ranges) }
         var all = ranges

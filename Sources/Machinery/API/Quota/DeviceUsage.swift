@@ -5,12 +5,12 @@ enum DeviceUsage {
     static let resource = GroupResource(group: "resource.k8s.io", resource: "resourceclaims")
     /// The suffix of the name in a quota: `gpu.example.com.deviceclass.resource.k8s.io/devices`.
     static let suffix = ".deviceclass.resource.k8s.io/devices"
-    /// As many devices as one claim can be given: what a request for all of them is charged.
+    /// The most devices that one claim can get. A request for all devices is charged this amount.
     private static let devicesMax = 32
 
     static func amounts(of devices: Value?) -> ResourceAmounts {
         (devices["requests"].array ?? []).reduce(into: ResourceAmounts()) { sum, request in
-            // Of the alternatives only one will be taken, nobody knows yet which.
+            // It is not known yet which alternative will be chosen, so charge the maximum.
             let worst = (request["firstAvailable"].array ?? []).map(amount)
                 .reduce(ResourceAmounts()) { $0.maximum($1) }
             sum = sum + worst + amount(request["exactly"])

@@ -40,7 +40,7 @@ package enum QuotaScope {
         }
     }
 
-    /// Whether the classes that an object has are those that the requirement is about.
+    /// Whether an object's class names satisfy the requirement.
     private static func matches(_ requirement: Value, names: [String]) -> Bool {
         let values = requirement["values"].array?.compactMap(\.string) ?? []
         switch requirement["operator"].string {
@@ -52,7 +52,7 @@ package enum QuotaScope {
         }
     }
 
-    /// The class that a claim asks for, the one it has, and the one it is on its way to.
+    /// A claim's requested class, its current class, and the target of a pending modification.
     private static func attributesClasses(of claim: Value) -> [String] {
         let status = claim["status"]
         return [

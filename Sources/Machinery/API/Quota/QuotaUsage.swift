@@ -7,12 +7,12 @@ package import Simulation
 ///
 /// Upstream: kubernetes pkg/quota/v1/evaluator/core.
 package struct QuotaUsage: Sendable {
-    /// In the plural, without a group for the core's.
+    /// The plural resource name. The core group is empty.
     package let resource: GroupResource
 
     package init(_ resource: GroupResource) { self.resource = resource }
 
-    /// Resources whose number has a name of its own, besides `count/...`.
+    /// The resources that a quota can count under their plain name, as well as `count/...`.
     private static let counted: Set<String> = [
         "pods", "services", "replicationcontrollers", "resourcequotas", "secrets", "configmaps",
         "persistentvolumeclaims",
@@ -23,7 +23,7 @@ package struct QuotaUsage: Sendable {
     /// `count/deployments.apps`.
     package var countName: String { "count/\(resource)" }
 
-    /// Whether a quota's `name` is about this resource at all.
+    /// Whether the quota entry `name` applies to this resource.
     package func isMeasured(by name: String) -> Bool {
         if name == countName { return true }
         if resource == DeviceUsage.resource { return name.hasSuffix(DeviceUsage.suffix) }
@@ -46,7 +46,7 @@ package struct QuotaUsage: Sendable {
             || name.hasPrefix("hugepages-")
     }
 
-    /// What `object` counts for at `now`.
+    /// The amounts that `object` uses of a quota at `now`.
     package func amounts(of object: Value, now: SimulatedInstant) -> ResourceAmounts {
         var amounts = ResourceAmounts([countName: Quantity(1)])
         if resource == DeviceUsage.resource {
@@ -69,7 +69,7 @@ package struct QuotaUsage: Sendable {
 
     private static func isLive(_ pod: Value, now: SimulatedInstant) -> Bool {
         if Pod(pod).isTerminal { return false }
-        // The timestamp is the end of the grace period already.
+        // `deletionTimestamp` already includes the grace period.
         guard let end = pod["metadata"]["deletionTimestamp"].string else { return true }
         return end > CivilTime(now).rfc3339
     }
@@ -78,7 +78,8 @@ package struct QuotaUsage: Sendable {
         let requests = PodResources.requests(spec)
         for name in requests.names {
             amounts["requests." + name] = requests[name]
-            // These have a short form; extended resources have only the long one.
+            // These resources also have a short name. Extended resources need the `requests.`
+            // prefix.
             if ["cpu", "memory", "ephemeral-storage"].contains(name)
                 || name.hasPrefix("hugepages-")
             {
@@ -116,8 +117,8 @@ package struct QuotaUsage: Sendable {
         amounts[name + Self.classSuffix + "requests.storage"] = storage
     }
 
-    /// The containers that leave out what `limited` quota resources count, as the refusal says it:
-    /// `must specify cpu for: a,b; memory for: a`. Nil if there is nothing to say.
+    /// The error text for containers that omit a resource in `limited`, such as
+    /// `must specify cpu for: a,b; memory for: a`. Nil if no container does.
     package func missing(in object: Value, limited: [String]) -> String? {
         guard isCore, resource.resource == "pods" else { return nil }
         let basic = [

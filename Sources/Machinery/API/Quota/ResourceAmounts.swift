@@ -21,7 +21,7 @@ package struct ResourceAmounts: Hashable, Sendable {
         set { amounts[name] = newValue }
     }
 
-    /// As an object has it: names in order, canonical quantities.
+    /// The amounts in API form: sorted names and canonical quantities.
     package var value: Value {
         .object(Object(names.map { ($0, .string((amounts[$0] ?? .zero).description)) }))
     }

@@ -51,10 +51,10 @@ package struct APIRequest: Sendable {
 
     /// The other end of the connection that a request came on.
     package struct Peer: Sendable {
-        /// DER of the client certificate that the TLS layer was shown (not yet judged), leaf first.
+        /// The client's certificates from the TLS handshake, not yet verified; DER, leaf first.
         package var certificateChain: [[UInt8]]
         package var address: String
-        /// Tells the connections of one address apart; 0 inside the cluster.
+        /// The client's port, which identifies its connection; 0 inside the cluster.
         package var port = 0
 
         package init(certificateChain: [[UInt8]] = [], address: String = "") {
@@ -97,7 +97,7 @@ package struct APIResponse: Sendable {
         case watch(WatchStream)
         /// Bytes of unknown length, such as a followed log.
         case stream(any ByteSource)
-        /// The connection is to carry streams instead, once the caller has agreed on how.
+        /// The connection switches to streams, once client and server have agreed on a protocol.
         case upgrade(RemoteUpgrade)
     }
 }
@@ -110,7 +110,7 @@ package enum MediaType {
     package static let mergePatch = "application/merge-patch+json"
     package static let strategicMergePatch = "application/strategic-merge-patch+json"
     package static let applyPatch = "application/apply-patch+yaml"
-    /// Our own: in `Accept`, from inside the process, it asks for trees instead of bytes.
+    /// Kubarium's own media type. An in-process client accepts it to get trees instead of bytes.
     package static let valueTree = "application/vnd.kubarium.value-tree"
 }
 

@@ -51,7 +51,7 @@ package struct AccessRequest: Hashable, Sendable {
         }
     }
 
-    /// Leaves out the fields that seldom tell two requests apart.
+    /// Omits the fields that rarely differ between two requests.
     package func hash(into hasher: inout Hasher) {
         hasher.combine(user.username)
         hasher.combine(isResourceRequest ? resource : path)

@@ -22,12 +22,12 @@ package final class RemoteSession: Sendable {
     /// How the command ended.
     package enum Outcome: Hashable, Sendable {
         case exited(code: Int)
-        /// It could not be run; the text is the runtime's.
+        /// The command could not be started. The message comes from the runtime.
         case failed(Status)
     }
 
-    /// Ctrl-Z at `terminal` does not stop the caller, whose command would go on reading lines: it goes to a shell in
-    /// the container, or else to `onSuspend`.
+    /// Ctrl-Z at `terminal` does not stop the caller, because its command would keep reading lines.
+    /// The key goes to a shell in the container, or else to `onSuspend`.
     package init(
         _ simulation: Simulation, hasInput: Bool = true, terminal: (any Terminal)? = nil,
         onSuspend: @escaping @Sendable () -> Void = {}
@@ -44,7 +44,7 @@ package final class RemoteSession: Sendable {
         window = Confined(simulation, TerminalSize())
     }
 
-    /// How large the caller's terminal is, as far as it has said so.
+    /// The last terminal size that the caller has reported.
     package var size: TerminalSize { window.value }
 
     /// For the caller: its terminal has another size now.

@@ -16,12 +16,12 @@ package enum RemoteUpgrade: Sendable {
 package struct RemoteCommandRequest: Sendable {
     package var stdin: Bool
     package var stdout: Bool
-    /// Never with `tty`: a terminal has one screen.
+    /// Always false with `tty`, which merges both output streams.
     package var stderr: Bool
     package var tty: Bool
-    /// Asks the kubelet.
+    /// Asks the kubelet to start the command.
     ///
-    /// - Throws: Why it cannot be reached.
+    /// - Throws: If the kubelet cannot be reached.
     package let start: @Sendable () async throws(Status) -> RemoteSession
 
     package init(
@@ -40,7 +40,7 @@ package struct RemoteCommandRequest: Sendable {
 package protocol PodPorts: Sendable {
     /// Opens a connection to a port of the pod's own loopback address.
     ///
-    /// - Throws: The node's words if nobody listens there.
+    /// - Throws: The node's error if nothing listens on the port.
     func connect(to port: Int) async throws(PortForwardFailure) -> any ByteChannel
 }
 

@@ -12,7 +12,7 @@ import Encoding
 package struct RequestInfo: Hashable, Sendable {
     /// False for `/version`, `/healthz` and the discovery paths.
     package var isResourceRequest = false
-    /// As sent, without the query, but decoded.
+    /// The decoded path, without the query.
     package var path: String
     /// `get`, `list`, `watch`, `create`, `update`, `patch`, `delete`, `deletecollection`; the
     /// method in lower case for a non-resource request.
@@ -81,7 +81,7 @@ package struct RequestInfo: Hashable, Sendable {
         var rest = segments
         if rest.first == "namespaces", rest.count > 1 {
             namespace = rest[rest.startIndex + 1]
-            // `/namespaces/x/status` is about the namespace; `/namespaces/x/pods` is in it.
+            // `/namespaces/x/status` addresses the namespace; `/namespaces/x/pods` its contents.
             if let next = rest.dropFirst(2).first, next != "status", next != "finalize" {
                 rest = rest.dropFirst(2)
             }
@@ -103,7 +103,7 @@ package struct RequestInfo: Hashable, Sendable {
             let wanted = (try? FieldSelector(parsing: text))?.exactValue(of: "metadata.name"),
             Names.pathSegment(wanted).isEmpty
         else { return }
-        // One object by name counts as a request for that object.
+        // A field selector for one name counts as a request for that object.
         name = wanted
     }
 

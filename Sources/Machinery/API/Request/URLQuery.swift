@@ -34,7 +34,7 @@ package enum URLQuery {
         return (path, parse(query))
     }
 
-    /// All but letters, digits and `-._~` as `%XX`.
+    /// Encodes all characters except letters, digits and `-._~` as `%XX`.
     package static func encode(_ text: String, spaceAsPlus: Bool = false) -> String {
         var bytes: [UInt8] = []
         for byte in text.utf8 {

@@ -23,7 +23,7 @@ package struct WatchEvent: Hashable, Sendable {
 package final class WatchStream: Sendable {
     private let events: Mailbox<WatchEvent>
     private let onStop: @Sendable () -> Void
-    /// A level-based reader needs a bookmark only to open its next watch, so it gets the last one.
+    /// A level-based reader needs a bookmark only for its next watch, so only the last is kept.
     private let reader: Confined<(isLevelBased: Bool, heldBookmark: WatchEvent?)>
 
     private let connection: Confined<(@Sendable () -> Bool)?>
@@ -36,7 +36,7 @@ package final class WatchStream: Sendable {
         connection = Confined(simulation, nil)
     }
 
-    /// Makes the stream end in place of the first event for which `isConnected` is false.
+    /// Ends the stream instead of delivering an event, once `isConnected` returns false.
     package func depend(on isConnected: @escaping @Sendable () -> Bool) {
         connection.value = isConnected
     }

@@ -46,7 +46,7 @@ package struct APIResource: Hashable, Sendable {
     package struct Subresource: Hashable, Sendable {
         /// `status`, `scale`, `exec`...
         package var name: String
-        /// What is sent and answered there: `policy/v1, Kind=Eviction`.
+        /// The kind of the request and response bodies: `policy/v1, Kind=Eviction`.
         package var kind: GroupVersionKind
         /// Whether discovery names the kind's group, which it does only where it differs.
         package var hasOwnGroup: Bool

@@ -30,7 +30,7 @@ indirect enum FieldForm: Sendable {
     case object(FormReference)
     case array(FieldForm)
     case map(FieldForm)
-    /// A JSON schema, or what stands for one.
+    /// A JSON schema, or an alternative to one.
     case schema(FormReference)
 
     init(_ field: FieldSchema) {
@@ -61,7 +61,7 @@ final class FormReference: Sendable {
 
     init(_ name: String) { self.name = name }
 
-    /// Nil if `schema`, always the same for one reference, has no such type.
+    /// Nil if `schema` has no such type. Always pass the same schema to one reference.
     func form(in schema: Schema) -> CanonicalForm? {
         if let form = found.load() { return form }
         return schema.entry(named: name).map { found.storeIfNil($0.canonicalForm) }

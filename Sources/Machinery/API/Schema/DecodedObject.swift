@@ -9,7 +9,7 @@ package struct DecodedObject: Sendable {
         self.strictErrors = strictErrors
     }
 
-    /// The answer to a request with `fieldValidation=Strict`; nil if there is nothing to refuse.
+    /// The error for a request with `fieldValidation=Strict`; nil if there are no strict errors.
     ///
     /// `expected` is the kind of the resource; the object's own is usually the same.
     package func strictFailure(_ kind: GroupVersionKind, expected: String? = nil) -> Status? {

@@ -18,8 +18,8 @@ struct ObjectDecoder {
         self.keepsEmptyLists = keepsEmptyLists
     }
 
-    /// The canonical form of a whole object; what it shares in memory with `known`, which is in
-    /// that form, is not looked at.
+    /// The canonical form of a whole object. Subtrees shared with the canonical object `known` are
+    /// skipped.
     mutating func decode(
         _ object: Object, as type: TypeSchema, like known: Object? = nil
     ) throws(TypeMismatch) -> Object {
@@ -131,7 +131,7 @@ struct ObjectDecoder {
         return members.map { Object(uniqueMembers: $0) }
     }
 
-    /// Whether the members are known, stand in the type's order and hold nothing to drop or add.
+    /// Whether all members are known and in the type's order, with nothing to drop or add.
     private func isInOrder(_ object: Object, _ type: TypeSchema) -> Bool {
         var cursor = 0
         var written = 0
@@ -216,7 +216,7 @@ struct ObjectDecoder {
         return switch field.zero {
         case .kept: value.isNull
         case .omitted: value.isNull || Self.isZero(value, field.type)
-        // An empty list becomes null: once it is stored, Go cannot tell the two.
+        // An empty list becomes null, because Go cannot distinguish the two after storage.
         case .written:
             Self.isNullable(field.type) ? value == [] && !keepsEmptyLists : value.isNull
         case .writtenAsNull: false
@@ -244,7 +244,7 @@ struct ObjectDecoder {
         }
     }
 
-    /// What Go makes of a null in a list or a map.
+    /// The value that Go substitutes for a null in a list or a map.
     private static func zero(of type: FieldType) -> Value? {
         switch type {
         case .string, .bytes: .string("")
@@ -266,7 +266,7 @@ struct ObjectDecoder {
         }
     }
 
-    /// Structs with what they always write.
+    /// The zero value of a type. For a struct, it has the fields that are always written.
     private func zeroObject(of type: FieldType) -> Value? {
         if Self.isNullable(type) { return .null }
         guard case .object(let name) = type, let schema = schema.type(named: name) else {

@@ -22,7 +22,7 @@ package struct ResourceCatalog: Sendable {
 
     /// The core group first, then the others in the order of `/apis`.
     package private(set) var groups: [Group]
-    /// By group and version, within them by name.
+    /// The resources, ordered by group and version, and then by name.
     package private(set) var resources: [APIResource]
     private var byResource: [GroupVersionResource: Int] = [:]
     private var byKind: [GroupVersionKind: Int] = [:]
@@ -54,7 +54,7 @@ package struct ResourceCatalog: Sendable {
         resources.filter { $0.group == groupVersion.group && $0.version == groupVersion.version }
     }
 
-    /// Adds a resource, behind those of its group and version; replaces one of the same name.
+    /// Adds a resource after the others of its group and version, or replaces one of the same name.
     package mutating func add(_ resource: APIResource) {
         if let position = byResource[resource.groupVersionResource] {
             resources[position] = resource
@@ -65,7 +65,7 @@ package struct ResourceCatalog: Sendable {
         index()
     }
 
-    /// Adds a group and version, of which no resource need be known.
+    /// Adds a group and version, even if it has no resources yet.
     package mutating func add(_ place: GroupVersion) {
         guard let position = groups.firstIndex(where: { $0.name == place.group }) else {
             groups.append(
@@ -78,7 +78,7 @@ package struct ResourceCatalog: Sendable {
         }
     }
 
-    /// Removes a resource, and its group when that served nothing else.
+    /// Removes a resource, and also its group if the group has no other resources.
     package mutating func remove(_ resource: GroupVersionResource) {
         resources.removeAll { $0.groupVersionResource == resource }
         for position in groups.indices.reversed() where groups[position].name == resource.group {

@@ -32,7 +32,7 @@ enum ScalarDecoder {
         }
     }
 
-    /// A number is as good as a text: `cpu: 1` is stored as `"1"`.
+    /// A number is accepted as well as a string: `cpu: 1` is stored as `"1"`.
     private static func quantity(_ value: Value) throws(TypeMismatch) -> Value? {
         let text: String
         switch value {
@@ -71,7 +71,7 @@ enum ScalarDecoder {
         return canonical == text ? nil : .string(canonical)
     }
 
-    /// `2023-03-15T14:12:07Z`, the form of nearly every time there is, told without a parse.
+    /// A quick check, without parsing, for the most common form: `2023-03-15T14:12:07Z`.
     private static func isPlainUTC(_ text: String, fractionDigits: Int) -> Bool {
         var text = text
         return text.withUTF8 { bytes in

@@ -18,7 +18,7 @@ package struct Schema: SchemaLookup {
     /// By the name of the kind. The group is the label that a type's name starts with: `core`, `rbac`.
     private var byKind = NameTable<[(place: GroupVersion, entry: SchemaEntry)]>()
 
-    /// A schema of these types alone, as tests want it.
+    /// A schema with only these types, for tests.
     package init(types: [TypeSchema]) {
         self.init(entries: types.map { type in SchemaEntry(type.name) { type } })
     }

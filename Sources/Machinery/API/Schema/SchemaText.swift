@@ -8,11 +8,11 @@ import Encoding
 ///  restartPolicy 3 string omit enum:Always|Never|OnFailure
 /// ```
 ///
-/// A line at the margin names a type (`whole`: server-side apply replaces it as a whole). A field
-/// line holds name, protobuf path or `-`, type (`[]T` a list, `{}T` a map, a bare name a type of
-/// the same group; `schemaOrArray` and `any` are `FieldSchema.Message`s), then `!` required, `atomic`/`set`/`map:keys` the kind of list,
-/// `patch:strategy:key`, `whole` or `parts` how server-side apply takes it, `omit`/`zero`/`null`/`keep`
-/// the rule for zero values, `enum:values`, `default:json`.
+/// A line at the margin names a type (`whole`: server-side apply replaces it as a whole). A field line
+/// holds name, protobuf path or `-`, type (`[]T` a list, `{}T` a map, a bare name a type of the same
+/// group; `schemaOrArray` and `any` are `FieldSchema.Message`s), then `!` required,
+/// `atomic`/`set`/`map:keys` the kind of list, `patch:strategy:key`, `whole` or `parts` how server-side
+/// apply merges it, `omit`/`zero`/`null`/`keep` the rule for zero values, `enum:values`, `default:json`.
 struct SchemaText {
     private let group: String
 

@@ -34,7 +34,7 @@ struct StrictErrors {
         return texts.filter { seen.insert($0).inserted }
     }
 
-    /// Where a field stands: the position of each step of its path among its siblings.
+    /// A field's sort key: for each step of its path, the position among its siblings.
     private static func place(of path: String, in object: Value) -> [Int] {
         var place: [Int] = []
         var value = object
@@ -48,7 +48,7 @@ struct StrictErrors {
                 value = items[index]
                 rest = rest[rest.index(after: end)...]
             } else if let members = value.object,
-                // The longest, because names of a map may have dots in them.
+                // Take the longest matching name, because map keys may contain dots.
                 let (index, member) = members.enumerated()
                     .filter({ Self.begins(rest, with: $0.element.name) })
                     .max(by: { $0.element.name.count < $1.element.name.count })

@@ -16,14 +16,14 @@ struct TypeMismatch: Error {
         problem = .type(given: Self.word(for: given), expected: expected)
     }
 
-    /// A number that the type has no room for.
+    /// A number that is out of range for its type.
     init(outOfRange number: Int64, expected: String) {
         problem = .type(given: "number \(number)", expected: expected)
     }
 
     init(_ text: String) { problem = .text(text) }
 
-    /// Puts one more member in front of the path; the innermost type is the one that is named.
+    /// Prepends a member to the path. The message still names the innermost type.
     mutating func prefix(_ name: String, in type: TypeSchema) {
         path.insert(name, at: 0)
         structName = structName ?? Self.shortName(type.name)
@@ -44,7 +44,7 @@ struct TypeMismatch: Error {
         }
     }
 
-    /// In the words of the converter that turns a tree, not a text, into a Go value:
+    /// The message of the converter from a tree (not a text) to a Go value:
     /// `unrecognized type: int32`.
     ///
     /// Upstream: kubernetes apimachinery/pkg/runtime/converter.go.

@@ -11,8 +11,8 @@ package final class TypeSchema: Sendable {
     /// Merged as a whole by server-side apply (`map-atomic`).
     package let isAtomic: Bool
 
-    /// The positions of the fields that protobuf has, in the order of their numbers: those of one
-    /// embedded message stand together.
+    /// The positions of the protobuf fields, sorted by number, so the fields of an embedded message
+    /// are adjacent.
     let wireOrder: [Int]
 
     /// The positions of the fields that are written even if they were not given.
@@ -35,10 +35,10 @@ package final class TypeSchema: Sendable {
 
     package func field(named name: String) -> FieldSchema? { positions[name].map { fields[$0] } }
 
-    /// Where `name` stands among the fields, for writing them in upstream's order.
+    /// The position of `name` among the fields, for writing them in upstream's order.
     package func position(of name: String) -> Int? { positions[name] }
 
-    /// The same among the fields from `start` on; faster where it is one of the next.
+    /// Searches only the fields from `start` on, which is faster if `name` is one of the next.
     func position(of name: String, from start: Int) -> Int? {
         names.withUnsafeBufferPointer { names in
             name.position(in: start..<names.count) { names[$0] }
@@ -57,17 +57,18 @@ package final class FieldSchema: Sendable {
     package let protobufPath: [Int]
     package let isRequired: Bool
     package let list: ListKind?
-    /// For strategic merge patch; nil replaces the field as a whole.
+    /// The rule for strategic merge patch; nil replaces the field as a whole.
     package let patch: PatchRule?
     package let allowed: [String]
     /// What the API server fills in when the field is missing.
     package let defaultValue: Value?
     /// A map that server-side apply replaces as a whole (`map-atomic`).
     package let isAtomic: Bool
-    /// Taken apart by server-side apply although its type is not elsewhere (`map-granular`).
+    /// Whether server-side apply merges this field by member, although its type is atomic
+    /// (`map-granular`).
     package let isGranular: Bool
     package let zero: ZeroRule
-    /// For a field of type `any`; nil for one that travels as JSON within protobuf.
+    /// The protobuf message for a field of type `any`; nil if the field is embedded as JSON.
     package let message: Message?
 
     package init(
@@ -92,9 +93,9 @@ package final class FieldSchema: Sendable {
 
     /// The protobuf message of a field that may hold any value in JSON.
     package enum Message: String, Hashable, Sendable {
-        /// `JSONSchemaPropsOrArray`: what the items of a list are, all or one by one.
+        /// `JSONSchemaPropsOrArray`: one schema for all items of a list, or one per item.
         case schemaOrArray
-        /// `JSONSchemaPropsOrBool`: what further members are, or whether there may be any.
+        /// `JSONSchemaPropsOrBool`: the schema of additional members, or whether they are allowed.
         case schemaOrBool
         /// A message without fields; only its presence matters.
         case empty = "any"
@@ -107,12 +108,12 @@ package final class FieldSchema: Sendable {
         case kept
         /// Not written, whether given or not.
         case omitted
-        /// Always written, given or not; a time or a list without content as null.
+        /// Always written, even if not given. An empty time or list is written as null.
         case written
         /// A pointer that is always written: as null if it was not given.
         case writtenAsNull
 
-        /// Whether the field is there whatever a client sends.
+        /// Whether the field is always present, whatever a client sends.
         package var isWritten: Bool { self == .written || self == .writtenAsNull }
     }
 

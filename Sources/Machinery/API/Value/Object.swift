@@ -8,14 +8,14 @@ import Encoding
 package struct Object: Sendable {
     package typealias Member = (name: String, value: Value)
 
-    /// Few enough in practice that a walk beats a hash: half of all objects have under six members.
+    /// An array: half of all objects have under six members, so a linear search beats hashing.
     private(set) var members: [Member]
-    /// Set for many members in the order of their names, as in a large ConfigMap; they are bisected.
+    /// Set if there are many members and they are sorted, as in a large ConfigMap. Lookups then use binary search.
     private var isSorted = false
 
     package init() { members = [] }
 
-    /// Members in this order. Of two with one name the later counts, at the place of the first.
+    /// Keeps this order. For a duplicate name, the later value wins and takes the first position.
     package init(_ members: [(String, Value)]) {
         self.members = []
         self.members.reserveCapacity(members.count)
@@ -41,7 +41,7 @@ package struct Object: Sendable {
         noteOrder()
     }
 
-    /// Members whose names are known to differ, as a parser that has checked them has them.
+    /// For members whose names are known to be unique, as after a parser has checked them.
     package init(uniqueMembers: [Member]) {
         members = uniqueMembers
         noteOrder()
@@ -65,7 +65,7 @@ package struct Object: Sendable {
     package subscript(name: String) -> Value? {
         get { position(of: name).map { members[$0].value } }
         set { put(newValue, name, at: position(of: name)) }
-        // In place: a copy of the member would make a change inside it copy its whole path.
+        // Modify in place. With a copy, a change inside the member would copy its whole path.
         _modify {
             let index = position(of: name)
             var value = index.map { exchange(&members[$0].value, with: .null) }
@@ -81,7 +81,7 @@ package struct Object: Sendable {
             return
         }
         if let index {
-            // Writing what is there already would copy members that other trees share.
+            // Skip an identical value, because a write would copy members that other trees share.
             if !members[index].value.isIdentical(to: value) { members[index].value = value }
             return
         }
@@ -94,7 +94,7 @@ package struct Object: Sendable {
 
     private func position(of name: String) -> Int? {
         if isSorted { return bisected(name) }
-        // By position, which retains no member.
+        // Search by position, which avoids retaining each member.
         return members.withUnsafeBufferPointer { members in
             name.position(in: members.indices) { members[$0].name }
         }
@@ -106,7 +106,7 @@ package struct Object: Sendable {
         return index < members.count && members[index].name.hasSameBytes(as: name) ? index : nil
     }
 
-    /// Up to this many members are simply walked through.
+    /// Up to this many members, lookups use a linear search.
     static let few = 32
 
     /// The same members, for a caller that looks up many of them: sorted, if they are many.
@@ -167,7 +167,7 @@ extension Object: Hashable {
     /// Whether both are one tree in memory, as the unchanged parts of a changed object are.
     func sharesMembers(with other: Object) -> Bool { members.sharesStorage(with: other.members) }
 
-    /// As `self[name]`, looked for at `position` first, where a like object has it.
+    /// Like `self[name]`, but tries `position` first, where a similar object has the member.
     func member(_ name: String, near position: Int) -> Value? {
         if position < members.count, members[position].name.hasSameBytes(as: name) {
             return members[position].value

@@ -11,7 +11,7 @@ extension Value {
         }
     }
 
-    /// A whole number where `real` is one; null for what JSON cannot write.
+    /// An integer if `real` has no fraction; null for NaN and infinity.
     package init(real: Double) {
         self = Int64(exactly: real).map(Value.int) ?? (real.isFinite ? .double(real) : .null)
     }
@@ -35,7 +35,7 @@ extension Value {
         self[name].flatMap { $0.isNull ? nil : GoText.plain($0) } ?? ""
     }
 
-    /// `other` laid over this value: objects are merged at every depth, all else is replaced.
+    /// This value overridden by `other`: objects are merged recursively, other values are replaced.
     package func overlaid(with other: Value) -> Value {
         guard var result = object, let members = other.object else { return other }
         for (name, value) in members { result[name] = result[name]?.overlaid(with: value) ?? value }

@@ -13,7 +13,7 @@ extension Value {
         differing(from: model, depth: depth) ?? model
     }
 
-    /// As `sharing`, but nil if the whole value is written like `model`.
+    /// Like `sharing`, but nil if the whole value serializes to the same bytes as `model`.
     private func differing(from model: Value, depth: Int) -> Value? {
         if isIdentical(to: model) { return nil }
         switch (self, model) {

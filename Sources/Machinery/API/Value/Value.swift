@@ -1,6 +1,6 @@
 import Encoding
 
-/// One JSON value, immutable and shared: the form in which every API object lives.
+/// One JSON value, immutable and shared. Every API object is stored in this form.
 ///
 /// The store, the watch cache, informers and controllers all hold the same tree. Copying a value
 /// copies a reference; changing it copies only the path to the change.
@@ -40,7 +40,7 @@ extension Value {
     package var bool: Bool? { if case .bool(let flag) = self { flag } else { nil } }
     package var array: [Value]? { if case .array(let items) = self { items } else { nil } }
     package var object: Object? { if case .object(let object) = self { object } else { nil } }
-    /// Whether both are one scalar, byte by byte, or one list or object in memory; never for fractions.
+    /// Whether both are the same scalar, or the same list or object in memory. Always false for doubles.
     @inline(__always) package func isIdentical(to other: Value) -> Bool {
         // A switch over both values at once would copy them.
         switch self {
@@ -144,8 +144,8 @@ extension Value? {
     package var stringMap: [String: String]? { self?.stringMap }
 }
 
-// There is no nil literal: in `empty ? nil : value` it would quietly mean a null member instead of
-// none.
+// There is no nil literal, because `empty ? nil : value` would then silently mean a null member,
+// not a missing one.
 extension Value: ExpressibleByStringLiteral, ExpressibleByIntegerLiteral,
     ExpressibleByBooleanLiteral, ExpressibleByArrayLiteral, ExpressibleByDictionaryLiteral,
     ExpressibleByFloatLiteral

@@ -2,7 +2,7 @@
 ///
 /// The limits count work, not time, so a program fails in the same place on every machine.
 package struct WorkBudget {
-    /// A limit was met; the text names it.
+    /// A limit was exceeded. The text names the limit.
     package struct Exceeded: Error, CustomStringConvertible {
         package let description: String
     }
@@ -20,7 +20,7 @@ package struct WorkBudget {
     /// A budget of three million steps.
     package init() {}
 
-    /// Counts one step, which nests until `leave`.
+    /// Counts one step, and enters a nesting level that `leave` ends.
     package mutating func enter() throws(Exceeded) {
         guard depth < Self.deepestCall else {
             throw Exceeded(description: "calls are nested more than \(Self.deepestCall) deep")

@@ -1,4 +1,4 @@
-/// A typed way of looking at a value tree: reads and writes go to the tree.
+/// A typed view of a value tree. Reads and writes go directly to the tree.
 ///
 /// ```swift
 /// package struct PodSpec: ValueView {
@@ -19,7 +19,7 @@ package protocol APIObject: ValueView {
     static var resource: GroupVersionResource { get }
     static var kind: String { get }
     static var isNamespaced: Bool { get }
-    /// Whether the change from `old` only shows that the object's writer is alive.
+    /// Whether the change from `old` is only a heartbeat, which shows that the writer is alive.
     func isHeartbeat(after old: Self) -> Bool
 }
 
@@ -73,7 +73,7 @@ extension ValueView {
         get { value[name].string ?? fallback }
         set { value[name] = newValue == fallback ? nil : .string(newValue) }
     }
-    /// Labels and the like: no member for an empty map.
+    /// A string map, such as labels. An empty map is stored as no member.
     package subscript(name: String) -> [String: String] {
         get { value[name].stringMap ?? [:] }
         set { value[name] = newValue.isEmpty ? nil : Value(stringMap: newValue) }
@@ -86,7 +86,7 @@ extension ValueView {
         get { value[name].map { View($0) } }
         set { value[name] = newValue?.value }
     }
-    /// A view that is always there, as `spec` and `status` are.
+    /// A nested view that is never nil, such as `spec` and `status`.
     package subscript<View: ValueView>(name: String) -> View {
         get { View(value[name] ?? .object(Object())) }
         set { value[name] = newValue.value }

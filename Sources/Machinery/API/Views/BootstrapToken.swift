@@ -13,7 +13,7 @@ package struct BootstrapToken: Sendable {
 
     package let id: String
     package let secret: String
-    /// Until when it is good; nil for ever.
+    /// When the token expires; nil if it never does.
     package let expiration: SimulatedInstant?
     /// Whether the token can be used to authenticate.
     package let authenticates: Bool
@@ -21,7 +21,7 @@ package struct BootstrapToken: Sendable {
     package let signs: Bool
     package let extraGroups: [String]
 
-    /// Nil unless the Secret holds a token, under its own name.
+    /// Nil unless the Secret holds a token, and is named after the token's ID.
     package init?(_ object: Secret) {
         func text(_ key: String) -> String? {
             object.bytes(key).map { String(decoding: $0, as: UTF8.self) }

@@ -11,7 +11,7 @@ extension Deployment {
         let surge = (rolling?.maxSurge ?? .int(0)).scaled(to: total, roundsUp: true) ?? 0
         var unavailable =
             (rolling?.maxUnavailable ?? .int(0)).scaled(to: total, roundsUp: false) ?? 0
-        // Both zero would mean that nothing can ever move.
+        // If both were zero, the rollout could never make progress.
         if surge == 0, unavailable == 0 { unavailable = 1 }
         return (surge, unavailable)
     }

@@ -6,7 +6,7 @@ package import Simulation
 /// can then choose not to count it as a failure.
 package enum Disruption: Sendable {
     case eviction
-    /// By the scheduler of this name.
+    /// Preempted by the scheduler with this name.
     case preemption(String)
     case taint
     /// The pod's node is gone.

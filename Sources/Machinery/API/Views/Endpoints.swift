@@ -1,4 +1,4 @@
-/// The addresses behind a service, in the old form.
+/// The addresses behind a Service, in the legacy API.
 package struct Endpoints: APIObject {
     package static let resource = GroupVersionResource(
         group: "", version: "v1", resource: "endpoints")
@@ -49,7 +49,7 @@ package struct Endpoint: ValueView {
     }
 }
 
-/// Whether a backend may get traffic; nil counts as upstream documents it.
+/// Whether a backend may get traffic. An unset condition has upstream's default.
 package struct EndpointConditions: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

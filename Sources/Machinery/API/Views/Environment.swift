@@ -21,7 +21,7 @@ package struct ObjectFieldSelector: ValueView {
     package init(_ value: Value) { self.value = value }
 }
 
-/// A container's request or limit: `requests.cpu` over `divisor`.
+/// A container's request or limit, such as `requests.cpu`, divided by `divisor`.
 package struct ResourceFieldSelector: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

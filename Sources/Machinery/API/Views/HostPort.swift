@@ -3,10 +3,10 @@ package struct HostPort: Hashable, Sendable {
     package var address: String
     package var transport: String
     package var port: Int
-    /// Where it leads to in the pod.
+    /// The port in the pod to which traffic is forwarded.
     package var containerPort: Int
 
-    /// Whether two pods that want these cannot live on one node.
+    /// Whether the two ports conflict, so that their pods cannot run on the same node.
     package func conflicts(with other: HostPort) -> Bool {
         port == other.port && transport == other.transport
             && (address == other.address || address == "0.0.0.0" || other.address == "0.0.0.0")

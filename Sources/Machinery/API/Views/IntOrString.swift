@@ -3,7 +3,7 @@ package enum IntOrString: Hashable, Sendable, CustomStringConvertible {
     case int(Int)
     case string(String)
 
-    /// Nil if the tree holds neither.
+    /// Nil if the value is neither an integer nor a string.
     package init?(_ value: Value) {
         if let number = value.int {
             self = .int(number)
@@ -77,7 +77,7 @@ extension ValueView {
 }
 
 extension Array {
-    /// Puts `element` where `isOld` says its predecessor is, or at the end; nil only removes that.
+    /// Replaces the first element that `isOld` selects, or appends. Nil removes the match.
     mutating func replace(_ element: Element?, where isOld: (Element) -> Bool) {
         guard let index = firstIndex(where: isOld) else {
             if let element { append(element) }

@@ -15,7 +15,7 @@ package struct JobSpec: ValueView {
     package init(_ value: Value) { self.value = value }
 }
 
-/// Rules for failed pods, of which the first that matches counts.
+/// Rules for failed pods. The first matching rule applies.
 package struct PodFailurePolicy: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

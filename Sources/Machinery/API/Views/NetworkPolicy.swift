@@ -30,7 +30,7 @@ package struct NetworkPolicy: APIObject {
 package struct NetworkPolicyRule: Sendable {
     /// The allowed sources or destinations; empty allows all.
     package let peers: [NetworkPolicyPeer]
-    /// `protocol`, `port` (a number or a name) and `endPort`; without any every port is meant.
+    /// Each has `protocol`, `port` (a number or a name) and `endPort`. Empty allows all ports.
     package let ports: [Value]
 
     init(_ value: Value, peers: String) {
@@ -44,11 +44,11 @@ package struct NetworkPolicyPeer: Sendable {
     let value: Value
 
     package var podSelector: LabelSelector? { value["podSelector"].map { LabelSelector($0) } }
-    /// Without one only pods of the policy's own namespace are meant.
+    /// If nil, the peer selects only pods in the policy's own namespace.
     package var namespaceSelector: LabelSelector? {
         value["namespaceSelector"].map { LabelSelector($0) }
     }
-    /// `10.0.0.0/8`, and the blocks in it that are not meant.
+    /// A CIDR block such as `10.0.0.0/8`, and the blocks that are excluded from it.
     package var ipBlock: (cidr: String, except: [String])? {
         guard let cidr = value["ipBlock"]["cidr"].string else { return nil }
         return (cidr, (value["ipBlock"]["except"].array ?? []).compactMap(\.string))

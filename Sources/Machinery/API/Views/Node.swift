@@ -31,7 +31,7 @@ package struct NodeStatus: ValueView {
         set { conditions.replace(newValue, where: { $0.type == type }) }
     }
 
-    /// Whether two statuses differ in nothing but `lastHeartbeatTime`.
+    /// Whether two statuses differ only in `lastHeartbeatTime`.
     package func isSameButForHeartbeats(as other: NodeStatus) -> Bool {
         func timeless(_ status: NodeStatus) -> Value {
             var status = status

@@ -15,7 +15,7 @@ extension PodSpec {
 }
 
 extension NodeSelectorTerm {
-    /// Whether all requirements hold; a term without any matches no node.
+    /// Whether all requirements hold. An empty term matches no node.
     package func matches(_ node: Node) -> Bool {
         if matchExpressions.isEmpty, matchFields.isEmpty { return false }
         return matchExpressions.allSatisfy { $0.holds(for: node.metadata.label($0.key)) }
@@ -26,7 +26,7 @@ extension NodeSelectorTerm {
 }
 
 extension NodeSelectorRequirement {
-    /// Whether the requirement holds for a label's value; nil is a label that is not there.
+    /// Whether the requirement holds for a label's value. Nil means that the label is missing.
     package func holds(for value: String?) -> Bool {
         switch self.operator {
         case "In": return value.map(values.contains) ?? false

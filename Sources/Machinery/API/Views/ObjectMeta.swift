@@ -21,7 +21,7 @@ package struct OwnerReference: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
 
-    /// The reference by which `owner` controls what it makes.
+    /// An owner reference that marks `owner` as the controller.
     package init<Owner: APIObject>(controller owner: Owner) {
         value = [
             "apiVersion": .string(Owner.resource.groupVersion.description),

@@ -3,7 +3,7 @@
 /// Upstream: kubernetes k8s.io/component-helpers/storage/volume/pv_helpers.go, shared by the binder
 /// and the scheduler there, too.
 extension PersistentVolumeClaim {
-    /// What it asks for.
+    /// The requested storage size.
     package var requested: Quantity { spec.resources.requests["storage"] ?? .zero }
 
     /// The name of its class; empty for volumes without one.
@@ -20,7 +20,7 @@ extension PersistentVolumeClaim {
     package static let bindCompleted = "pv.kubernetes.io/bind-completed"
     package static let boundByController = "pv.kubernetes.io/bound-by-controller"
 
-    /// How a volume names its claim.
+    /// The `claimRef` with which a volume refers to this claim.
     package var reference: Value {
         [
             "apiVersion": "v1", "kind": "PersistentVolumeClaim", "name": .string(metadata.name),
@@ -29,10 +29,10 @@ extension PersistentVolumeClaim {
         ]
     }
 
-    /// The volume kept for this claim, or else the smallest free one that will do: of equals the
-    /// one with the fewest access modes, then the first by name.
+    /// The volume reserved for this claim, or else the smallest suitable free one. Ties go to the
+    /// fewest access modes, and then to the first name.
     ///
-    /// With a `node` only volumes that it can reach.
+    /// With a `node`, only volumes that the node can reach are considered.
     package func choose(
         from volumes: [PersistentVolume], on node: Node? = nil
     ) -> PersistentVolume? {
@@ -52,7 +52,7 @@ extension PersistentVolumeClaim {
         return zip(free, free.map(\.rank)).min { $0.1 < $1.1 }?.0
     }
 
-    /// Why the volume that the claim names cannot be its own; nil if it can.
+    /// Why the claim cannot bind to the volume that it names; nil if it can.
     package func objection(to volume: PersistentVolume) -> String? {
         if volume.storage < requested { return "requested PV is too small" }
         if volume.storageClassName != storageClassName { return "storageClassName does not match" }

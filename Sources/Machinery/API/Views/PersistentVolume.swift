@@ -15,7 +15,7 @@ package struct PersistentVolume: APIObject {
     package var accessModes: [String] {
         (value["spec"]["accessModes"].array ?? []).compactMap(\.string)
     }
-    /// How much it holds.
+    /// The volume's capacity.
     package var storage: Quantity {
         value["spec"]["capacity"]["storage"].flatMap { Quantity($0) } ?? .zero
     }
@@ -37,7 +37,7 @@ package struct PersistentVolume: APIObject {
         return NodeSelector(required).nodeSelectorTerms.contains { $0.matches(node) }
     }
 
-    /// Whether it is this claim's, or kept for a claim of this name.
+    /// Whether the volume is bound to this claim, or reserved for a claim of this name.
     package func isHeld(for claim: PersistentVolumeClaim) -> Bool {
         self.claim == claim.namespacedName
             && (claimUID.isEmpty || claimUID == claim.metadata.uid)

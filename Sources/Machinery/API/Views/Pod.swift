@@ -50,7 +50,7 @@ package struct PodReadinessGate: ValueView {
     package init(_ value: Value) { self.value = value }
 }
 
-/// A named reason why the scheduler leaves the pod alone.
+/// A scheduling gate. The scheduler ignores a pod that has any.
 package struct PodSchedulingGate: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

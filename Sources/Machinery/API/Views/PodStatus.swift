@@ -36,7 +36,7 @@ package struct PodCondition: ValueView {
     package var isTrue: Bool { status == "True" }
 }
 
-/// How one container is doing.
+/// The status of one container.
 package struct ContainerStatus: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }
@@ -48,7 +48,7 @@ package struct ContainerState: ValueView {
     package init(_ value: Value) { self.value = value }
 }
 
-/// Not yet running, or not any more: `ContainerCreating`, `CrashLoopBackOff`, ...
+/// The state of a container that is waiting to start: `ContainerCreating`, `CrashLoopBackOff`, ...
 package struct ContainerStateWaiting: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

@@ -5,7 +5,7 @@ package struct ResourceClaim: APIObject {
     package static let kind = "ResourceClaim"
     package static let isNamespaced = true
 
-    /// Keeps a claim while it holds devices.
+    /// The finalizer that keeps a claim from being deleted while it holds devices.
     package static let finalizer = "resource.kubernetes.io/delete-protection"
 
     package var value: Value
@@ -14,7 +14,7 @@ package struct ResourceClaim: APIObject {
     package var requests: [DeviceRequest] {
         (value["spec"]["devices"]["requests"].array ?? []).map { DeviceRequest($0) }
     }
-    /// Nil as long as it holds nothing.
+    /// The allocated devices; nil until the claim is allocated.
     package var allocation: Value? {
         get { value["status"]["allocation"] }
         set { value["status"]["allocation"] = newValue }
@@ -61,12 +61,12 @@ package struct DeviceRequest: ValueView {
     }
 
     package struct Alternative: Sendable {
-        /// As results name it: `gpu`, or `gpu/large` for one of several.
+        /// The name in allocation results: `gpu`, or `gpu/large` for one of several alternatives.
         package let name: String
         package let className: String
         /// Expressions that a device must meet.
         package let selectors: [String]
-        /// Nil for all devices that meet them.
+        /// The number of devices; nil for all devices that match the selectors.
         package let count: Int?
 
         init(name: String, _ value: Value) {

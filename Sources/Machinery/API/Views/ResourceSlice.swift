@@ -33,7 +33,7 @@ package struct ResourceSlice: APIObject {
             }
         }
 
-        /// The same as a selector of nodes.
+        /// This place as a node selector.
         package var nodeSelector: Value {
             switch self {
             case .selector(let selector): selector

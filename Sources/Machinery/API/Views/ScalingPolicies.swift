@@ -2,8 +2,8 @@
 ///
 /// Upstream: kubernetes pkg/apis/autoscaling/v2/defaults.go.
 package enum ScalingPolicies {
-    /// Four pods, or as many as there are, every 15 seconds.
+    /// Adds four pods, or doubles the number of pods, every 15 seconds.
     package static let up: [Value] = [["type": "Pods", "value": 4, "periodSeconds": 15]] + down
-    /// All pods every 15 seconds.
+    /// May remove all pods every 15 seconds.
     package static let down: [Value] = [["type": "Percent", "value": 100, "periodSeconds": 15]]
 }

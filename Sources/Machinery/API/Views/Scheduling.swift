@@ -29,7 +29,7 @@ package struct Toleration: ValueView {
         }
     }
 
-    /// The numeric operators: the taint's number must lie on the named side of the toleration's.
+    /// The numeric operators: the taint's value must be greater or less than the toleration's.
     private func compares(with taint: Taint) -> Bool {
         guard let own = Int64(tolerated), let other = Int64(taint.taintValue) else { return false }
         return `operator` == "Lt" ? other < own : other > own
@@ -54,7 +54,7 @@ package struct NodeSelector: ValueView {
     package init(_ value: Value) { self.value = value }
 }
 
-/// Requirements that must all hold; a term without any matches nothing.
+/// Requirements that must all hold. An empty term matches nothing.
 package struct NodeSelectorTerm: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

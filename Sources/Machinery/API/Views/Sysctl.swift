@@ -1,6 +1,6 @@
 /// Kernel parameters that a pod may set.
 package enum Sysctl {
-    /// Those that cannot harm a pod's neighbours: every node and every policy allows them.
+    /// The sysctls that cannot affect other pods. Every node and every policy allows them.
     ///
     /// Upstream: kubernetes pkg/kubelet/sysctl/safe_sysctls.go.
     package static let safe: Set<String> = [
@@ -11,9 +11,9 @@ package enum Sysctl {
         "net.ipv4.tcp_keepalive_probes", "net.ipv4.tcp_rmem", "net.ipv4.tcp_wmem",
     ]
 
-    /// A name with dots between its parts: `kernel/shm_rmid_forced` is another way to write one.
+    /// Converts a name such as `kernel/shm_rmid_forced` to the form with dots.
     ///
-    /// The first separator says which is meant; the other then stands for itself.
+    /// The first separator decides the form. If it is a slash, dots and slashes are swapped.
     package static func dotted(_ name: String) -> String {
         guard name.first(where: { "./".contains($0) }) == "/" else { return name }
         return String(name.map { $0 == "/" ? "." : $0 == "." ? "/" : $0 })

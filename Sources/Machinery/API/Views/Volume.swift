@@ -18,7 +18,7 @@ package struct HostPathVolumeSource: ValueView {
     package init(_ value: Value) { self.value = value }
 }
 
-/// The files of an image, to be read only.
+/// The files of an image, mounted read-only.
 package struct ImageVolumeSource: ValueView {
     package var value: Value
     package init(_ value: Value) { self.value = value }

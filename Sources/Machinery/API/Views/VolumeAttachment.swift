@@ -14,7 +14,7 @@ package struct VolumeAttachment: APIObject {
     package var nodeName: String { value["spec"]["nodeName"].string ?? "" }
     /// The PersistentVolume.
     package var volumeName: String { value["spec"]["source"]["persistentVolumeName"].string ?? "" }
-    /// Whether the driver's attacher has done it.
+    /// Whether the driver's attacher has attached the volume.
     package var isAttached: Bool { value["status"]["attached"].bool == true }
 }
 
@@ -52,7 +52,7 @@ package struct CSISource: Sendable {
 }
 
 extension PersistentVolume {
-    /// Nil for other sources.
+    /// The CSI source; nil for a volume with another source.
     package var csi: CSISource? {
         value["spec"]["csi"].map {
             CSISource(driver: $0["driver"].string ?? "", handle: $0["volumeHandle"].string ?? "")

@@ -12,7 +12,7 @@ package struct Evaluator {
     private let lookup: Lookup
     private let functions: FunctionTable
     private(set) var budget: Budget
-    /// What macros have bound, the innermost last.
+    /// The variables that macros have bound, innermost last.
     private var bound: [(name: String, value: CELValue)] = []
 
     init(lookup: @escaping Lookup, functions: FunctionTable, budget: Budget) {
@@ -102,7 +102,7 @@ package struct Evaluator {
         return .map(map)
     }
 
-    /// `&&` is settled by false, `||` by true.
+    /// Evaluates `&&` or `||`. One false operand decides `&&`, and one true operand decides `||`.
     private mutating func junction(
         _ sides: [Expression], decisive: Bool
     ) throws(CELError) -> CELValue {

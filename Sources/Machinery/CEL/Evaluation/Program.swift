@@ -5,7 +5,7 @@
 /// ```
 package struct Program: Sendable {
     package let source: String
-    /// What it evaluates to, as far as known.
+    /// The type of the result, as far as it is known.
     package let type: CELType
     let expression: Expression
     private let functions: FunctionTable
@@ -32,17 +32,17 @@ package struct Program: Sendable {
         }
     }
 
-    /// Whether it asks for the variable `name`.
+    /// Whether the expression uses the variable `name`.
     package func mentions(_ name: String) -> Bool { expression.mentions(name) }
 
-    /// Runs it; `bindings` are the values of its variables.
+    /// Runs the program. `bindings` are the values of its variables.
     package func evaluate(
         _ bindings: [String: CELValue], budget: inout Budget
     ) throws(CELError) -> CELValue {
         try evaluate({ name, _ throws(CELError) in bindings[name] }, budget: &budget)
     }
 
-    /// Runs it; `lookup` gives a variable's value when it is first needed.
+    /// Runs the program. `lookup` returns a variable's value when it is first needed.
     package func evaluate(
         _ lookup: Evaluator.Lookup, budget: inout Budget
     ) throws(CELError) -> CELValue {

@@ -18,7 +18,7 @@ package struct FunctionTable: Sendable {
     /// Looks up the message types that an expression may construct.
     package var message: @Sendable (_ name: String) -> ObjectType? = { _ in nil }
 
-    /// What every expression may use.
+    /// The functions that every expression may use.
     package static let shared: FunctionTable = {
         var table = FunctionTable()
         table.addOperators()
@@ -47,7 +47,7 @@ package struct FunctionTable: Sendable {
             Overload(isMember: false, parameters: parameters, result: result, body: body))
     }
 
-    /// The first parameter stands before the dot.
+    /// Adds a member function, whose first parameter is the receiver.
     package mutating func addMember(
         _ name: String, _ parameters: [CELType], _ result: CELType,
         _ body: @escaping Overload.Body
@@ -78,7 +78,7 @@ package struct Budget: Sendable {
 
     package init(_ limit: Int) { left = limit }
 
-    /// Takes away what has been spent elsewhere.
+    /// Subtracts a cost that was incurred elsewhere.
     package mutating func take(_ cost: Int) { left -= cost }
 
     mutating func spend(_ cost: Int = 1) throws(CELError) {
@@ -86,6 +86,6 @@ package struct Budget: Sendable {
         if left < 0 { throw .costLimit }
     }
 
-    /// For reading `size` characters or items.
+    /// Charges the cost of reading `size` characters or items.
     mutating func spend(reading size: Int) throws(CELError) { try spend(size / 10) }
 }

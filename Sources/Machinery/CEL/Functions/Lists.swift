@@ -106,7 +106,7 @@ extension FunctionTable {
 }
 
 extension CELValue {
-    /// What a sum of such values begins with.
+    /// The zero value from which a sum of such values starts.
     fileprivate var zero: CELValue {
         switch self {
         case .uint: .uint(0)

@@ -45,7 +45,7 @@ private struct URLValue: CELOpaque, Equatable {
     static let typeName = "kubernetes.URL"
     let text: String
     let scheme: String
-    /// With its port.
+    /// The host, including the port.
     let host: String
     let path: String
     private let rawQuery: String
@@ -98,7 +98,7 @@ private struct URLValue: CELOpaque, Equatable {
         return String(rest.drop { $0 == ":" })
     }
 
-    /// In the order in which the names first appear.
+    /// The query parameters, in the order in which their names first appear.
     var query: [(name: String, values: [String])] {
         var found: [(name: String, values: [String])] = []
         for pair in rawQuery.split(separator: "&") {

@@ -10,7 +10,7 @@ extension FunctionTable {
         addDoubles()
         addTexts()
         addLookups()
-        // Declared for the checker; the evaluator knows them.
+        // Declared only for the checker; the evaluator implements them itself.
         for name in ["_&&_", "_||_"] {
             add(name, [.bool, .bool], .bool) { _, _ throws(CELError) in throw .noOverload }
         }
@@ -82,7 +82,7 @@ extension FunctionTable {
         }
     }
 
-    /// `zero` is the complaint about a second operand of 0; nil where that is harmless.
+    /// `zero` is the error message if the second operand is 0; nil if 0 is allowed.
     private mutating func addInteger(
         _ name: String, _ signed: @escaping Checked<Int64>, _ unsigned: @escaping Checked<UInt64>,
         by zero: String?
@@ -199,7 +199,7 @@ extension FunctionTable {
 }
 
 extension CELValue {
-    /// How much there is to read.
+    /// The value's length, for computing the cost of reading it.
     var size: Int {
         switch self {
         case .string(let text): text.utf8.count

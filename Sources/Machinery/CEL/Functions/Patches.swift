@@ -3,7 +3,7 @@
 /// Upstream: kubernetes apiserver/pkg/cel/library/jsonpatch.go.
 extension FunctionTable {
     package mutating func addPatches() {
-        // A key as a JSON pointer has it: RFC 6901, section 3.
+        // Escapes a key for a JSON pointer: RFC 6901, section 3.
         add("jsonpatch.escapeKey", [.string], .string) { arguments, budget throws(CELError) in
             let key = arguments[0].string ?? ""
             try budget.spend(reading: key.utf8.count)

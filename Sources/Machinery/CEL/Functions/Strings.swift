@@ -14,7 +14,7 @@ extension FunctionTable {
         addPatterns()
     }
 
-    /// Adds a member of a text that gives a text.
+    /// Adds a string method that returns a string.
     private mutating func addText(
         _ name: String, _ parameters: [CELType],
         _ body: @escaping @Sendable (_ text: String, _ rest: [CELValue]) throws(CELError) -> String
@@ -135,7 +135,7 @@ extension FunctionTable {
         }
     }
 
-    /// The number at `position`, -1 (for "all") without one.
+    /// The integer argument at `position`; -1, meaning no limit, if it is missing.
     private static func limit(_ arguments: [CELValue], _ position: Int) -> Int {
         guard position < arguments.count, case .int(let limit) = arguments[position] else {
             return -1

@@ -86,7 +86,7 @@ extension FunctionTable {
         }
     }
 
-    /// `zone` is a place (`Europe/Berlin`) or a distance (`+08:00`).
+    /// `zone` is a zone name (`Europe/Berlin`) or an offset (`+08:00`).
     private static func secondsFromUTC(
         _ zone: String, at instant: SimulatedInstant
     ) throws(CELError) -> Int {

@@ -4,7 +4,7 @@
 extension FunctionTable {
     mutating func addVersions() {
         let type = CELType.opaque(SemanticVersion.typeName)
-        // With a second argument of true `v1.2` is taken for `1.2.0`.
+        // If the second argument is true, `v1.2` is normalized to `1.2.0`.
         for parameters in [[.string], [.string, .bool]] as [[CELType]] {
             add("semver", parameters, type) { arguments, _ throws(CELError) in
                 guard let version = Self.version(arguments) else {
@@ -59,7 +59,7 @@ private struct SemanticVersion: CELOpaque, Equatable {
         let numbers = parts.compactMap { Self.number($0, isLenient: isLenient) }
         guard parts.count == 3, numbers.count == 3 else { return nil }
         self.numbers = numbers
-        /// What follows the first mark, cut at its dots.
+        /// The part after the first separator, split at its dots.
         func rest(_ parts: [Substring]) -> [Substring] {
             parts.dropFirst().first?.split(separator: ".", omittingEmptySubsequences: false) ?? []
         }
@@ -78,7 +78,7 @@ private struct SemanticVersion: CELOpaque, Equatable {
         !text.isEmpty && text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "-") }
     }
 
-    /// Without zeros in front, unless the text is taken leniently.
+    /// Parses a number. Leading zeros are allowed only if `isLenient`.
     private static func number(_ text: Substring, isLenient: Bool = false) -> Int64? {
         guard !text.isEmpty, isNumeric(text), isLenient || text == "0" || text.first != "0" else {
             return nil

@@ -7,12 +7,12 @@
 /// ```
 package struct CompileIssue: Error, Hashable, Sendable {
     package var message: String
-    /// Characters before the place.
+    /// The position, as the number of characters before it.
     package var place: Int
 
-    /// The issue with the line of `source` in which it stands.
+    /// The issue, together with the line of `source` in which it occurs.
     ///
-    /// The place is shown as wide as the characters before it: those that ASCII lacks count double.
+    /// The marker is aligned under the position; non-ASCII characters count as two columns.
     package func text(in source: String) -> String {
         // There is nothing to show.
         if source.isEmpty { return "ERROR: <input>:1:0: \(message)" }

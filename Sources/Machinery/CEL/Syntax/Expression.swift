@@ -13,7 +13,7 @@ indirect enum Expression: Sendable {
     /// `Type.name{field: value}`.
     case message(String, [MessageField], Place)
 
-    /// Where in the source something stands: how many characters lie before it.
+    /// A position in the source, as the number of characters before it.
     typealias Place = Int
 
     var place: Place {
@@ -25,7 +25,7 @@ indirect enum Expression: Sendable {
         }
     }
 
-    /// Whether the variable `name` stands anywhere in it; one that a macro binds hides it.
+    /// Whether the expression uses the variable `name`. A macro's variable of that name hides it.
     func mentions(_ name: String) -> Bool {
         switch self {
         case .literal: false
@@ -49,7 +49,7 @@ indirect enum Expression: Sendable {
 struct MessageField: Sendable {
     var name: String
     var value: Expression
-    /// Whether it is left out if the value is an optional without one.
+    /// Whether the field is omitted if its value is an empty optional.
     var isOptional: Bool
     var place: Expression.Place
 }
@@ -60,7 +60,7 @@ struct Comprehension: Sendable {
         case all, exists
         case existsOne = "exists_one"
         case map, filter, transformList, transformMap, transformMapEntry
-        /// The items in the order of what the body makes of them.
+        /// Sorts the items by the body's result.
         case sortBy
         /// `optMap` and `optFlatMap`, over the value of an optional.
         case optMap, optFlatMap
@@ -69,8 +69,8 @@ struct Comprehension: Sendable {
     var range: Expression
     /// One name for items (or keys of a map); two for index and item, or key and value.
     var variables: [String]
-    /// Which items count; nil for all.
+    /// A filter for the items; nil selects all.
     var condition: Expression?
-    /// What is asked of, or made of, each.
+    /// The predicate or transformation that is applied to each item.
     var body: Expression
 }

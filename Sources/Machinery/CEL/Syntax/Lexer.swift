@@ -129,7 +129,7 @@ struct Lexer {
 
     // MARK: - Strings
 
-    /// Reads a string or bytes literal if one begins here: quotes of four kinds behind `r` and `b`.
+    /// Reads a string or bytes literal, if one begins here: optional `r` and `b`, then quotes.
     private mutating func stringLiteral() throws(CompileIssue) -> Bool {
         var offset = 0
         var isRaw = false
@@ -187,7 +187,7 @@ private struct StringLiteral {
         text.unicodeScalars.append(scalar)
     }
 
-    /// Takes in what follows a backslash at `position`; returns what lies behind.
+    /// Reads the escape after the backslash at `position`, and returns the position after it.
     mutating func escape(_ source: [Unicode.Scalar], _ position: Int) throws(CompileIssue) -> Int {
         func issue() -> CompileIssue {
             CompileIssue(message: "Syntax error: invalid escape sequence", place: position - 1)

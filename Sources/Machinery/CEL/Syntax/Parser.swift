@@ -4,11 +4,11 @@
 /// become calls of one function with that whole name.
 struct Parser {
     private var tokens: [Token]
-    /// Tells a namespace from a variable.
+    /// Used to distinguish a namespace from a variable.
     private let functions: FunctionTable
     private var position = 0
     private var depth = 0
-    /// As deep as cel-go reads, and as the stack bears.
+    /// The nesting limit of cel-go, which also fits the stack.
     private static let depthMax = 250
 
     static func parse(
@@ -53,7 +53,7 @@ struct Parser {
             place: token.place)
     }
 
-    /// Counts a level of the tree, which the evaluator will descend too.
+    /// Counts one nesting level, because the evaluator will recurse as deeply as the parser.
     private mutating func descend() throws(CompileIssue) {
         depth += 1
         guard depth <= Self.depthMax else {
@@ -98,7 +98,7 @@ struct Parser {
         return Self.balanced("_&&_", terms[...], places[...])
     }
 
-    /// Long chains as trees of little depth, as cel-go does.
+    /// Builds a balanced tree from a long chain of operands, as cel-go does.
     private static func balanced(
         _ name: String, _ terms: ArraySlice<Expression>, _ places: ArraySlice<Int>
     ) -> Expression {
@@ -149,7 +149,7 @@ struct Parser {
         guard skip("-") else { return try member() }
         try descend()
         defer { depth -= 1 }
-        // A literal takes its sign in: the least integer cannot be written otherwise.
+        // The minus sign becomes part of the literal, so that `Int64.min` can be written.
         switch token.kind {
         case .minInt:
             position += 1

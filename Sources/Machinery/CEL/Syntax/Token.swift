@@ -5,18 +5,17 @@ struct Token: Sendable {
         /// A field's name between backticks.
         case quotedIdentifier(String)
         case int(Int64)
-        /// The magnitude of `Int64.min`, which only a minus sign makes a number.
+        /// The magnitude of `Int64.min`, which is valid only after a minus sign.
         case minInt
         case uint(UInt64)
         case double(Double)
         case string(String)
         case bytes([UInt8])
-        /// `+`, `&&`, `in`, `true` and their like.
+        /// An operator or a keyword, such as `+`, `&&`, `in` or `true`.
         case symbol(String)
         case end
     }
     var kind: Kind
-    /// As it is written.
     var text: String
     var place: Int
 }

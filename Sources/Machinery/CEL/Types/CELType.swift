@@ -6,13 +6,13 @@ package indirect enum CELType: Hashable, Sendable, CustomStringConvertible {
     case list(CELType)
     case map(CELType, CELType)
     case optional(CELType)
-    /// A type itself, as `type(1)` and `int` are.
+    /// The type of a type, such as the value of `type(1)` or `int`.
     case type
-    /// Members with types of their own.
+    /// An object whose fields each have their own type.
     case object(ObjectType)
     /// A value of a library: `kubernetes.Quantity`, `net.IP`.
     case opaque(String)
-    /// In a declaration: any type, the same wherever the letter stands.
+    /// A type parameter in a declaration. Equal letters stand for the same type.
     case parameter(String)
 
     package var description: String {
@@ -47,7 +47,7 @@ package indirect enum CELType: Hashable, Sendable, CustomStringConvertible {
 /// A type with named fields. Fields are looked up lazily, because a schema may be recursive.
 package struct ObjectType: Hashable, Sendable, CustomStringConvertible {
     package struct Field: Sendable {
-        /// As in the object; an expression may have to write it otherwise (`EscapedName`).
+        /// The field's name in the object. An expression may have to escape it (`EscapedName`).
         package var name: String
         package var type: CELType
 

@@ -98,7 +98,7 @@ struct Checker {
         return type
     }
 
-    /// The one type of a literal's items.
+    /// The common type of the items in a list or map literal.
     private mutating func joined(_ items: [(type: CELType, place: Int)]) -> CELType {
         guard var result = items.first?.type else { return .dyn }
         for item in items.dropFirst() where item.type != result {
@@ -113,7 +113,7 @@ struct Checker {
         return result
     }
 
-    /// The argument list of `format` may mix types.
+    /// Checks the argument list of `format`, which may mix types.
     private mutating func mixed(_ argument: Expression) -> CELType {
         guard case .list(let items, _) = argument else { return type(of: argument) }
         for item in items { _ = element(item.item, item.isOptional) }
@@ -174,7 +174,7 @@ struct Checker {
         return report("found no matching overload for '\(name)' applied to '\(applied)'", place)
     }
 
-    /// Both branches of `?:` have one type.
+    /// Checks that both branches of `?:` have the same type, and returns that type.
     private mutating func choice(_ types: [CELType], _ place: Int) -> CELType {
         var bindings: [String: CELType] = [:]
         let parameters: [CELType] = [.bool, .parameter("A"), .parameter("A")]
@@ -186,7 +186,7 @@ struct Checker {
             "found no matching overload for '_?_:_' applied to '(\(texts))'", place)
     }
 
-    /// What stands at an index, where the container says more than a declaration can.
+    /// The result type of indexing, derived from the container's own type.
     private func index(_ types: [CELType], _ name: String) -> CELType? {
         let found: CELType
         switch (types[0], types[1]) {
@@ -284,7 +284,7 @@ struct Checker {
         if case .map(let key, _) = range { key } else if case .list = range { .int } else { .dyn }
     }
 
-    /// The types of the macro's variables; nil if there is nothing to go over.
+    /// The types of the macro's variables; nil if `range` cannot be iterated.
     private func items(of range: CELType, _ macro: Comprehension) -> [CELType]? {
         let isPair = macro.variables.count == 2
         switch (macro.kind, range) {

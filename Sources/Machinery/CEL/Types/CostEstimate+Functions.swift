@@ -1,4 +1,4 @@
-/// What calls cost, and how large their values can be.
+/// The estimated costs of calls, and the maximum sizes of their results.
 extension CostEstimate {
     func call(_ name: String, _ arguments: [Expression]) -> Outcome {
         let all = arguments.map(of)
@@ -42,7 +42,7 @@ extension CostEstimate {
             return nil
         }
         let reading = Self.reading(text)
-        // Each character may begin a match, and each step of a pattern costs a quarter.
+        // A match may begin at each character, and each character of the pattern costs 0.25.
         let pattern = ((all.count > 1 ? all[1].size : 0) * 0.25).rounded(.up)
         let search = Self.product(Self.reading(text + 1), pattern)
         switch name {
@@ -65,10 +65,10 @@ extension CostEstimate {
         }
     }
 
-    /// How long a text can get when `old` gives way to `new` characters.
+    /// The maximum length of a string after `old` is replaced by `new` characters.
     private static func replaced(_ text: Double, _ old: Expression, by new: Double) -> Double {
         guard case .literal(let value, _) = old, value.size > 0 else {
-            // An empty text stands between all characters, and one of a variable may be empty.
+            // An empty `old` matches between all characters, and a variable may be empty.
             return text + (text + 1) * new
         }
         return text * max(1, new / Double(value.size))
@@ -111,12 +111,12 @@ extension CostEstimate {
         (list.itemType?.sizeMax ?? list.itemSize) > 1
     }
 
-    /// Looking at each item once.
+    /// The cost of examining each item once.
     private static func comparing(_ list: Outcome) -> Double {
         product(list.size, isText(list) ? 1 + reading(list.itemType?.sizeMax ?? .infinity) : 1)
     }
 
-    /// Comparing each item with each other.
+    /// The cost of comparing each item with every other item.
     static func sorting(_ list: Outcome) -> Double {
         let pairs = list.size * list.size
         return 2 * pairs + (isText(list) ? reading(pairs) : 0) + 11
@@ -133,7 +133,7 @@ extension CostEstimate {
         case "containsIP": return Outcome(cost + Self.reading(text) + 4)
         case "containsCIDR": return Outcome(cost + Self.reading(text) + 7)
         case "format": return Outcome(cost + Self.reading(all[0].size), size: .infinity)
-        // As if a name's rule were a pattern of 128 characters.
+        // A named format costs as much as a pattern of 128 characters.
         case "validate": return Outcome(cost + 32 * Self.reading(text), size: .infinity)
         default:
             let result = FunctionTable.shared.overloads[name]?.first?.result

@@ -1,35 +1,35 @@
 /// The maximum size of a value according to its schema; used to estimate costs.
 package protocol SizedType: Sendable {
-    /// The longest text, the most items or entries; 0 for everything else.
+    /// The maximum length of a string, list or map; 0 for other types.
     var sizeMax: Double { get }
     func member(_ name: String) -> (any SizedType)?
-    /// An item of a list, a value of a map.
+    /// The type of a list's items or of a map's values.
     var item: (any SizedType)? { get }
-    /// Whether the keys, not the values, are what a macro goes over.
+    /// Whether this is a map, so that a macro iterates over keys instead of values.
     var isMap: Bool { get }
 }
 
 extension Program {
-    /// What running it can cost at most, where its variables are as large as they may be.
+    /// The maximum cost of running the program, if all variables have their maximum size.
     ///
-    /// Upstream: cel-go checker/cost.go, kubernetes apiserver/pkg/cel/library/cost.go. The prices are
-    /// those that a real API server names when it refuses a rule.
+    /// Upstream: cel-go checker/cost.go, kubernetes apiserver/pkg/cel/library/cost.go. The costs
+    /// match those that a real API server reports when it refuses a rule.
     package func costEstimate(_ variables: [String: any SizedType]) -> Double {
         CostEstimate(variables: variables).of(expression).cost
     }
 }
 
-/// Adds up what the parts of an expression cost. What functions cost is in `CostEstimate+Functions`.
+/// Adds up the costs of an expression's parts. `CostEstimate+Functions` has the costs of functions.
 struct CostEstimate {
     /// What an expression costs, and what is known of its value.
     struct Outcome {
         var cost: Double
-        /// Unit: characters of a text, items of a list; 1 for what was computed and is neither,
-        /// infinite where nobody knows.
+        /// Unit: characters of a string or items of a list; 1 for other computed values, and
+        /// infinity if unknown.
         var size: Double
-        /// What the schema says of it.
+        /// The schema of the value.
         var type: (any SizedType)?
-        /// What the schema says of the items.
+        /// The schema of the items.
         var itemType: (any SizedType)?
         /// The size of an item taken from this value, if no schema gives it.
         var itemSize = 0.0
@@ -65,7 +65,7 @@ struct CostEstimate {
 
     var variables: [String: any SizedType]
 
-    /// Reading so many characters, or comparing as many items.
+    /// The cost of reading `size` characters, or of comparing `size` items.
     static func reading(_ size: Double) -> Double { (size * 0.1).rounded(.up) }
 
     func of(_ expression: Expression) -> Outcome {
@@ -108,13 +108,13 @@ struct CostEstimate {
 
     // MARK: - Macros
 
-    /// What a macro costs beside its condition and its body: in each turn, and once.
+    /// The overhead of a macro, without its condition and body: per iteration, and once.
     private static func price(_ kind: Comprehension.Kind) -> (turn: Double, once: Double) {
         switch kind {
         case .all: (3, 1)
         case .exists: (4, 1)
         case .existsOne: (2, 2)
-        // A list is made for each item, and joined to what there is.
+        // Each iteration creates a list and appends it to the result.
         case .map, .transformList: (listCreation + 2, listCreation + 1)
         case .filter: (listCreation + 3, listCreation + 1)
         case .sortBy: (listCreation + 2, 2 * listCreation + 3)

@@ -44,7 +44,7 @@ package struct DeviceSelector: Sendable {
         }
     }
 
-    /// Whether it chooses `device`, a member of a ResourceSlice of `driver`.
+    /// Whether the expression selects `device`, an entry in a ResourceSlice of `driver`.
     ///
     /// - Throws: If the expression fails, for example on an attribute that the device lacks.
     package func selects(_ device: Value, of driver: String) throws(CELError) -> Bool {

@@ -2,7 +2,7 @@ import API
 
 /// A CEL map: either a wrapped JSON object, or entries that an expression built.
 package struct CELMap: Sendable {
-    /// Keys that are equal as numbers are one key.
+    /// Numerically equal keys, such as 1 and 1u, are the same key.
     private enum Key: Hashable {
         case bool(Bool)
         case number(Int128)
@@ -41,7 +41,7 @@ package struct CELMap: Sendable {
         }
     }
 
-    /// In the order of the object, or in which they were put in.
+    /// The entries, in the object's order or in insertion order.
     var entries: [(key: CELValue, value: CELValue)] {
         switch storage {
         case .object(let object, let type):
@@ -77,7 +77,7 @@ package struct CELMap: Sendable {
         guard positions[index] == nil else {
             throw CELError("insert failed: key \(key.string ?? "") already exists")
         }
-        storage = .built([], positions: [:])  // One owner while they grow.
+        storage = .built([], positions: [:])  // Avoids a copy on write.
         positions[index] = entries.count
         entries.append((key, value))
         storage = .built(entries, positions: positions)

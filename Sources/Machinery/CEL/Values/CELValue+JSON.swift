@@ -3,9 +3,9 @@ import Encoding
 import Simulation
 
 extension CELValue {
-    /// The value as it stands in an object.
+    /// The value as JSON.
     ///
-    /// - Throws: For what JSON cannot say: types, optionals, values of libraries.
+    /// - Throws: For values that JSON cannot represent: types, optionals and library values.
     package func json() throws(CELError) -> Value {
         switch self {
         case .null: return .null
@@ -36,7 +36,7 @@ extension CELValue {
         }
     }
 
-    /// Its type as a text, for messages.
+    /// The name of the value's type, for error messages.
     package var typeText: String { messageName ?? type.description }
 
     /// The name of the value's message type; nil if the value is not a message.

@@ -18,7 +18,7 @@ package enum CELValue: Sendable {
     /// Unit: nanoseconds.
     case duration(Int64)
     case type(CELType)
-    /// Something or nothing: one item or none.
+    /// An optional value, stored as an array of zero or one items.
     case optional([CELValue])
     case opaque(any CELOpaque)
 }
@@ -50,16 +50,16 @@ package struct CELError: Error, Hashable, Sendable, CustomStringConvertible {
     package init(_ description: String) { self.description = description }
 
     package static let noOverload = CELError("no such overload")
-    /// As cel-go ends an evaluation that costs too much.
+    /// cel-go's error for an evaluation that exceeds its cost limit.
     static let costLimit = CELError("operation cancelled: actual cost limit exceeded")
 
-    /// Whether it was not the expression that failed, but its budget.
+    /// Whether the evaluation failed because it exceeded its budget.
     package var isCostLimit: Bool { self == .costLimit }
 }
 
 extension CELValue {
-    /// A JSON value as an expression of that type sees it: a `date-time` is a timestamp, an integer
-    /// where a number is expected is a double. Members are only looked at when they are asked for.
+    /// Converts a JSON value to the given CEL type: a `date-time` becomes a timestamp, and an
+    /// integer becomes a double where a number is expected. Members are converted lazily.
     package init(_ value: Value, as type: CELType = .dyn) {
         switch (value, type) {
         case (.null, _): self = .null
@@ -88,7 +88,7 @@ extension CELValue {
     package var string: String? { if case .string(let text) = self { text } else { nil } }
     package var bool: Bool? { if case .bool(let flag) = self { flag } else { nil } }
 
-    /// What `type(x)` is, without what a list holds.
+    /// The result of `type(x)`, which does not include the item type of a list.
     var type: CELType {
         switch self {
         case .null: .null
@@ -108,7 +108,7 @@ extension CELValue {
         }
     }
 
-    /// Whether the value may stand where a declaration says `type`.
+    /// Whether the value is valid for a parameter that is declared as `type`.
     func fits(_ type: CELType) -> Bool {
         switch (self, type) {
         case (_, .dyn), (_, .parameter), (.null, .null), (.bool, .bool), (.int, .int),
@@ -149,7 +149,7 @@ extension CELValue {
 
     enum Order { case before, same, after }
 
-    /// How two values of one kind, or two numbers, are ordered; nil if they are not.
+    /// Compares two values of the same type, or two numbers; nil if they cannot be ordered.
     static func order(_ left: CELValue, _ right: CELValue) -> Order? {
         func compare<T: Comparable>(_ left: T, _ right: T) -> Order {
             left < right ? .before : left == right ? .same : .after

@@ -11,7 +11,7 @@ package import Simulation
 /// The role `replicaset-2` adds an instance. A process *offers* a component while the process runs
 /// that component. A replacement ends with that process, and starts again at the next offer.
 package final class ActorRegistry: Sendable {
-    /// Runs in a built-in component's place, with that component's client, until it is cancelled.
+    /// Runs instead of a built-in component, with that component's client, until it is cancelled.
     package typealias Substitute = @Sendable (KubeClient) async -> Void
 
     private struct Offer {
@@ -32,7 +32,7 @@ package final class ActorRegistry: Sendable {
     }
 
     private struct State {
-        /// By component. Several processes can offer the same component.
+        /// The offers by component. Several processes can offer the same component.
         var offers: [String: [Offer]] = [:]
         var substitutes: [String: (title: String?, run: Substitute)] = [:]
         var roles: [RaceActor.Role] = []
@@ -145,7 +145,7 @@ package final class ActorRegistry: Sendable {
         for role in roles { update(role.component) }
     }
 
-    /// Puts `substitute` in the place of `component`, in races too. Nil puts the built-in back.
+    /// Replaces `component` with `substitute`, also in races. Nil restores the built-in component.
     package func substitute(_ component: String, title: String? = nil, by substitute: Substitute?) {
         state.value.substitutes[component] = substitute.map { (title: title, run: $0) }
         if substitute == nil { state.value.offers[component]?.removeAll(where: \.needsSubstitute) }
@@ -231,7 +231,7 @@ extension RaceActor {
             lease: role.component, component: role.component, host: role.name, releasesLease: false)
         configuration.namespace = role.scope.namespace
         let elector = LeaderElector(configuration, client: client)
-        // A leader that has lost its Lease goes on working until it notices the loss.
+        // A leader that has lost its Lease keeps working until it notices the loss.
         let isWorking = Confined(simulation, false)
         remember { [.candidate(believesItLeads: isWorking.value)] }
         return await elector.run {

@@ -31,7 +31,7 @@ package struct EventLane: Sendable {
     /// The object as the actor last heard of it.
     package subscript(name: NamespacedName) -> Value? { objects[name] }
 
-    /// Takes an event from the API server. Returns false if the event needs no move, and has arrived.
+    /// Queues an event from the API server. Returns false if the event needs no move and was delivered at once.
     package mutating func hold(_ event: WatchEvent) -> Bool {
         let name = NamespacedName(of: event.object)
         let earlier = groups.lastIndex { NamespacedName(of: $0.summary.object) == name }

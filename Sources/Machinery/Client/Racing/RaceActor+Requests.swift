@@ -6,7 +6,7 @@ extension RaceActor {
     /// A request that changes an object of the race.
     package struct Write: Sendable {
         package let info: RequestInfo
-        /// The object, the patch or the options of a deletion.
+        /// The request body: the object, the patch or the `DeleteOptions`.
         package let body: Value?
 
         package init(_ request: APIRequest) {

@@ -50,7 +50,7 @@ package final class RaceActor: Sendable {
     }
 
     /// Something that the actor has done with an object of the scope.
-    package enum Deed: Sendable {
+    package enum Activity: Sendable {
         /// The actor has begun the sync that has this id in the history.
         case sync(entry: Int)
         case remark(Remark)
@@ -65,7 +65,7 @@ package final class RaceActor: Sendable {
 
     private struct Waiter {
         var id: Int
-        /// Returns nil once the task needs no move any more.
+        /// Returns the task's next step, or nil once the task no longer needs a move.
         var step: @Sendable () -> Step?
     }
 
@@ -76,7 +76,7 @@ package final class RaceActor: Sendable {
         var watches: [RaceWatch] = []
         var queues: [@Sendable () -> [History.Subject]] = []
         var memories: [@Sendable () -> [Remark]] = []
-        var deeds: [Deed] = []
+        var activities: [Activity] = []
         var hasEnded = false
         var isSettingUp = false
     }
@@ -106,7 +106,7 @@ package final class RaceActor: Sendable {
     /// - Returns: False if no move was needed, because the queue is empty or its first key is
     ///   outside the scope.
     @discardableResult
-    package func awaitTurn(for key: @escaping @Sendable () -> History.Subject?)
+    package func awaitMove(for key: @escaping @Sendable () -> History.Subject?)
         async throws(CancellationError) -> Bool
     {
         let scope = role.scope
@@ -146,7 +146,7 @@ package final class RaceActor: Sendable {
         state.value.memories.append(remarks)
     }
 
-    /// Adds `remark` to the story of the move, unless the current sync is outside the scope.
+    /// Records `remark` for the move's description, unless the sync is outside the scope.
     package func report(_ remark: Remark) {
         if currentSync.map({ role.scope.contains($0) }) ?? true { note(.remark(remark)) }
     }
@@ -160,7 +160,7 @@ package final class RaceActor: Sendable {
         return simulation.history[id]?.action.subject
     }
 
-    func note(_ deed: Deed) { state.value.deeds.append(deed) }
+    func note(_ activity: Activity) { state.value.activities.append(activity) }
 
     /// Suspends the current task until it gets a move, or until `step` returns nil.
     func wait(before step: @escaping @Sendable () -> Step?) async throws(CancellationError)
@@ -197,8 +197,8 @@ package final class RaceActor: Sendable {
     /// What the actor remembers besides its cache.
     package var memory: [Remark] { state.value.memories.flatMap { $0() } }
 
-    /// Whether the actor's last move is unfinished: a request or a sync is under way, and needs no
-    /// move.
+    /// Whether the actor's last move is unfinished: a request or a sync is running, and is not
+    /// waiting for a move.
     package var isBusy: Bool {
         let hasWriteReady = steps.contains { if case .write = $0 { true } else { false } }
         return openRequests.value > 0 || openSyncs.value > 0 && !hasWriteReady
@@ -207,7 +207,7 @@ package final class RaceActor: Sendable {
     /// Whether the actor has crashed, or has left the race.
     package var hasEnded: Bool { state.value.hasEnded }
 
-    /// Whether the race is beginning. Meanwhile the actor takes a free Lease without a move.
+    /// Whether the race is being set up. The actor then takes a free Lease without a move.
     package var isSettingUp: Bool {
         get { state.value.isSettingUp }
         set { state.value.isSettingUp = newValue }
@@ -243,7 +243,7 @@ package final class RaceActor: Sendable {
     package func review() { changes.wakeAll() }
 
     /// Returns what the actor has done since the last call.
-    package func takeDeeds() -> [Deed] { exchange(&state.value.deeds, with: []) }
+    package func takeActivities() -> [Activity] { exchange(&state.value.activities, with: []) }
 
     func end() {
         state.value.hasEnded = true

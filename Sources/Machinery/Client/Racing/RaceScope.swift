@@ -1,12 +1,12 @@
 package import API
 package import Simulation
 
-/// The objects that a race is about. Events, keys and writes for other objects need no move.
+/// The objects that take part in a race. Events, keys and writes for other objects need no move.
 package struct RaceScope: Sendable {
     package let namespace: String
     /// If this is not empty, the race is about these resources only.
     package let resources: [APIResource]
-    /// The UIDs of the objects that existed before a closed puzzle began, and that are no part of it.
+    /// The UIDs of the objects that existed before a closed puzzle began, and that do not belong to it.
     package var hiddenUIDs: Set<String> = []
     /// The plural names of the cluster-scoped resources that the race is about.
     private let clusterResources: Set<String>
@@ -43,7 +43,7 @@ package struct RaceScope: Sendable {
             && Self.standardObjects[resource] != name.name
     }
 
-    /// Whether `object` is missing from the board and from the actor's cache.
+    /// Whether `object` is hidden from the race's board and from the actor's cache.
     package func hides(_ object: Value) -> Bool {
         !hiddenUIDs.isEmpty && hiddenUIDs.contains(object["metadata"]["uid"].string ?? "")
     }

@@ -41,7 +41,7 @@ package final class RaceWatch: Sendable {
     /// The objects of the scope that the actor has heard of, and the events on their way.
     package var lane: EventLane { state.value }
 
-    /// Whether the actor must not learn of `object`, because it is no part of a closed puzzle.
+    /// Whether `object` is hidden from the actor, because it does not belong to a closed puzzle.
     func hides(_ object: Value) -> Bool { scope.hides(object) }
 
     /// Replaces the cache with the result of a list request, and drops the events on their way.

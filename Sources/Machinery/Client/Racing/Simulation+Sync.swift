@@ -3,9 +3,9 @@ package import Simulation
 extension Simulation {
     /// Runs `body` as one reconcile of a component that can be an actor.
     ///
-    /// At the pace `step`, a reconcile waits at the gate `reconciles`. An actor's reconcile skips
-    /// that gate, because the actor has already waited for its move. The history names
-    /// a second instance like this: `replicaset-controller (replicaset-2)`.
+    /// With `--pace step`, a reconcile waits until the `ReconcileGate` releases it. An actor's
+    /// reconcile skips that gate, because the actor has already waited for its move. The history
+    /// names a second instance like this: `replicaset-controller (replicaset-2)`.
     package func sync<Result>(
         _ subject: History.Subject, by component: String, because cause: Cause?,
         _ body: () async -> Result

@@ -2,7 +2,7 @@ import Encoding
 
 /// The command line: `:w`, `:s`, `:set` and the others.
 extension Vi {
-    /// Each name with the shortest start that means it.
+    /// Each command with its shortest abbreviation.
     private static let commands: KeyValuePairs = [
         "write": "w", "wq": "wq", "wall": "wa", "wqall": "wqa", "xit": "x", "xall": "xa",
         "quit": "q", "qall": "qa", "cquit": "cq", "update": "up", "edit": "e", "read": "r",
@@ -47,7 +47,7 @@ extension Vi {
                 $0.key.hasPrefix(word) && word.hasPrefix($0.value)
             })?.key
         else {
-            // Vim's own commands begin with a small letter or a sign.
+            // Vim's own commands begin with a lowercase letter or a symbol.
             throw first.isUppercase
                 ? .error("E492: Not an editor command: \(rest)")
                 : .unsupported("The command :\(word)")
@@ -73,7 +73,7 @@ extension Vi {
         }
     }
 
-    /// The `|` before the next command, behind so many delimiters of a pattern.
+    /// The `|` before the next command, searched after skipping `delimiters` pattern delimiters.
     private static func bar(in argument: Substring, skipping delimiters: Int) -> Substring.Index? {
         var rest = argument
         if delimiters > 0, let delimiter = rest.first {
@@ -82,7 +82,7 @@ extension Vi {
         return rest.firstIndex(of: "|")
     }
 
-    /// Rows from 0; -1 is before the first line.
+    /// Parses a line range. Rows count from 0, and -1 is before the first line.
     private func range(_ rest: inout Substring) throws(Failure) -> ClosedRange<Int>? {
         if rest.first == "%" {
             rest.removeFirst()
@@ -129,7 +129,7 @@ extension Vi {
         return row
     }
 
-    /// False if `command` is not about files or settings.
+    /// Runs a command about files or settings. Returns false for any other command.
     private func onFile(
         _ command: String, _ argument: String, _ isForced: Bool, _ range: ClosedRange<Int>?
     ) throws(Failure) -> Bool {
@@ -170,7 +170,7 @@ extension Vi {
         return true
     }
 
-    /// The words that are known act, even if another is refused.
+    /// Applies all known options, even if another option is refused.
     private func set(_ words: [Substring]) throws(Failure) {
         var failure: Failure?
         for word in words {
@@ -293,7 +293,7 @@ extension Vi {
         cursor = firstNonBlank(rows.lowerBound)
     }
 
-    /// `line` with each run of blanks that has a tab written as the settings want it.
+    /// `line` with each run of blanks that contains a tab rewritten to match the tab settings.
     private func retabbed(_ line: TextBuffer.Line) -> TextBuffer.Line {
         var result = TextBuffer.Line()
         var rest = line[...]

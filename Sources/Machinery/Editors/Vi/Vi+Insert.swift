@@ -11,7 +11,7 @@ extension Vi {
         var opensLines = false
         /// Whether the line has only the blanks of `autoindent`, which go away if nothing is typed.
         var hasIndent = false
-        /// The rows that get the same text at the end, in a screen column. `pads` fills up short ones.
+        /// For a block insert: the other rows that get the text, and its screen column. `pads` extends short rows.
         var block: (rows: Range<Int>, column: Int, pads: Bool)?
         /// Ctrl-R or Ctrl-V, while it waits for the next key.
         var prefix: Character?
@@ -46,7 +46,7 @@ extension Vi {
             lastChange?.keys.append(key)
             return try type(key)
         }
-        // What is typed after a move is a change of its own.
+        // Text that is typed after a cursor move is a separate change.
         let rows = [Key.up: -1, .down: 1, .pageUp: 2 - size.rows, .pageDown: size.rows - 2][key]
         var place =
             rows.map {
@@ -123,7 +123,7 @@ extension Vi {
         insertion.hasIndent = false
     }
 
-    /// Makes the blanks before the cursor end in a screen column.
+    /// Adjusts the blanks before the cursor so that they end at the screen column `column`.
     private func fillBlanks(to column: Int) throws(Failure) {
         let start = Position(
             cursor.row,
@@ -162,7 +162,7 @@ extension Vi {
                     settings.indentsAutomatically && line.indent.count < cursor.column
                     ? line.indent.count : 0
             }
-            // Both stop once where the typing began.
+            // Ctrl-W and Ctrl-U stop once at the position where the insertion began.
             if start < insertion.start, insertion.start < cursor { start = insertion.start }
         }
         cursor = try replace(from: start, to: cursor, with: [[]])

@@ -9,7 +9,7 @@ extension Vi {
         var wanted: Int?
     }
 
-    /// The motion that `key` begins; nil if it is none. `operation` is the operator before it.
+    /// The motion that `key` begins, if any. `operation` is the operator before it.
     func motion(_ key: String, _ given: Int?, _ keys: inout KeyQueue, for operation: String? = nil)
         throws(Failure) -> Motion?
     {
@@ -99,7 +99,7 @@ extension Vi {
         return Motion(target: target, kind: kind)
     }
 
-    /// The row so many below the cursor, as far as there are any; it fails if there is none.
+    /// The row `offset` lines below the cursor, within the text. Throws if it cannot move.
     func row(_ offset: Int) throws(Failure) -> Int {
         let row = max(0, min(cursor.row + offset, lastRow))
         guard offset == 0 || row != cursor.row else { throw .impossible }
@@ -118,7 +118,7 @@ extension Vi {
         return place
     }
 
-    /// The next or previous place; the end of a line is one.
+    /// The next or previous position. The end of a line counts as a position.
     func neighbor(of place: Position, isForward: Bool) -> Position? {
         if isForward {
             return place.column < lines[place.row].count
@@ -136,7 +136,7 @@ extension Vi {
 
     // MARK: - Words
 
-    /// A word is a run of one kind; blanks and line ends are of kind 0.
+    /// A word is a run of characters of the same kind. Blanks and line ends have kind 0.
     func kind(at place: Position, isBig: Bool) -> Int {
         guard let character = character(at: place), !character.isBlank, character != "\u{3000}"
         else { return 0 }
@@ -149,7 +149,7 @@ extension Vi {
     {
         let isBig = key.last?.isUppercase == true
         let isForward = "wWeE".contains(key)
-        // `cw` leaves the blanks behind the word.
+        // `cw` keeps the blanks after the word.
         let changesWord =
             operation == "c" && key.lowercased() == "w" && kind(at: cursor, isBig: isBig) != 0
         let wantsEnd = changesWord || key.lowercased().hasSuffix("e")
@@ -214,7 +214,7 @@ extension Vi {
         )
     }
 
-    /// `%`: the partner of the next bracket in the line.
+    /// `%`: the bracket that matches the next bracket in the line.
     private func partner() throws(Failure) -> Position {
         let brackets = Array("()[]{}")
         guard let column = line.dropFirst(cursor.column).firstIndex(where: brackets.contains),
@@ -240,7 +240,7 @@ extension Vi {
 
     // MARK: - Text objects
 
-    /// `iw`, `a"`, `ip` and their like.
+    /// Text objects such as `iw`, `a"` and `ip`.
     func textObject(_ key: Character, isInner: Bool, _ count: Int) throws(Failure) -> Region {
         if key == "w" || key == "W" || key == "p" {
             let isParagraph = key == "p"
@@ -261,7 +261,7 @@ extension Vi {
         else { throw .unsupported("The text object \(key)") }
         var open = cursor
         if character(at: open) != pair[0] {
-            // Outside of any pair, Vim takes the next one.
+            // If the cursor is not inside a pair, Vim uses the next pair.
             do {
                 open = try unmatched(pair[0], against: pair[1], from: cursor, isForward: false)
             } catch {
@@ -284,7 +284,8 @@ extension Vi {
             : Region(start, Position(close.row - 1, lines[close.row - 1].count))
     }
 
-    /// `count` runs of equal kinds around `index`. Unless `isInner`, each takes the blanks behind it, or else those before.
+    /// `count` runs of equal kinds around `index`. Unless `isInner`, includes the trailing blanks,
+    /// or else the leading ones.
     private static func run(
         in kinds: [Int], at index: Int, isInner: Bool, _ count: Int, keepsIndent: Bool
     ) throws(Failure) -> Range<Int> {

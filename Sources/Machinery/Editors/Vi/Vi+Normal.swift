@@ -76,7 +76,7 @@ extension Vi {
         try apply(operation, to: region, register: register)
     }
 
-    /// The changes that need no motion; false if `key` is none.
+    /// Runs an edit that needs no motion. Returns false if `key` is not such an edit.
     private func edit(_ key: String, _ count: Int, _ register: Character?, _ keys: inout KeyQueue)
         throws(Failure) -> Bool
     {
@@ -213,7 +213,7 @@ extension Vi {
         marks[">"] = max(anchor, cursor)
     }
 
-    /// A key of visual mode that is no motion.
+    /// Handles a key of visual mode that is not a motion.
     private func select(
         _ key: String, _ count: Int, _ register: Character?, _ shape: Shape, _ keys: inout KeyQueue
     ) throws(Failure) {

@@ -1,6 +1,6 @@
 /// What operators do to a part of the text.
 extension Vi {
-    /// `end` is the place behind the last character. In a block, the columns are those of the screen.
+    /// `end` is the position after the last character. In a block, the columns are screen columns.
     struct Region {
         var start: Position
         var end: Position
@@ -238,7 +238,7 @@ extension Vi {
         }
     }
 
-    /// Ctrl-A and Ctrl-X, on the decimal number at or behind the cursor.
+    /// Ctrl-A and Ctrl-X, on the decimal number at or after the cursor.
     func add(_ amount: Int) throws(Failure) {
         func isDigit(_ character: Character) -> Bool { character.isASCII && character.isNumber }
         guard let found = line.dropFirst(cursor.column).firstIndex(where: isDigit) else {

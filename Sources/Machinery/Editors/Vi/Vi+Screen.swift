@@ -5,7 +5,7 @@ extension Vi {
     private var height: Int { max(1, size.rows - 1) }
     private var margin: Int { min(settings.scrollOffset, (height - 1) / 2) }
 
-    /// False if `key` does not scroll.
+    /// Handles a scrolling key. Returns false for any other key.
     func scroll(_ key: String, _ count: Int?) -> Bool {
         let page = max(1, height - 2)
         let times = count ?? 1
@@ -88,7 +88,7 @@ extension Vi {
         return (rows, place)
     }
 
-    /// Scrolls so that the cursor is seen, and says what to draw.
+    /// Scrolls until the cursor is visible, and returns the screen contents.
     package func picture(_ size: ScreenSize) -> Picture {
         self.size = size
         top = max(0, min(top, cursor.row - margin), cursor.row - height)
@@ -136,7 +136,7 @@ extension Vi {
         return Picture(rows: rows + [shown], cursor: (height, shown.width))
     }
 
-    /// What is being typed behind `:`, `/` or `?`.
+    /// The text being typed after `:`, `/` or `?`.
     private var typedLine: String? {
         if case .commandLine(let typed) = mode { return typed }
         guard

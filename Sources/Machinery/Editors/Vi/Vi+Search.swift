@@ -84,7 +84,7 @@ extension Vi {
         }
     }
 
-    /// `pattern`, or for an empty one the last; it is the last from now on.
+    /// Stores `pattern` as the last search and returns it. An empty pattern means the previous one.
     func remember(_ pattern: String, isForward: Bool? = nil) throws(Failure) -> String {
         guard let pattern = pattern.isEmpty ? lastSearch?.pattern : pattern else {
             throw .error("E35: No previous regular expression")
@@ -94,7 +94,7 @@ extension Vi {
         return pattern
     }
 
-    /// Where `/`, `?`, `n`, `N`, `*` or `#` leads.
+    /// The target of `/`, `?`, `n`, `N`, `*` or `#`.
     func search(_ key: String, _ count: Int, _ keys: inout KeyQueue) throws(Failure) -> Position {
         var place = cursor
         if key == "/" || key == "?" {
@@ -117,7 +117,7 @@ extension Vi {
         return place
     }
 
-    /// The keys up to Enter; Esc, or Backspace on nothing, gives up.
+    /// Reads the keys up to Enter. Esc, or Backspace on an empty line, cancels.
     static func typedPattern(_ keys: inout KeyQueue) throws(Failure) -> String {
         var text = ""
         while true {

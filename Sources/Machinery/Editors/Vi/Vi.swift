@@ -1,4 +1,4 @@
-/// The editor vi, as Vim has it: takes keys, and says what the screen shows.
+/// The editor vi, modelled on Vim: it takes keys and produces the screen contents.
 ///
 /// ```
 ///   insert ◀─ i a o c ─ normal ─ v V Ctrl-V ─▶ visual
@@ -11,7 +11,7 @@
 /// Differs: `vi` is Vim without plugins: no colours, no indentation by file type, one file and one window. What it
 /// lacks is refused by name in its last line.
 package final class Vi {
-    /// The files that `:w`, `:r` and `:e!` reach. A failure is a sentence for the last line.
+    /// File access for `:w`, `:r` and `:e!`. A failure is a message for the status line.
     package struct Files {
         let read: (_ name: String) -> [UInt8]?
         let write: (_ name: String, _ contents: [UInt8]) -> String?
@@ -41,9 +41,9 @@ package final class Vi {
 
     /// Why a command stops.
     enum Failure: Error {
-        /// It needs more keys.
+        /// The command needs more keys.
         case incomplete
-        /// It cannot be done here; Vim beeps.
+        /// The command is not possible at this position; Vim beeps.
         case impossible
         case error(String)
 
@@ -52,12 +52,12 @@ package final class Vi {
         }
     }
 
-    /// What `.` does again.
+    /// The change that `.` repeats.
     struct Change {
         var count: Int?
         var register: Character?
         var keys: [Key]
-        /// How much was selected: further lines, and columns.
+        /// The size of the selection: its additional rows, and its columns.
         var selection: (shape: Shape, rows: Int, columns: Int)?
     }
 
@@ -97,11 +97,11 @@ package final class Vi {
     var size = ScreenSize()
     var replayDepth = 0
     var keysLeft = Vi.keysMax
-    /// What the last line says.
+    /// The message in the status line.
     package var message = ""
-    /// Whether that is an error.
+    /// Whether `message` is an error.
     package internal(set) var hasFailed = false
-    /// Set once the editor has been left.
+    /// Set once the editor has quit.
     package internal(set) var exitCode: Int32?
 
     /// `contents` is nil for a new file.
@@ -128,7 +128,7 @@ package final class Vi {
     var line: TextBuffer.Line { buffer.line }
     var lastRow: Int { lines.count - 1 }
 
-    /// Takes a key; false once the editor has been left.
+    /// Handles a key. Returns false once the editor has quit.
     @discardableResult
     package func press(_ key: Key) -> Bool {
         recording?.keys.append(key)
@@ -180,14 +180,14 @@ package final class Vi {
         settle()
     }
 
-    /// Types `keys` as one step of undo, up to the first that fails.
+    /// Types `keys` as one undo step, and stops at the first key that fails.
     func replay(_ keys: [Key]) throws(Failure) {
         replayDepth += 1
         defer { replayDepth -= 1 }
         for key in keys where exitCode == nil { try take(key) }
     }
 
-    /// Puts the cursor on a character; only a selection may take in the line's end.
+    /// Moves the cursor onto a character. Only a selection may include the end of the line.
     func settle() {
         cursor.row = max(0, min(cursor.row, lastRow))
         anchor.row = min(anchor.row, lastRow)
@@ -195,7 +195,7 @@ package final class Vi {
         cursor.column = max(0, min(cursor.column, line.count - (mayPass ? 0 : 1)))
     }
 
-    /// Changes whole lines; marks move with theirs.
+    /// Replaces whole lines. Marks move with their lines.
     func replace(rows: Range<Int>, with new: [TextBuffer.Line]) throws(Failure) {
         guard lines.count + new.count - rows.count <= max(Self.linesMax, lines.count),
             new.allSatisfy({ $0.count <= Self.lineLengthMax })
@@ -270,7 +270,7 @@ struct KeyQueue {
         return key
     }
 
-    /// The character that `f`, `r` or `m` takes; Esc gives up.
+    /// Reads the character argument of `f`, `r` or `m`. Esc cancels.
     mutating func character() throws(Vi.Failure) -> Character {
         let key = try next()
         guard let character = key == .tab ? "\t" : key == .enter ? "\n" : key.character else {

@@ -6,7 +6,7 @@ struct ViSettings {
     var expandsTabs = false, indentsAutomatically = false, roundsShifts = false, isPasting = false
     var ignoresCase = false, hasSmartCase = false, wrapsSearch = true
     var tabStop = 8, shiftWidth = 8, softTabStop = 0, scrollOffset = 5
-    /// What `paste` has switched off.
+    /// The earlier values of the settings that `paste` has turned off.
     private var beforePaste: (expandsTabs: Bool, indents: Bool, softTabStop: Int)?
 
     var shift: Int { shiftWidth == 0 ? tabStop : shiftWidth }
@@ -31,12 +31,12 @@ struct ViSettings {
         ]
     }
 
-    /// These hold here anyway.
+    /// Settings that are accepted because they describe this editor's fixed behavior.
     private static let given =
         "nocompatible nocp wrap showcmd sc noswapfile nobackup mouse= encoding=utf-8 backspace=2 bs=2 backspace=indent,eol,start"
         .split(separator: " ")
 
-    /// Applies one word of `:set`; returns the answer if it is a question.
+    /// Applies one word of `:set`. Returns the value if the word is a query.
     mutating func apply(_ word: Substring) throws(Vi.Failure) -> String? {
         if Self.given.contains(word) { return nil }
         let name = word.prefix(while: \.isLetter)

@@ -8,7 +8,7 @@ package struct IPv4Address: Hashable, Comparable, Sendable, CustomStringConverti
         bits = UInt32(a) << 24 | UInt32(b) << 16 | UInt32(c) << 8 | UInt32(d)
     }
 
-    /// Reads dotted-quad text; nil for anything else, leading zeros included.
+    /// Parses dotted-quad text; nil for anything else, including leading zeros.
     package init?(_ text: String) {
         var bits = UInt32(0)
         var octet = UInt32?.none
@@ -28,7 +28,7 @@ package struct IPv4Address: Hashable, Comparable, Sendable, CustomStringConverti
     }
 
     package static let loopback = IPv4Address(127, 0, 0, 1)
-    /// As the address to listen on: every address of the namespace.
+    /// The wildcard address, for listening on every address of the namespace.
     package static let any = IPv4Address(0, 0, 0, 0)
 
     /// The four bytes, in network order.
@@ -37,7 +37,7 @@ package struct IPv4Address: Hashable, Comparable, Sendable, CustomStringConverti
     package var isLoopback: Bool { bits >> 24 == 127 }
 
     package var description: String {
-        // Every request names its sender, and interpolation takes several times as long.
+        // Built from bytes: every request needs this text, and interpolation is much slower.
         String(unsafeUninitializedCapacity: 15) { text in
             var end = 0
             func append(_ byte: UInt8) {

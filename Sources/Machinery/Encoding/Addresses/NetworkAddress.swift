@@ -25,7 +25,7 @@ package struct NetworkAddress: Hashable, Sendable {
         var gap: Int?
         for (index, part) in parts.enumerated() {
             if part.isEmpty {
-                // `::` is one empty part, two at an end of the text.
+                // `::` gives one empty part, or two at the start or the end of the text.
                 if index == 0 || index == parts.count - 1 {
                     let neighbour = index == 0 ? 1 : index - 1
                     guard parts.count > 2, parts[neighbour].isEmpty else { return nil }
@@ -50,7 +50,7 @@ package struct NetworkAddress: Hashable, Sendable {
         return groups.count == 8 ? groups.flatMap { $0 } : nil
     }
 
-    /// As RFC 5952 wants it: lower case, the longest run of zeros left out.
+    /// The canonical text of RFC 5952: lower case, with the longest run of zeros omitted.
     package var text: String {
         guard isLong else { return bytes.map(String.init).joined(separator: ".") }
         let groups = stride(from: 0, to: 16, by: 2).map {

@@ -1,4 +1,4 @@
-/// The files of a chart or a repository, which travel as a `.tar.gz` with one directory at the top.
+/// The files of a chart or a repository, transferred as a `.tar.gz` with one top-level directory.
 package struct FileBundle: Sendable {
     /// Contents by relative path.
     package var files: [String: [UInt8]] = [:]

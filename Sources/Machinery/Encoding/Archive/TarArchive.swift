@@ -18,7 +18,7 @@ package struct TarArchive: Sendable {
             case unknown(UInt8)
         }
 
-        /// Without a leading slash; a directory's ends with one.
+        /// The path without a leading slash. A directory's name ends with a slash.
         package var name: String
         package var kind: Kind
         package var content: [UInt8] = []
@@ -77,7 +77,7 @@ package struct TarArchive: Sendable {
         package var hasStrangeBlocks = false
         /// The bytes end within a block.
         package var isTruncated = false
-        /// The blocks that end an archive were there.
+        /// Whether the end-of-archive blocks were found.
         package var isComplete = false
         /// The input is not empty, but has no valid header.
         package var isNoArchive: Bool {
@@ -156,7 +156,7 @@ package struct TarArchive: Sendable {
         text(field.prefix { $0 != 0 })
     }
 
-    /// The sum of the header's bytes, the checksum's own taken as blanks.
+    /// The sum of the header's bytes, with the checksum field counted as spaces.
     private static func checksum(_ header: [UInt8]) -> Int {
         header.enumerated().reduce(0) { sum, byte in
             sum + (Field.checksum.contains(byte.offset) ? 32 : Int(byte.element))

@@ -1,7 +1,7 @@
 /// Compresses in DEFLATE's format: one block with the fixed codes.
 ///
-/// Repetitions are found by a table of where each three bytes were last seen. A real gzip looks at
-/// several candidates and makes codes for each block; its files are smaller.
+/// Matches are found with a table of the last position of each three-byte sequence. A real gzip
+/// looks at several candidates and makes codes for each block; its files are smaller.
 package enum Deflate {
     /// The compressed stream; the same bytes give the same stream.
     package static func compress(_ bytes: [UInt8]) -> [UInt8] {

@@ -6,7 +6,7 @@ import CZlib
 package enum Gzip {
     /// Why a file cannot be expanded.
     package enum Failure: Error, Hashable, Sendable {
-        /// It does not begin as a gzip file does.
+        /// The input does not begin with gzip's magic number.
         case notGzip
         case unexpectedEnd
         /// The compressed data break DEFLATE's rules.
@@ -24,9 +24,9 @@ package enum Gzip {
         bytes.starts(with: magic)
     }
 
-    /// A gzip file of `bytes` without a name or a time, so that it follows from them alone.
+    /// A gzip file of `bytes`. It has no name and no timestamp, so it depends only on `bytes`.
     package static func compress(_ bytes: [UInt8]) -> [UInt8] {
-        // Method 8 is DEFLATE; no flags, no time; the last byte says that a Unix wrote it.
+        // Method 8 is DEFLATE; no flags, no time; the last byte (3) means Unix.
         let head = magic + [8, 0, 0, 0, 0, 0, 0, 3]
         let length = UInt32(truncatingIfNeeded: bytes.count)
         return head + Deflate.compress(bytes) + littleEndian(checksum(bytes))
@@ -54,7 +54,7 @@ package enum Gzip {
         return packed.isEmpty ? nil : packed
     }
 
-    /// What a gzip file holds; several files in a row are one.
+    /// Decompresses a gzip file. Concatenated files give one result.
     ///
     /// `limit` bounds the result. Unit: bytes.
     package static func expand(_ bytes: [UInt8], limit: Int) throws(Failure) -> [UInt8] {
@@ -90,7 +90,7 @@ package enum Gzip {
         }
     }
 
-    /// Where the compressed data begin: behind the head and the fields that its flags announce.
+    /// The start of the compressed data, after the header and its optional fields.
     private static func streamStart(_ bytes: [UInt8], _ start: Int) throws(Failure) -> Int {
         guard start + headLength <= bytes.count else { throw .unexpectedEnd }
         guard bytes[start + 2] == 8 else { throw .invalid }

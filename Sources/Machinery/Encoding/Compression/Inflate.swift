@@ -4,9 +4,9 @@ import CZlib
 package enum Inflate {
     /// Why bytes cannot be expanded.
     package enum Failure: Error, Hashable, Sendable {
-        /// They end before the last block does.
+        /// The input ends before the last block is complete.
         case truncated
-        /// No compressor writes this.
+        /// The input is not valid DEFLATE data.
         case invalid
         /// The result would be larger than the caller allows.
         case tooLarge
@@ -39,7 +39,7 @@ package enum Inflate {
     private static func run(_ input: ArraySlice<UInt8>, window: [UInt8], limit: Int) throws(Failure)
         -> (output: [UInt8], unread: Int?)
     {
-        // zlib remembers the address of the stream.
+        // Allocated separately, because zlib stores the address of the stream.
         let stream = UnsafeMutablePointer<z_stream>.allocate(capacity: 1)
         defer { stream.deallocate() }
         stream.initialize(to: z_stream())

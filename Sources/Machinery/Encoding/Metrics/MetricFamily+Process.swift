@@ -5,7 +5,7 @@ extension MetricFamily {
         families.sorted { $0.name < $1.name }.map(\.text).joined()
     }
 
-    /// Since when the process runs, and which release it is.
+    /// The metrics for the process's start time and release.
     ///
     /// `started` is in seconds since 1970, `version` as in `v1.36.2`.
     package static func ofProcess(started: Int64, version: String) -> [MetricFamily] {
@@ -23,7 +23,7 @@ extension MetricFamily {
         return [start, build]
     }
 
-    /// `/metrics/slis`: how the health checks stand.
+    /// The metrics of `/metrics/slis`: the results of the health checks.
     package static func ofHealth(
         _ checks: [(name: String, type: String, isOK: Bool)]
     ) -> MetricFamily {

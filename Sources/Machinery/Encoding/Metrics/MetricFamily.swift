@@ -11,7 +11,7 @@ package struct MetricFamily: Sendable {
         case counter
         /// A number that rises and falls.
         case gauge
-        /// How many observations were at most as large as each of the bounds, in rising order.
+        /// Counts the observations that are at most each bound. The bounds are in ascending order.
         case histogram(bounds: [Double])
     }
 
@@ -20,7 +20,7 @@ package struct MetricFamily: Sendable {
         private let digest: UInt64
         fileprivate let values: [String]
 
-        /// `values` are those of the family's `labels`, in that order.
+        /// `values` has one value for each of the family's `labels`, in the same order.
         package init(_ values: [String]) {
             var hash = FNV1a64()
             for value in values { hash.combine(number: value.byteHash) }
@@ -42,16 +42,16 @@ package struct MetricFamily: Sendable {
     /// One sentence, with its stability before it: `[STABLE] Requests that were answered.`
     package let help: String
     package let kind: Kind
-    /// In the order of their names, as the text shows them.
+    /// The label names, sorted as the text format shows them.
     package let labels: [String]
     private var samples: [Series: Sample] = [:]
-    /// What each combination begins with.
+    /// The initial sample of a new series.
     private let empty: Sample
 
     private struct Sample: Sendable {
         /// The value of a counter or gauge, the sum of a histogram's observations.
         var sum = 0.0
-        /// For each bound how many observations fell between the one before and it.
+        /// For each bound, the number of observations between the previous bound and this one.
         var buckets: [Int]
         var count = 0
     }
@@ -85,16 +85,16 @@ package struct MetricFamily: Sendable {
         samples[Series(values), default: empty].sum = value
     }
 
-    /// Takes one observation into a histogram.
+    /// Records one observation in a histogram.
     package mutating func observe(_ value: Double, _ values: [String] = []) {
         observe(value, in: Series(values), times: 1)
     }
 
-    /// Takes the same observation several `times` into one series of a histogram.
+    /// Records the same observation several `times` in one series of a histogram.
     package mutating func observe(_ value: Double, in series: Series, times: Int) {
         guard case .histogram(let bounds) = kind else { return }
         let place = bounds.firstIndex { value <= $0 }
-        // In place: every request comes here, and a copy would take its buckets along.
+        // Update in place: this runs for every request, and a copy would copy the buckets.
         func take(_ sample: inout Sample) {
             sample.sum += value * Double(times)
             sample.count += times
@@ -156,7 +156,7 @@ package struct MetricFamily: Sendable {
         }
     }
 
-    /// Appends one line; `bound` is that of a histogram's bucket.
+    /// Appends one line. `bound` is the upper bound of a histogram's bucket.
     private func write(
         _ suffix: String, _ series: Series, atMost bound: String? = nil, _ value: Double,
         to text: inout String
@@ -179,7 +179,7 @@ package struct MetricFamily: Sendable {
         text += "\n"
     }
 
-    /// As Go writes it: whole numbers without a fraction.
+    /// Formats a number as Go does: whole numbers have no fraction.
     private static func number(_ value: Double) -> String {
         if let whole = Int64(exactly: value), whole.magnitude < 1 << 53 { return String(whole) }
         return "\(value)"

@@ -1,12 +1,12 @@
 /// Why bytes cannot be decoded as the expected protobuf message.
 package enum WireError: Error, Hashable, Sendable, CustomStringConvertible {
-    /// A field runs past the end of its message, or a number never ends.
+    /// A field runs past the end of its message, or a varint is not terminated.
     case truncated
     /// A deprecated (groups) or undefined wire type, with the field's number.
     case illegalWireType(Int)
-    /// A field is not of the type that its message gives it: the field's number.
+    /// The field with this number has the wrong wire type.
     case wrongType(Int)
-    /// Messages nest deeper than any honest sender's.
+    /// Messages are nested more deeply than any valid message.
     case tooDeep
 
     /// Upstream: golang protobuf, gogo/protobuf generated code.

@@ -1,11 +1,11 @@
 /// The fields of one protobuf message, read by their numbers.
 ///
-/// A field that is not there reads as zero, false or empty; of a field that is there twice the last
-/// one counts, as protobuf wants it. Fields that nobody asks for are ignored.
+/// A missing field reads as zero, false or empty. If a field occurs twice, the last value wins, as
+/// protobuf requires. Fields that nobody asks for are ignored.
 ///
 /// - Throws: `.wrongType` from every reader, if the bytes hold another wire type.
 package struct WireFields: Sendable {
-    /// Deeper than this no message of ours nests.
+    /// The maximum nesting depth. No valid message is nested more deeply.
     private static let depthMax = 64
 
     private var fields: [(number: Int, payload: WireReader.Payload)] = []
@@ -43,7 +43,7 @@ package struct WireFields: Sendable {
 
     package func bool(_ number: Int) throws(WireError) -> Bool { try uint(number) != 0 }
 
-    /// An enumeration's case; one that is not known reads as `unknown`.
+    /// An enum field. An unknown value reads as `unknown`.
     package func choice<Choice: RawRepresentable<Int>>(
         _ number: Int, unknown: Choice
     ) throws(WireError) -> Choice {

@@ -1,6 +1,6 @@
-/// A type that has a form as a protobuf message.
+/// A type that can be encoded as a protobuf message.
 ///
-/// The two halves name the same numbers, those of the message's definition:
+/// Both methods use the field numbers of the message's definition:
 /// ```swift
 /// extension LeaseGrantRequest: WireMessage {
 ///     init(_ fields: WireFields) throws(WireError) {

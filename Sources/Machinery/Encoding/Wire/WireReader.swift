@@ -4,7 +4,7 @@
 ///   08 96 01        field 1, a varint: 150
 ///   12 02 68 69     field 2, two bytes: "hi"
 /// ```
-/// What a field means is not in the bytes: its number and the message's definition say it.
+/// The bytes do not say what a field means; that follows from the message's definition.
 /// `WireFields` reads a message by numbers.
 ///
 /// Source: protobuf.dev, "Encoding".

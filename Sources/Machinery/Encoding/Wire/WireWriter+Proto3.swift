@@ -1,4 +1,4 @@
-/// Fields as proto3 writes them: what is zero, false or empty has no bytes at all.
+/// Fields as proto3 writes them: a value that is zero, false or empty is omitted.
 extension WireWriter {
     package mutating func int(_ field: Int, _ number: Int64) {
         if number != 0 { varint(field, UInt64(bitPattern: number)) }
@@ -22,12 +22,12 @@ extension WireWriter {
         if !content.isEmpty { bytes(field, content) }
     }
 
-    /// A list of texts or byte strings: each is there, an empty one too.
+    /// A list of strings or byte strings. Every item is written, even an empty one.
     package mutating func texts(_ field: Int, _ texts: [String]) {
         for text in texts { bytes(field, text.utf8) }
     }
 
-    /// A message within this one. It is there even if it has no bytes; nil is not there.
+    /// A nested message. An empty message is written; nil is omitted.
     package mutating func message(_ field: Int, _ message: (some WireMessage)?) {
         if let message { self.message(field) { message.write(to: &$0) } }
     }

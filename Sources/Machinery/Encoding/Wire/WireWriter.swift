@@ -25,14 +25,14 @@ package struct WireWriter: Sendable {
         bytes.append(contentsOf: content)
     }
 
-    /// A message whose fields `write` adds in place. One without any is left out if `omitsEmpty`.
+    /// Writes a nested message with `write`. With `omitsEmpty`, an empty message is omitted.
     package mutating func message<Failure: Error>(
         _ field: Int, omitsEmpty: Bool = false, _ write: (inout WireWriter) throws(Failure) -> Void
     ) throws(Failure) {
         let start = bytes.count
         bytes.appendVarint(UInt64(field) << 3 | 2)
         let content = bytes.count + 1
-        // One byte for the length, which is enough for most messages; the others are moved.
+        // Reserve one byte for the length. A longer message is moved afterwards to make room.
         bytes.append(0)
         try write(&self)
         let length = bytes.count - content

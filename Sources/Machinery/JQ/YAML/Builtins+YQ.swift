@@ -1,6 +1,6 @@
 import API
 
-/// What yq's prelude is built on.
+/// The built-in functions that yq's prelude uses.
 extension Builtins {
     mutating func addYQ() {
         add("_tag") {

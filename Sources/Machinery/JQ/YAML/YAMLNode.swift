@@ -1,9 +1,9 @@
 /// A part of a YAML document as it was written: with its comments, quotes and brackets.
 ///
-/// A filter works on `value`; `replaced(by:)` then gives the result the looks of what was there.
+/// A filter works on `value`; `replaced(by:)` then restores the original comments and styles.
 package struct YAMLNode: Sendable {
     enum Content: Sendable {
-        /// `source` has the quotes; a block scalar has its head there, and its lines in `block`.
+        /// `source` includes quotes. For a block scalar it is the header; `block` has the lines.
         case scalar(JQValue, source: String?, block: [String]? = nil)
         /// An entry of a sequence has no key.
         case collection([Entry], isMapping: Bool, isFlow: Bool)
@@ -61,7 +61,7 @@ package struct YAMLNode: Sendable {
         }
     }
 
-    /// `new`, with the comments and styles of the parts of this node that it still has.
+    /// A node for `new` that keeps the comments and styles of the parts that still exist.
     package func replaced(by new: JQValue) -> YAMLNode {
         var node = self
         node.content = YAMLNode(new).content

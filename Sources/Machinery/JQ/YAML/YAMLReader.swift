@@ -43,7 +43,7 @@ package struct YAMLReader {
         line == "---" || line.trimmed.isEmpty || line.trimmed.hasPrefix("#")
     }
 
-    /// A plain scalar by YAML 1.2, which yq follows: `yes` is a text.
+    /// Resolves a plain scalar by YAML 1.2, which yq follows: `yes` is a string.
     static func resolved(_ text: String) -> JQValue {
         switch text {
         case "", "~", "null", "Null", "NULL": .null
@@ -113,7 +113,7 @@ package struct YAMLReader {
         return YAMLNode(.collection(entries, isMapping: isMapping, isFlow: false))
     }
 
-    /// A scalar or brackets that begin in this line and may go on in deeper ones.
+    /// Reads a scalar or a flow collection, which may continue on more deeply indented lines.
     private mutating func value(deeperThan outer: Int) throws -> YAMLNode {
         let first = lines[row].trimmed
         let isBracketed = "[{".contains(first.first ?? " ")
@@ -178,7 +178,7 @@ package struct YAMLReader {
         }
     }
 
-    /// Nil if its quotes do not end.
+    /// Reads a scalar; nil if its quotes are not closed.
     private static func scalar(_ cursor: inout TextCursor, isInFlow: Bool) throws -> YAMLNode? {
         let start = cursor.position
         let quote = cursor.peek()

@@ -29,7 +29,7 @@ package struct YAMLStyle: Sendable {
         lines.map { $0.isEmpty ? $0 : String(repeating: " ", count: count) + $0 }
     }
 
-    /// What stands behind the key, and the lines below it.
+    /// The text after the key on the same line, and the lines below it.
     private func parts(_ node: YAMLNode) -> (first: String, rest: [String]) {
         switch node.content {
         case .scalar(_, let source?, let block?): return (source, block)

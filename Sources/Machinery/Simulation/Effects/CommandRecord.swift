@@ -1,10 +1,10 @@
-/// What one command has done, and what jobs in the background have sent since the command before it.
+/// The effects of one command, and of background jobs since the previous command.
 package struct CommandRecord: Hashable, Sendable {
     /// Each effect once. Order: as they first happened.
     package var effects: [Effect] = []
-    /// The same with repetitions: an effect stands where it first happened, and again where it last did.
+    /// Like `effects`, but a repeated effect appears twice: at its first and at its last occurrence.
     package var sequence: [Effect] = []
-    /// Effects of commands with a lower id are those of jobs.
+    /// Effects with a lower command id belong to background jobs.
     package internal(set) var firstCommand = 0
     /// The machine or pod on which the command was typed.
     package var host = ""
@@ -19,13 +19,13 @@ package struct CommandRecord: Hashable, Sendable {
     /// The runs that had not ended when the command was over.
     package var liveRuns: Set<Int> = []
 
-    /// For each of the `effects`, the runs that have had it.
+    /// For each of the `effects`, the runs that caused it.
     var causes: [Effect: Origin] = [:]
     package var passed = PassedText()
-    /// The output, cut where its origin changes.
+    /// The output, split wherever its origin changes.
     package var parts: [OutputPart] = []
 
-    /// If the line had several commands, as `a; b && c` has, what each of them has shown and done. Otherwise empty.
+    /// For a line with several commands, such as `a; b && c`, the output and effects of each. Otherwise empty.
     package var pieces: [Piece] = []
 
     /// One command of a line that had several.
@@ -59,13 +59,13 @@ package struct CommandRecord: Hashable, Sendable {
         }
     }
 
-    /// The runs that have had `effect`.
+    /// The runs that caused `effect`.
     package func runs(with effect: Effect) -> Set<Int> { causes[effect]?.runs ?? [] }
 
     /// The record of a command that has done nothing.
     package static let empty = CommandRecord()
 
-    /// The effects of the command itself.
+    /// The effects of the command itself, without those of background jobs and outside clients.
     package var ownEffects: [Effect] {
         effects.filter { $0.command >= firstCommand && !$0.isFromOutside }
     }
@@ -94,7 +94,7 @@ package struct CommandRecord: Hashable, Sendable {
         }
     }
 
-    /// False if the command has only looked.
+    /// False if the command has only read.
     package var mayHaveChanged: Bool {
         hasActed || runs.contains { $0.kind == .waits }
     }
@@ -103,7 +103,7 @@ package struct CommandRecord: Hashable, Sendable {
         !isComplete || hasStored || hasWrittenEvents || runs.contains { $0.kind == .acts }
     }
 
-    /// The `History` leaves out writes to events, so only the request tells of them.
+    /// Whether the command has written Events, judged by its requests: the `History` omits them.
     private var hasWrittenEvents: Bool {
         ownEffects.contains { effect in
             guard case .request(let request) = effect.action else { return false }
@@ -112,14 +112,14 @@ package struct CommandRecord: Hashable, Sendable {
         }
     }
 
-    /// The same, but neither waiting nor a change of the shell's own variables or directory counts.
+    /// Like `mayHaveChanged`, but ignores waiting and changes to the shell's own state.
     package var mayHaveChangedCluster: Bool {
         var record = self
         record.effects.removeAll { $0.action == .change(.shell) }
         return record.hasActed
     }
 
-    /// Whether the command has left its machine.
+    /// Whether the command has used the network or has acted on another machine.
     package var hasUsedNetwork: Bool {
         ownEffects.contains { effect in
             switch effect.action {
@@ -130,7 +130,7 @@ package struct CommandRecord: Hashable, Sendable {
         }
     }
 
-    /// Those of the `output`'s lines that came from a file, a machine or the cluster.
+    /// The lines of `output` that came from a file, a machine or the cluster.
     package func observedLines(of output: [String]) -> [String] {
         var invented = Dictionary(inventedLines.map { ($0, 1) }, uniquingKeysWith: +)
         return output.filter { line in

@@ -8,16 +8,16 @@ package struct Effect: Hashable, Sendable {
     package internal(set) var container: RunPlace.Container?
     /// The program that did it: `kubectl`.
     package let program: String
-    /// What the program was told to do, as it has understood its arguments: `rollout/undo`.
+    /// The subcommand that the program has parsed from its arguments: `rollout/undo`.
     package internal(set) var subcommand = ""
     /// For a request, the program's arguments after its name.
     package internal(set) var arguments: [String] = []
     package let action: Action
-    /// What `EffectLog.circumstances` said when the program started.
+    /// The result of `EffectLog.circumstances` when the program started.
     package internal(set) var circumstances: [String] = []
     /// Which command of the typed line was running, counted from 0: in `a; b | c`, 1 for both `b` and `c`.
     var position = 0
-    /// Whether a client outside has caused it, and no typed command.
+    /// Whether an outside client caused the effect, and not a typed command.
     package internal(set) var isFromOutside = false
 
     package init(command: Int, host: String, program: String, _ action: Action) {
@@ -38,7 +38,7 @@ package struct Effect: Hashable, Sendable {
         case connection(to: String, Outcome)
         case lookup(name: String, Outcome)
         case read(Reading)
-        /// Text has gone into a file. The path has no links.
+        /// A write to a file. The path has no links.
         case write(path: String)
         case change(Change)
     }
@@ -46,11 +46,12 @@ package struct Effect: Hashable, Sendable {
     /// The start of a program or of a shell's builtin.
     package struct Run: Hashable, Sendable {
         package let kind: ProgramKind
-        /// After aliases, variables and globs were expanded; the first is the program's name.
+        /// The arguments after expanding aliases, variables and globs. The first is the program's
+        /// name.
         package let arguments: [String]
         /// False if the arguments hold something that was read from a file or from the cluster.
         package let areTyped: Bool
-        /// Whether the kernel has refused the file, because it is no program for this machine.
+        /// Whether the kernel refused the file, because it is not a program for this machine.
         package internal(set) var isRefused = false
     }
 
@@ -61,31 +62,31 @@ package struct Effect: Hashable, Sendable {
         package var path = ""
         /// `NAME=VALUE` for each parameter, joined by `&`, and not escaped.
         package var query = ""
-        /// As RBAC names it: `list`.
+        /// The verb as RBAC names it: `list`.
         package var verb = ""
-        /// With its subresource, as in `pods/exec`; empty for a path such as `/version`.
+        /// The resource and subresource, as in `pods/exec`; empty for a path such as `/version`.
         package var resource = ""
         package var namespace = ""
         package var name = ""
         package var status = 0
-        /// Nil if the request succeeded.
+        /// The stage that refused the request; nil if it succeeded.
         package var refusedBy: Station?
         /// The host on which `kubectl proxy` passed the request on.
         package var proxy: String?
         /// Whether the program checked the server's certificate.
         package var isVerified = false
         package var isDryRun = false
-        /// The start of what the client has sent, as text.
+        /// The start of the request body, as text.
         package var body = ""
-        /// The objects that were read or written, as `NAMESPACE/NAME` or `NAME`; for a watch, those that it began with.
+        /// The objects that were read or written, as `NAMESPACE/NAME` or `NAME`. For a watch, its initial objects.
         package var objects: [String] = []
-        /// `ADDRESS:PORT` of the API server that has answered, and of a load balancer before it.
+        /// `ADDRESS:PORT` of the API server that answered, and of any load balancer in front of it.
         package var servers: [String] = []
 
         package init() {}
     }
 
-    /// A request of HTTP that a server has answered. kubectl sends none, because it passes whole messages.
+    /// An HTTP request that a server has answered. kubectl's requests bypass HTTP, so they are not of this type.
     package struct WebRequest: Hashable, Sendable {
         package var method = ""
         package var isSecure = false
@@ -95,10 +96,10 @@ package struct Effect: Hashable, Sendable {
         package var target = ""
         /// `NAME:VALUE`, with the name in lower case.
         package var headers: [String] = []
-        /// The start of what the client has sent, as text.
+        /// The start of the request body, as text.
         package var body = ""
         package var status = 0
-        /// `ADDRESS:PORT` of each server that the request has passed. A Service's address is none of them.
+        /// `ADDRESS:PORT` of each server that the request has passed. Service addresses are not included.
         package internal(set) var servers: [String] = []
         /// Whether the program checked the server's certificate.
         package internal(set) var isVerified = false
@@ -109,7 +110,7 @@ package struct Effect: Hashable, Sendable {
     /// How much of a request's body an effect keeps. Unit: bytes.
     package static let keptBody = 32_768
 
-    /// The stations of the API server that can refuse a request.
+    /// The stages of the API server that can refuse a request.
     package enum Station: String, Sendable, CaseIterable {
         case authentication, authorization, admission, validation, storage
     }
@@ -135,16 +136,16 @@ package struct Effect: Hashable, Sendable {
         /// The id of the write in the `History`.
         case object(write: Int)
         case file
-        /// A variable or a job of the shell at the terminal, or which shell that is.
+        /// A change to the terminal's shell: to a variable or a job, or a switch to another shell.
         case shell
     }
 }
 
-/// What a program's output can come from, and whether its changes are reported.
+/// Classifies a program by where its output comes from, and whether it reports its changes.
 package enum ProgramKind: Hashable, Sendable {
     /// Prints only what it computes from its arguments, its input and the files that it reads.
     case text
-    /// The same, and its arguments only choose lines: `grep`.
+    /// Like `text`, and its arguments only select lines: `grep`.
     case selects
     /// Runs other programs, which report for themselves: `sh`, `xargs`.
     case launches

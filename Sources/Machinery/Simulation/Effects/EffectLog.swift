@@ -13,7 +13,7 @@ package final class EffectLog: Sendable {
         var runs = 0
         var liveRuns: Set<Int> = []
         var fileEffects = 0
-        /// For each effect that has happened again: how many of the `effects` and how many repetitions came before the last time.
+        /// For each repeated effect, the number of `effects` and of repetitions before its last occurrence.
         var repeats: [Effect: (place: Int, count: Int)] = [:]
         var repeatCount = 0
 
@@ -29,8 +29,8 @@ package final class EffectLog: Sendable {
     /// The commands that wait for a container to start, by the pod's uid and the container's name.
     private let awaited: Confined<[[String]: TypedWork]>
 
-    /// Describes the present moment as `FIELD=VALUE` lines, such as `leader=etcd1`. By the end of a command line, when
-    /// goals are checked, a later command of that line may have changed it.
+    /// Describes the present moment as `FIELD=VALUE` lines, such as `leader=etcd1`. Goals are
+    /// checked at the end of the line, when a later command may have changed this state.
     package let circumstances: Confined<(@Sendable () -> [String])?>
 
     init(executor: SimulationExecutor) {
@@ -39,8 +39,8 @@ package final class EffectLog: Sendable {
         circumstances = Confined(executor, nil)
     }
 
-    /// Runs `body`, in which the current command waits for a container that it has asked for, and shows its output.
-    /// What the container's own command does is then an effect of the typed command.
+    /// Runs `body`, in which the current command waits for a container that it has requested and
+    /// shows its output. The container's actions then count as effects of the typed command.
     package func awaiting<Result, Failure>(
         container: String, ofPod uid: String, _ body: () async throws(Failure) -> Result
     ) async throws(Failure) -> Result {
@@ -75,7 +75,7 @@ package final class EffectLog: Sendable {
 
     func beginNextCommand() { state.value.commands += 1 }
 
-    /// The `Effect.position` of what happens now. The last one stands for all later commands of a very long line.
+    /// The `Effect.position` of the running command. In a very long line, all later commands share the last position.
     package var position: Int { min(max(state.value.commands, 1), Self.mostPositions) - 1 }
 
     private static let mostPositions = 20
@@ -102,7 +102,7 @@ package final class EffectLog: Sendable {
         }
     }
 
-    /// Puts `new` in the place of `old`, which `run` has just added.
+    /// Replaces `old`, which `run` has just added, with `new`.
     func replace(_ old: Effect, with new: Effect, by run: Int) {
         if let place = state.value.effects.lastIndex(of: old) {
             state.value.effects.remove(at: place)
@@ -123,13 +123,13 @@ package final class EffectLog: Sendable {
         // A job such as `ssh NODE tcpdump &` may start its program after the prompt has returned.
         case .run(let run) where [.acts, .looks].contains(run.kind): break
         case .run, .change(.file), .change(.shell):
-            // A job in the background would fill the log with these, and nobody asks about them.
+            // Ignore these effects of background jobs: they would fill the log, and are never used.
             guard effect.isFromOutside || effect.command >= state.value.first?.command ?? .max
             else { return }
         case .request, .http, .etcd, .connection, .lookup, .read, .write, .change(.object): break
         }
         if effect.action.isReadOrWrite, state.value.causes[effect] == nil {
-            // A search of the whole disk must leave room for what the command does afterwards.
+            // Limit file effects, so that a search of the whole disk leaves room for later effects.
             guard state.value.fileEffects < Defaults.effectsPerCommand / 4 else { return }
             state.value.fileEffects += 1
         }
@@ -148,7 +148,7 @@ package final class EffectLog: Sendable {
 }
 
 extension Effect.Action {
-    /// Whether it is one of the many that a command has on files and variables.
+    /// Whether this is a read or a write of a file or a variable. A command can have many of these.
     package var isReadOrWrite: Bool {
         switch self {
         case .read, .write: true

@@ -1,22 +1,23 @@
-/// Something that exists in the world, and not in Kubarium.
+/// Something that real systems have and Kubarium lacks.
 package enum Gap: Hashable, Sendable {
-    /// A program has refused to do something, with this line.
+    /// A program has refused an unsupported action, with this message.
     case refusal(String)
-    /// A host, a file or a chart of the Internet.
+    /// A host, a file or a chart that the simulated Internet lacks.
     case address(String)
-    /// The simulated Internet has answered `address` with another version than the one that it names.
+    /// The simulated Internet has served a different version than `address` asks for.
     case version(address: String, delivered: String)
     case package(String)
     case image(String)
     /// A setting of `owner` that is accepted and has no effect.
     case setting(String, owner: String)
-    /// Something simpler has taken the place of this. That seldom matters, so only a failed `check` and `lint` name it.
+    /// A simplified replacement was used. That rarely matters, so only a failed `check` and `lint` report it.
     case standIn(String)
 }
 
-/// The gaps that a cluster has met, whoever met them and wherever the messages about them went.
+/// All gaps that a cluster has hit, no matter which program hit them or where its messages went.
 ///
-/// A gap has one entry for each script that has met it, however often that was. Past `mostEntries`, the oldest gives way.
+/// A gap has one entry per script that has hit it, no matter how often. Beyond `mostEntries`, the
+/// oldest entry is dropped.
 package final class GapLog: Sendable {
     /// A line of a scenario's script.
     package struct Place: Hashable, Sendable {
@@ -29,17 +30,17 @@ package final class GapLog: Sendable {
         }
     }
 
-    /// A gap, and where it was first met.
+    /// A gap, and where it first occurred.
     package struct Entry: Hashable, Sendable {
         package let gap: Gap
         /// The name of the machine or pod; empty if it is not known.
         package let host: String
-        /// Nil unless a scenario's script, or a program that it has started, has met the gap.
+        /// Nil unless the gap occurred in a scenario's script, or in a program that it started.
         package let place: Place?
     }
 
-    /// Tells where a script stands. Swift 6.3.1 crashes if it optimizes the binding of a task-local value that is
-    /// a bare function.
+    /// Wraps a function that returns a script's current line. Swift 6.3.1 crashes when it optimizes
+    /// the binding of a task-local value that is a bare function.
     package struct Script: Sendable {
         let place: @Sendable () -> Place
 
@@ -49,7 +50,7 @@ package final class GapLog: Sendable {
     /// The script for which the current task works.
     @TaskLocal package static var script: Script?
 
-    /// Each refusal has these words, by which it is known on a program's standard error.
+    /// Every refusal contains these words, which identify it on a program's standard error.
     private static let refusalWords = Array("supported by Kubarium".utf8)
     /// The most entries that are kept. The oldest entry is dropped first.
     private static let mostEntries = 200
@@ -60,22 +61,22 @@ package final class GapLog: Sendable {
 
     init(executor: SimulationExecutor) { state = Confined(executor, ([], 0)) }
 
-    /// For `entries(since:)`.
+    /// The current position in the log, to pass to `entries(since:)`.
     package var mark: Int { state.value.count }
 
-    /// The gaps that were met since `mark`, for the first time or again. Order: as they were first met.
+    /// The gaps that have occurred since `mark`, including repeated ones. Order: by first occurrence.
     package func entries(since mark: Int = 0) -> [Entry] {
         state.value.entries.filter { $0.mark >= mark }.map(\.entry)
     }
 
-    /// Notes that a program on `host` has met `gap`.
+    /// Records that a program on `host` has hit `gap`.
     package func note(_ gap: Gap, on host: String = "") {
         let place = Self.script?.place()
         let known = state.value.entries.firstIndex {
             $0.entry.gap == gap && $0.entry.place?.file == place?.file
         }
         if let known {
-            // A program that passes the message on, as `kubectl exec` does, has not met the gap itself.
+            // Keep the first entry: a program such as `kubectl exec` only forwards the message.
             state.value.entries[known].mark = mark
         } else {
             if state.value.entries.count >= Self.mostEntries { state.value.entries.removeFirst() }
@@ -84,7 +85,7 @@ package final class GapLog: Sendable {
         state.value.count += 1
     }
 
-    /// Notes the refusals in what a program on `host` writes as an error.
+    /// Records the refusals in the error output of a program on `host`.
     package func noteRefusals(in message: [UInt8], on host: String) {
         guard message.contains(UInt8(ascii: "K")) else { return }
         for line in message.split(separator: 10) where line.contains(Self.refusalWords) {

@@ -4,20 +4,20 @@
 /// kubectl get pods > a; ls; grep web a     what grep prints comes from grep and kubectl, but not from ls
 /// ```
 package struct Origin: Hashable, Sendable {
-    /// Whether a command has computed all of it from typed text.
+    /// Whether all of the text was computed from typed text alone.
     package internal(set) var isInvented: Bool
     /// The runs of programs (`TypedWork.run`) that it has passed through.
     package private(set) var runs: Set<Int> = []
 
-    /// Of text that no typed command has written.
+    /// The origin of text that no typed command has written.
     package static let world = Origin(isInvented: false)
-    /// Of no text at all.
+    /// The origin of empty text.
     package static let nothing = Origin(isInvented: true)
 
-    /// Beyond it the oldest run is forgotten, so that a loop does not slow down. Unit: runs.
+    /// Beyond this limit the oldest run is dropped, so that a loop does not slow down. Unit: runs.
     private static let mostRuns = 64
 
-    /// Becomes the origin of its text together with that of `other`.
+    /// Merges `other` into this origin, for text that combines both.
     package mutating func add(_ other: Origin) {
         isInvented = isInvented && other.isInvented
         for run in other.runs { add(run: run) }

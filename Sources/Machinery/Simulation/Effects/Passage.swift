@@ -11,7 +11,7 @@ package final class Passage: Sendable {
         var isAnswering = false
     }
 
-    /// A task that a server starts for a request may go on connecting for ever. Unit: servers.
+    /// A limit, because a task that a server starts may keep connecting forever. Unit: servers.
     private static let mostServers = 16
 
     @TaskLocal private static var current: Passage?

@@ -1,8 +1,8 @@
-/// What the programs of a command have printed, wherever it went, and what they have read from files.
+/// The text that a command's programs have printed to any destination, or have read from files.
 ///
-/// It tells whether a value that a filter has changed or left out was there before the filter.
+/// Use it to check whether a value existed before a filter changed or removed it.
 package struct PassedText: Hashable, Sendable {
-    /// How a text has come to be here.
+    /// Where a text came from, and which run printed it.
     package struct Source: Hashable, Sendable {
         package let origin: Origin
         /// The run that has printed it; nil if it was read from a file.
@@ -25,7 +25,7 @@ package struct PassedText: Hashable, Sendable {
     /// Order: as they were printed or read.
     package private(set) var parts: [Part] = []
     private var size = 0
-    /// The origin of the text for which there was no room; nil if all is here.
+    /// The origin of the text that exceeded the limits; nil if all text was kept.
     package private(set) var lost: Origin?
 
     mutating func add(_ bytes: [UInt8], from source: Source, at position: Int) {
@@ -46,9 +46,10 @@ package struct PassedText: Hashable, Sendable {
     /// Leaves only the text of the line's command at `position`.
     mutating func keep(position: Int) { parts.removeAll { $0.position != position } }
 
-    /// The text whose source `fits`. What was computed from typed text alone is left out.
+    /// The text whose source `fits`, without text that was computed from typed text alone.
     ///
-    /// The text of each program, and of each file, begins on a line of its own, also if the one before has no line end.
+    /// The text of each program, and of each file, begins on a new line, even if the previous text
+    /// has no final newline.
     package func text(where fits: (Source) -> Bool) -> String {
         var texts: [[UInt8]] = []
         var places: [Source: Int] = [:]

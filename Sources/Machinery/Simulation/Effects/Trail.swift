@@ -7,7 +7,7 @@ package final class Trail: Sendable {
     package struct Entry: Sendable {
         /// The command's id in the `History`.
         package let command: Int
-        /// Tells one start of a program from all others.
+        /// Identifies one run of a program.
         package let run: Int
         /// The name of the terminal at which the command was typed; empty for the first.
         package let terminal: String
@@ -19,17 +19,17 @@ package final class Trail: Sendable {
         package let event: Event
     }
 
-    /// What a program has sent, and what came of it.
+    /// What a program has sent, and the result.
     package enum Event: Sendable {
         /// `trace` is the API server's `RequestTrace`.
         case request(Effect.Request, trace: (any Sendable)?)
-        /// kubectl has not reached the API server, with Go's words for the reason.
+        /// kubectl could not reach the API server. The text is Go's error message.
         case noAnswer(String)
         /// The network's `Journey` of a connection's first packet, or of a datagram.
         case packet(any Sendable)
         /// `address` is nil unless the answer had one.
         case lookup(name: String, address: String?, Effect.Outcome)
-        /// The program has refused a server's certificate, with its own words for the reason.
+        /// The program has rejected a server's certificate, with this error message.
         case distrust(String)
         case etcd(endpoint: String, Effect.Outcome)
     }
@@ -47,10 +47,10 @@ package final class Trail: Sendable {
     /// Order: oldest first.
     package var entries: [Entry] { kept.value }
 
-    /// How many entries there have ever been.
+    /// The total number of entries ever added.
     package var addedCount: Int { added.value }
 
-    /// All entries of the runs that have got an entry since `addedCount` was `count`. Order: oldest first.
+    /// All entries of each run that has added an entry since `addedCount` was `count`. Order: oldest first.
     package func entries(ofRunsSince count: Int) -> [Entry] {
         let runs = Set(entries.suffix(addedCount - count).map(\.run))
         return entries.filter { runs.contains($0.run) }

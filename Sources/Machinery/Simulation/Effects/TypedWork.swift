@@ -2,8 +2,8 @@ import Synchronization
 
 /// Marks a task that works for a typed command. Its effects go to the simulation's `EffectLog`.
 ///
-/// It also follows the `Origin` of output. Work is *informed* once it has read something that
-/// nobody typed; pipes, files and variables pass that on.
+/// It also tracks the `Origin` of output. Work is *informed* once it has read data that the learner
+/// did not type. Pipes, files and variables pass that status on.
 ///
 /// ```
 /// IP=$(kubectl get ...); echo $IP      kubectl looks, so the variable and echo are informed
@@ -24,28 +24,29 @@ package struct TypedWork: Sendable {
     private var circumstances: [String] = []
     /// The `Effect.position` of `start`.
     private var position = 0
-    /// Tells this start of a program from all others.
+    /// Identifies this run of a program.
     package private(set) var run = 0
     /// The host of the proxy that has passed the work on.
     package private(set) var proxy: String?
-    /// The servers that a whole message has passed; nil for a request that has come over a connection.
+    /// The servers that a directly delivered message has passed; nil for a request over a connection.
     private var messageRoute: [String]?
-    /// Whether the API server is carrying it out. The calls that the server makes are its own.
+    /// Whether the API server is doing the work. Its calls are not effects of the command.
     package private(set) var isInServer = false
-    /// Whether a proxy carries it on: its connection is in the trail, but is no effect of the command.
+    /// Whether a proxy is doing the work. Its connection is in the trail, but is not an effect of the command.
     private var isRelayed = false
     /// Whether the program reads the machine or the cluster by itself.
-    private var looksAround = false
+    private var readsStateItself = false
     private var isFromOutside = false
     private var knowledge = Knowledge(.nothing)
 
     /// Shared by the tasks of one simple command.
     private final class Knowledge: Sendable {
-        /// Of all that the work has read.
+        /// The origin of everything that the work has read.
         let origin: Locked<Origin>
         let isVerified = Atomic(false)
         let subcommand = Locked("")
-        /// The run to which readings are put down; 0 until a shell reads something for a command that has not started yet.
+        /// The run to which reads are attributed; 0 until a shell reads something for a command
+        /// that has not started yet.
         let reader = Atomic(0)
 
         init(_ origin: Origin) { self.origin = Locked(origin) }
@@ -60,7 +61,7 @@ package struct TypedWork: Sendable {
         log.begin(command: command, on: place.hostname)
     }
 
-    /// The work of `program`, a client outside. It is no command of a terminal's.
+    /// The work of the outside client `program`. It does not belong to any terminal.
     init(visit: Int, by program: String, log: EffectLog, trail: Trail) {
         command = visit
         place = RunPlace(hostname: Visit.host)
@@ -69,26 +70,26 @@ package struct TypedWork: Sendable {
         self.trail = trail
         self.program = program
         run = log.nextRun()
-        looksAround = true
+        readsStateItself = true
         isFromOutside = true
         circumstances = log.circumstances.value?() ?? []
     }
 
     // MARK: - Effects
 
-    /// The current work, unless the API server or a proxy carries it on. Only that has effects.
+    /// The current work; nil inside the API server or a proxy, whose actions are not effects.
     static var own: TypedWork? {
         guard let work = current, !work.isInServer, !work.isRelayed else { return nil }
         return work
     }
 
-    /// Adds an effect of the current task, if that works for a typed command.
+    /// Adds an effect, if the current task works for a typed command.
     package static func report(_ action: @autoclosure () -> Effect.Action) { own?.add(action()) }
 
-    /// Says that the shell begins one of the commands that `;`, `&`, `&&` or `||` separate on the typed line.
+    /// Records that the shell starts the next command of the typed line, after `;`, `&`, `&&` or `||`.
     package static func noteNextCommand() { own?.log.beginNextCommand() }
 
-    /// Says that the kernel of `place` has refused to start the file `name`, because it is no program for that machine.
+    /// Records that the kernel of `place` refused to run the file `name`, because it is not a program for that machine.
     package static func noteRefusedStart(of name: String, arguments: [String], on place: RunPlace) {
         guard var work = own else { return }
         work.place = place
@@ -112,8 +113,8 @@ package struct TypedWork: Sendable {
         return effect
     }
 
-    /// Says which of its commands the current program carries out, such as `["rollout", "undo"]`.
-    /// The first note counts, because a program may use another one's code, as helm uses kubectl's.
+    /// Records the current program's subcommand, such as `["rollout", "undo"]`. Only the first call
+    /// counts, because one program may call another's code, as helm calls kubectl's.
     package static func noteSubcommand(_ words: some Sequence<String>) {
         guard let work = current, !work.isInServer, let start = work.start,
             work.knowledge.subcommand.withLock({ $0.isEmpty })
@@ -123,7 +124,7 @@ package struct TypedWork: Sendable {
         work.log.replace(before, with: work.effect(.run(start)), by: work.run)
     }
 
-    /// Says that the current task has read a file or a variable, so that what it writes from now on comes from there.
+    /// Records that the current task has read a file or a variable, which is then a source of its later output.
     package static func noteRead(_ reading: @autoclosure () -> Effect.Reading) {
         guard let work = own else { return }
         if work.knowledge.reader.load(ordering: .relaxed) == 0 {
@@ -135,16 +136,16 @@ package struct TypedWork: Sendable {
             work.effect(.read(reading())), by: work.knowledge.reader.load(ordering: .relaxed))
     }
 
-    /// Says that the current task has written to a file. That is an effect of all the runs that the text has come from.
+    /// Records that the current task has written a file. The write is an effect of every run that the text came from.
     package static func noteWrite(to path: @autoclosure () -> String) {
         guard let work = own else { return }
         work.log.add(work.effect(.write(path: path())), from: work.known)
     }
 
-    /// Whether the current task is a proxy's, which carries on a connection of a typed command.
+    /// Whether the current task belongs to a proxy that forwards a connection of a typed command.
     package static var isRelaying: Bool { current?.isRelayed ?? false }
 
-    /// Adds an event of the current task to the `Trail`, if that works for a typed command.
+    /// Adds an event to the `Trail`, if the current task works for a typed command.
     package static func note(_ event: @autoclosure () -> Trail.Event) {
         guard let work = current, !work.isInServer else { return }
         work.trail.add { mark in
@@ -155,7 +156,7 @@ package struct TypedWork: Sendable {
         }
     }
 
-    /// Says that the current program has checked a server's certificate.
+    /// Records that the current program has checked a server's certificate.
     package static func noteVerified() {
         current?.knowledge.isVerified.store(true, ordering: .relaxed)
     }
@@ -165,33 +166,33 @@ package struct TypedWork: Sendable {
 
     // MARK: - Where output comes from
 
-    /// The origin of all that the work has read.
+    /// The origin of everything that the work has read.
     package var known: Origin { knowledge.origin.withLock { $0 } }
 
     /// The origin of what the current task writes.
     package static var origin: Origin {
         guard let work = current else { return .world }
         var origin = work.known
-        if work.looksAround { origin.isInvented = false }
+        if work.readsStateItself { origin.isInvented = false }
         return origin
     }
 
-    /// Says that the current task has written `bytes` to a pipe, a file, a variable or the terminal.
+    /// Records that the current task has written `bytes` to a pipe, a file, a variable or the terminal.
     package static func noteOutput(_ bytes: @autoclosure () -> [UInt8]) {
         guard let work = own else { return }
         work.log.note(passed: bytes(), from: PassedText.Source(origin: origin, writer: work.run))
     }
 
-    /// Says that the current task has read `bytes` from a file.
+    /// Records that the current task has read `bytes` from a file.
     package static func noteInput(_ bytes: [UInt8]) {
         own?.log.note(passed: bytes, from: PassedText.Source(origin: origin, writer: nil))
     }
 
-    /// Says that the work has read text from `origin`.
+    /// Records that the work has read text from `origin`.
     package func learn(from origin: Origin) {
         var origin = origin
-        // What kubectl reads for itself tells nothing to a program that it starts in a pod.
-        if looksAround { origin.isInvented = true }
+        // What kubectl reads for itself must not inform a program that it starts in a pod.
+        if readsStateItself { origin.isInvented = true }
         knowledge.origin.withLock { $0.add(origin) }
     }
 
@@ -203,12 +204,12 @@ package struct TypedWork: Sendable {
     {
         guard var work = current else { return try await body() }
         work.knowledge = Knowledge(work.known)
-        work.looksAround = false
+        work.readsStateItself = false
         work.isInServer = false
         return try await $current.withValue(work) { try await body() }
     }
 
-    /// Runs the program or builtin called `name`, and reports that. `hasFailed` reads its result.
+    /// Runs the program or builtin `name`, and records the run. `hasFailed` interprets its result.
     package static func running<Result>(
         _ name: String, _ kind: ProgramKind, arguments: [String], on place: RunPlace,
         hasFailed: (Result) -> Bool = { _ in false }, _ body: () async throws -> Result
@@ -221,8 +222,8 @@ package struct TypedWork: Sendable {
         work.isInServer = false
         work.messageRoute = nil
         work.position = work.log.position
-        work.looksAround = [.looks, .waits, .acts].contains(kind)
-        if work.looksAround { work.circumstances = work.log.circumstances.value?() ?? [] }
+        work.readsStateItself = [.looks, .waits, .acts].contains(kind)
+        if work.readsStateItself { work.circumstances = work.log.circumstances.value?() ?? [] }
         var origin = work.known
         // In `kubectl logs $(kubectl get ...)`, the inner command only tells the outer one where to look.
         if kind == .looks { origin = Origin(isInvented: origin.isInvented) }
@@ -248,7 +249,7 @@ package struct TypedWork: Sendable {
         return await $current.withValue(work) { await body() }
     }
 
-    /// Runs `body`, in which a proxy opens a connection of its own for the one that `client` has opened.
+    /// Runs `body`, in which a proxy opens its own connection on behalf of `client`.
     package static func relaying<Result>(_ client: TypedWork?, _ body: () async -> Result) async
         -> Result
     {
@@ -257,7 +258,7 @@ package struct TypedWork: Sendable {
         return await $current.withValue(work) { await body() }
     }
 
-    /// Runs `body`, in which the last of `servers` answers a whole message, for which no connection was opened.
+    /// Runs `body`, in which the last of `servers` answers a message that was delivered without a connection.
     package static func delivering<Result>(
         through servers: @autoclosure () -> [String], _ body: () async -> Result
     ) async -> Result {
@@ -266,18 +267,18 @@ package struct TypedWork: Sendable {
         return await $current.withValue(work) { await body() }
     }
 
-    /// `ADDRESS:PORT` of each server that the request which is being answered has passed.
+    /// `ADDRESS:PORT` of each server that the current request has passed.
     package var servers: [String] { messageRoute ?? Passage.servers }
 
     /// Runs the API server's part of the work.
     package func inServer<Result>(_ body: () async -> Result) async -> Result {
         var work = self
         work.isInServer = true
-        work.looksAround = true
+        work.readsStateItself = true
         return await Self.$current.withValue(work) { await body() }
     }
 
-    /// Runs `body`, which the machine does for itself, whoever has caused it.
+    /// Runs `body` as the machine's own work, so that it has no effects for the typed command.
     package static func apart<Result, Failure>(_ body: () throws(Failure) -> Result)
         throws(Failure) -> Result
     {

@@ -1,10 +1,10 @@
-/// Requests that a client outside sends in one go. They are to the `History` and to goals what a typed
-/// command is.
+/// A batch of requests from an outside client. The `History` and goals treat it like a typed
+/// command.
 package struct Visit: Sendable {
-    /// What stands in the place of the machine on which a typed command runs.
+    /// The host name that is recorded for a visit.
     package static let host = "outside"
 
-    /// Its id in the `History`.
+    /// The visit's id in the `History`.
     package let id: Int
     private let work: TypedWork
 
@@ -23,8 +23,8 @@ package struct Visit: Sendable {
         }
     }
 
-    /// `kubectl` of `kubectl/v1.36.4 (linux/amd64)`. A generated library names its language last:
-    /// `OpenAPI-Generator/37.0.0/python`.
+    /// The program in a user agent: `kubectl` for `kubectl/v1.36.4 (linux/amd64)`. A generated
+    /// library names its language last: `OpenAPI-Generator/37.0.0/python`.
     private static func program(_ userAgent: String) -> String {
         let parts = userAgent.prefix { $0 != " " }.lowercased().split(separator: "/")
         return String((parts.first == "openapi-generator" ? parts.last : parts.first) ?? "client")

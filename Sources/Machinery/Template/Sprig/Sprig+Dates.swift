@@ -11,7 +11,7 @@ extension Sprig {
     private static let days = [
         "Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday",
     ]
-    /// The parts of Go's reference time; of two with the same start the longer comes first.
+    /// The parts of Go's reference time. If one is a prefix of another, the longer comes first.
     private static let marks =
         "January Jan Monday Mon MST 2006 Z07:00 Z0700 -07:00 -0700 -07 .000000000 .000000 .000 01 02 _2 03 04 05 06 15 1 2 3 4 5 PM pm"
         .split(separator: " ").map(String.init)
@@ -90,7 +90,7 @@ extension Sprig {
     }
 
     mutating func addDates(_ simulation: Simulation) {
-        /// Whatever is neither a time nor an integer means now.
+        /// A value that is neither a time nor an integer means the current time.
         @Sendable func time(_ datum: Datum) -> CivilTime {
             var seconds = datum.integer
             if case .object(let object) = datum { seconds = object.fields["Unix"]?.integer }

@@ -23,7 +23,7 @@ extension Sprig {
                     try format == "Yaml" ? YAMLParser.parse(text) : JSONParser.parse(text)
                 }
             }
-            // A text that cannot be read is no error: the result holds the message.
+            // Invalid text does not fail the template: the result contains the error message.
             all["from" + format] = Function(1) {
                 guard case .success(let value) = try parse($0), value.isNull || value.object != nil
                 else {
@@ -80,7 +80,7 @@ extension Sprig {
         }
     }
 
-    /// As `toYaml`, but a list is indented below its key, and a float stays one.
+    /// Like `toYaml`, but a list is indented below its key, and a float remains a float.
     private static func prettyYAML(_ datum: Datum) throws -> [String] {
         func plain(_ value: Value) -> [String] {
             YAMLWriter.write(value).parts(between: "\n").dropLast()

@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// Arithmetic. These functions take any type, and what is no number counts as 0.
+/// Arithmetic. These functions accept any type, and treat a non-numeric value as 0.
 extension Sprig {
     private static func real(_ datum: Datum) -> Double {
         switch datum {
@@ -92,7 +92,7 @@ extension Sprig {
         }
     }
 
-    /// Sprig computes these in decimal, so `addf 0.1 0.2` is 0.3: the result is rounded to the places that it can have.
+    /// Sprig computes these in decimal, so `addf 0.1 0.2` is 0.3. Here the result is rounded to get the same digits.
     private mutating func addFractions() {
         @Sendable func places(_ number: Double) -> Int {
             GoNumber.json(number).contains("e")

@@ -14,7 +14,7 @@ extension Sprig {
         return parts.joined(separator: separator)
     }
 
-    /// `text` as often as the first argument says.
+    /// `text`, repeated as often as the first argument says.
     static func repeated(_ text: String, _ call: Function.Arguments) throws -> String {
         guard try call.int(0) >= 0 else { throw TemplateError("strings: negative Repeat count") }
         try call.run.budget.charge(bytes: text.utf8.count, times: call.int(0))

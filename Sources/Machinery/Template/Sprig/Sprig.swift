@@ -10,7 +10,7 @@ package import Simulation
 package struct Sprig {
     typealias Function = TemplateFunction
 
-    /// By name.
+    /// The functions by name.
     package internal(set) var all: [String: TemplateFunction] = [:]
 
     /// Dates and random strings come from `simulation`.
@@ -34,7 +34,7 @@ package struct Sprig {
                 throw TemplateError("the function \(name) is not supported by Kubarium")
             }
         }
-        // These fail where the plain ones would; both end the rendering.
+        // The `must...` variants are aliases: here the plain functions also fail on an error.
         let checked = """
             Append Push Prepend First Rest Last Initial Reverse Uniq Without Has Slice Chunk Compact Merge MergeOverwrite DeepCopy ToJson ToPrettyJson ToRawJson
             ToYaml ToToml RegexMatch RegexFindAll RegexFind RegexReplaceAll RegexReplaceAllLiteral RegexSplit DateModify ToDate
@@ -63,7 +63,7 @@ package struct Sprig {
         }
         all["fail"] = Function(1) { throw TemplateError(try $0.text(0), kind: .demand) }
         all["hello"] = .text(0) { _ in "Hello!" }
-        // Helm resolves no names unless it is told to.
+        // By default, Helm does not resolve names.
         all["getHostByName"] = .text(1) { _ in "" }
         all["default"] = Function(1, orMore: true) {
             $0.values.count > 1 && $0[1].isTrue ? $0[1] : $0[0]

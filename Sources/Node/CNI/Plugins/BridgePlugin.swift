@@ -58,7 +58,7 @@ struct BridgePlugin: Plugin {
         if call.configuration["ipMasq"].bool == true {
             call.host.network.rules(of: call.host).tables.nat.removeChains { $0 == chain(call) }
         }
-        // A plugin that named itself would call itself without end.
+        // With `bridge` as its own IPAM plugin, the plugin would call itself forever.
         if let ipam = call.configuration["ipam"]["type"].string, ipam != "bridge" {
             try await call.run(ipam)
         }
@@ -90,7 +90,7 @@ struct BridgePlugin: Plugin {
         if call.configuration["ipMasq"].bool == true { masquerade(address, call) }
     }
 
-    /// Gives the host's address to traffic that leaves the bridge's network.
+    /// Rewrites the source of traffic that leaves the bridge's network to the host's address.
     private func masquerade(_ address: InterfaceAddress, _ call: Invocation) {
         let rules = call.host.network.rules(of: call.host)
         let comment = Rule.Match.comment(call.ruleComment)

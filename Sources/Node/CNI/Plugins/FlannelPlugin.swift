@@ -2,7 +2,7 @@ import API
 import Encoding
 import Machine
 
-/// `flannel`: calls `bridge` with the node's range, which flanneld has left in a file.
+/// `flannel`: calls `bridge` with the node's address range, which flanneld has written to a file.
 ///
 /// Upstream: flannel-io/cni-plugin flannel.go.
 struct FlannelPlugin: Plugin {

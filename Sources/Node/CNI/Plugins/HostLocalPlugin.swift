@@ -2,7 +2,7 @@ import API
 import Encoding
 import Machine
 
-/// `host-local`: gives out the addresses of a range in turn, and keeps a file for each.
+/// `host-local`: allocates the addresses of a range sequentially, and keeps a file for each address.
 ///
 /// Upstream: containernetworking/plugins plugins/ipam/host-local.
 /// Differs: `host-local` uses only the first range, and only IPv4.
@@ -54,7 +54,7 @@ struct HostLocalPlugin: Plugin {
         }
     }
 
-    /// Takes the first free address after the one that was given out last.
+    /// Reserves the first free address after the most recently allocated one.
     private func reserve(
         in range: ClosedRange<Int>, except gateway: IPv4Address, _ call: Invocation
     ) throws(PluginError) -> IPv4Address? {

@@ -11,7 +11,7 @@ import Simulation
 protocol Plugin: Program {
     /// Returns the result, without `cniVersion` and `dns`.
     func add(_ call: Invocation) async throws(PluginError) -> Value
-    /// Succeeds also if there is nothing to delete.
+    /// Succeeds even if there is nothing to delete.
     func delete(_ call: Invocation) async throws(PluginError)
 }
 
@@ -21,7 +21,7 @@ package enum CNIPlugins {
 
     /// The plugin that Flannel's pod installs.
     package static let flannel = FlannelPlugin() as any Program
-    /// The file from which that plugin reads the node's address range.
+    /// The file from which the `flannel` plugin reads the node's address range.
     package static let flannelSubnet = "/run/flannel/subnet.env"
 
     /// The programs by name.

@@ -2,7 +2,7 @@ import API
 import Encoding
 import PodNetwork
 
-/// `portmap`: forwards ports of the host to the address that the plugin before it gave (`hostPort`).
+/// `portmap`: forwards host ports to the address that the previous plugin assigned (`hostPort`).
 ///
 /// Upstream: containernetworking/plugins plugins/meta/portmap.
 struct PortMapPlugin: Plugin {

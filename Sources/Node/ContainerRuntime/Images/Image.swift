@@ -5,22 +5,22 @@ import Simulation
 /// A container image: its files and the configuration for running it.
 package struct Image: Sendable {
     package var reference: ImageReference
-    /// `sha256:` and 64 hexadecimal digits.
+    /// The image's digest: `sha256:` and 64 hexadecimal digits.
     package var digest: String
-    /// Unit: bytes to pull.
+    /// The download size. Unit: bytes.
     package var sizeBytes: Int
     package var config: Config
-    /// Shared by all containers of the image; each copies what it changes.
+    /// Shared by all containers of the image. A container copies a file when it changes the file.
     package var files: FileSystem
-    /// The built-in image that this one is, or was made from.
+    /// The built-in image that this image is based on. A built-in image is its own base.
     package var base: ImageReference?
-    /// The instructions that have built it; empty for a built-in image. Order: oldest first.
+    /// The Dockerfile instructions that built the image; empty for a built-in image. Order: oldest first.
     package var history: [Step] = []
 
     /// One instruction of a Dockerfile, as `docker history` shows it.
     package struct Step: Sendable {
         package let instruction: String
-        /// The size of the files that it has written. Unit: bytes.
+        /// The size of the files that the instruction wrote. Unit: bytes.
         package let sizeBytes: Int
 
         package init(instruction: String, sizeBytes: Int) {
@@ -35,13 +35,13 @@ package struct Image: Sendable {
         package var entrypoint: [String]
         package var command: [String]
         package var workingDirectory: String
-        /// A name of the image's `/etc/passwd`, a number, or `user:group`; empty for root.
+        /// A user name from the image's `/etc/passwd`, a user ID, or `user:group`; empty for root.
         package var user: String
         package var labels: [String: String]
         package var stopSignal: Signal
-        /// What `EXPOSE` says; it opens nothing.
+        /// The ports that `EXPOSE` declares. Declaring a port does not open it.
         package var ports: [Int] = []
-        /// What `VOLUME` says in a built-in image; these directories stay writable on a read-only root.
+        /// The `VOLUME` directories of a built-in image. They stay writable on a read-only root.
         package var volumes: [String] = []
 
         package init(
@@ -60,7 +60,7 @@ package struct Image: Sendable {
         }
     }
 
-    /// An image whose digest follows from its name.
+    /// Creates an image whose digest is computed from its name.
     package init(
         _ reference: ImageReference, sizeBytes: Int, config: Config = Config(), files: FileSystem
     ) {
@@ -72,6 +72,6 @@ package struct Image: Sendable {
         digest = reference.digest ?? "sha256:" + Hex.text(generator.bytes(32))
     }
 
-    /// As a container's status names it: `docker.io/library/busybox@sha256:...`.
+    /// The image ID in a container's status: `docker.io/library/busybox@sha256:...`.
     package var repositoryDigest: String { "\(reference.repository)@\(digest)" }
 }

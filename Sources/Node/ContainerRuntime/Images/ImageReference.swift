@@ -7,7 +7,7 @@ package struct ImageReference: Hashable, Sendable, CustomStringConvertible {
     /// Registry and path: `docker.io/library/busybox`.
     package var repository: String
     package var tag: String
-    /// `sha256:...`, when the name pins one.
+    /// The digest (`sha256:...`), if the image name includes one.
     package var digest: String?
 
     /// Nil if `text` is not a valid image name; the kubelet then reports `InvalidImageName`.
@@ -56,7 +56,7 @@ package struct ImageReference: Hashable, Sendable, CustomStringConvertible {
         repository + (tag.isEmpty ? "" : ":" + tag) + (digest.map { "@" + $0 } ?? "")
     }
 
-    /// As people write it: `busybox`, `luksa/kubia:v2`.
+    /// The short form of the name: `busybox`, `luksa/kubia:v2`.
     package var familiar: String {
         var short = self
         short.repository = Self.familiar(repository)

@@ -1,12 +1,13 @@
 package import Simulation
 
-/// Simulates all image registries: the images of a source, and those that were registered or pushed.
+/// Simulates all image registries. Serves the images of an `ImageSource`, and the images that were
+/// registered or pushed.
 package final class ImageRegistry: ImageStore {
     private let simulation: Simulation
     private struct State {
-        /// Repository to its images by tag.
+        /// The images by repository, and then by tag.
         var repositories: [String: [String: Image]] = [:]
-        /// The images of `repositories` that are built in, and those that users have added.
+        /// `registered` holds the built-in images of `repositories`; `stored` holds those that users added.
         var registered: [ImageReference: Image] = [:]
         var stored: [ImageReference: Image] = [:]
         var changeCount = 0
@@ -17,13 +18,13 @@ package final class ImageRegistry: ImageStore {
     }
     private let state: Confined<State>
 
-    /// A registry with nothing in it.
+    /// Creates an empty registry.
     package init(_ simulation: Simulation) {
         self.simulation = simulation
         state = Confined(simulation, State())
     }
 
-    /// Offers a built-in image under its own name and under further tags.
+    /// Adds a built-in image under its own name and under the additional `tags`.
     package func register(_ image: Image, tags: [String] = []) {
         for tag in [image.reference.tag] + tags {
             var tagged = image
@@ -34,7 +35,7 @@ package final class ImageRegistry: ImageStore {
         }
     }
 
-    /// Offers the files and the configuration of `model` under another name.
+    /// Adds an image called `name` that has the files and the configuration of `model`.
     package func add(_ name: ImageReference, like model: Image) {
         var image = Image(
             name, sizeBytes: model.sizeBytes, config: model.config, files: model.files)
@@ -51,12 +52,12 @@ package final class ImageRegistry: ImageStore {
     package var storedImages: [ImageReference: Image] { state.value.stored }
     package var imageChangeCount: Int { state.value.changeCount }
 
-    /// Offers the images of `source`.
+    /// Makes the images of `source` available for pulling.
     package func use(_ source: any ImageSource) { state.value.source = source }
 
     /// Stores a user's image.
     ///
-    /// - Throws: If its repository is one of the source's, or an official one of Docker Hub.
+    /// - Throws: If the repository belongs to the `ImageSource` or is an official Docker Hub repository.
     package func push(_ image: Image) throws(CRI.Failure) {
         guard accepts(image.reference) else {
             throw CRI.Failure(
@@ -85,13 +86,13 @@ package final class ImageRegistry: ImageStore {
         return state.value.missed
     }
 
-    /// A fault: no registry answers.
+    /// Set to false to simulate an outage of all registries.
     package var isReachable: Bool {
         get { state.value.isReachable }
         set { state.value.isReachable = newValue }
     }
 
-    /// The image without a pull, as one that was preloaded on a node.
+    /// Returns the image without simulating a pull, for example to preload it on a node.
     package func image(_ reference: ImageReference) -> Image? {
         let tags = state.value.repositories[reference.repository]
         let own =
@@ -101,7 +102,7 @@ package final class ImageRegistry: ImageStore {
         return own ?? builtInImage(reference)
     }
 
-    /// The image that Kubarium has under this name, whatever users have added.
+    /// The built-in image with this name. Images that users have added are ignored.
     package func builtInImage(_ reference: ImageReference) -> Image? {
         if let image = state.value.registered[reference] { return image }
         var image = state.value.source?.image(reference)
@@ -109,8 +110,8 @@ package final class ImageRegistry: ImageStore {
         return image
     }
 
-    /// Downloads an image, which takes as long as its size needs; only asks for its digest if the
-    /// node has it (`known`) already.
+    /// Downloads an image; the time depends on its size. If the node already has the image
+    /// (`known`), only the digest is requested.
     ///
     /// - Throws: Containerd's errors.
     package func pull(
@@ -161,7 +162,7 @@ extension ImageReference {
     }
 }
 
-/// Images that are made only when somebody asks for them.
+/// Provides images that are built on demand.
 package protocol ImageSource: Sendable {
     /// The repositories, and a description of their tags.
     var offers: [(repository: String, tags: [String])] { get }

@@ -25,7 +25,7 @@ package enum CRI {
             self.message = message
         }
 
-        /// As Go's gRPC prints it; the kubelet strips the code `Unknown`.
+        /// The error as Go's gRPC prints it. The kubelet strips the code `Unknown`.
         package var description: String {
             code == .unknown ? message : "rpc error: code = \(code.rawValue) desc = \(message)"
         }
@@ -36,23 +36,23 @@ package enum CRI {
         package var name: String
         package var namespace: String
         package var uid: String
-        /// How often a sandbox was made for this pod before.
+        /// How many sandboxes were created for this pod before this one.
         package var attempt = 0
         package var hostname: String
         /// The text of `/etc/resolv.conf`.
         package var resolverConfig = ""
         package var usesHostNetwork = false
-        /// All containers see each other's processes.
+        /// Whether the containers can see each other's processes.
         package var sharesProcesses = false
-        /// The containers run among the host's processes.
+        /// Whether the containers use the host's PID namespace.
         package var usesHostProcesses = false
-        /// Ports of the host that lead into the pod.
+        /// The host ports that are forwarded to the pod.
         package var portMappings: [HostPortMapping] = []
-        /// Users have the same numbers in the pod as on the host.
+        /// Whether the pod uses the host's user namespace, so that user IDs are the same in both.
         package var sharesUsers = true
-        /// Settings of the kernel for this pod alone: `net.core.somaxconn` and its like.
+        /// The kernel settings that apply only to this pod, such as `net.core.somaxconn`.
         package var sysctls: [String: String] = [:]
-        /// How its containers are run; empty for the runtime's usual way.
+        /// The handler of the pod's RuntimeClass; empty for the default handler.
         package var runtimeHandler = ""
 
         package init(name: String, namespace: String, uid: String, hostname: String) {
@@ -68,7 +68,7 @@ package enum CRI {
         package var config: PodSandboxConfig
         package var isReady: Bool
         package var createdAt: SimulatedInstant
-        /// The pod's own addresses; the host's for a pod on the host network.
+        /// The pod's IP addresses. A pod on the host network has the addresses of the host.
         package var addresses: [IPv4Address]
     }
 
@@ -78,10 +78,10 @@ package enum CRI {
         package var source: FileSystem
         package var sourcePath: String
         package var isReadOnly: Bool
-        /// As `mount` and `df` show it.
+        /// The device name that `mount` and `df` show.
         package var device: String
         package var type: String
-        /// Unit: bytes; nil if only the device is a limit.
+        /// The size limit; nil if only the device limits the size. Unit: bytes.
         package var sizeBytes: Int?
 
         package init(
@@ -99,9 +99,9 @@ package enum CRI {
 
     package struct ContainerConfig: Sendable {
         package var name: String
-        /// How often a container of this name was made in this pod before.
+        /// How many containers with this name were created in the pod before this one.
         package var attempt = 0
-        /// An image that the node has.
+        /// The name of the image, which must already be on the node.
         package var image: String
         package var command: [String] = []
         package var arguments: [String] = []
@@ -111,23 +111,23 @@ package enum CRI {
         package var userID: Int?
         package var groupID: Int?
         package var supplementalGroups: [Int] = []
-        /// The groups that the image's `/etc/group` gives the user count, too.
+        /// Whether the user also gets the groups that the image's `/etc/group` lists for that user.
         package var mergesGroups = true
         package var privileges = SimulatedMachine.Privileges()
         package var resources = Resources()
         package var hasTerminal = false
         package var hasInput = false
-        /// Standard input closes when the first attached client disconnects.
+        /// Whether standard input closes when the first attached client disconnects.
         package var inputOnce = false
         package var isRootReadOnly = false
-        /// `SIGUSR1`; nil for the image's own.
+        /// A signal name such as `SIGUSR1`; nil to use the image's stop signal.
         package var stopSignal: String?
         package var terminationMessagePath = ""
-        /// A container that failed without a message shows the end of its log instead.
+        /// Whether the end of the log is used if the container fails without a termination message.
         package var fallsBackToLog = false
-        /// The ID of the container whose processes it sees as its own.
+        /// The ID of another container whose PID namespace this container joins.
         package var target: String?
-        /// What the pod says about the application, for an image that is a stand-in.
+        /// What the pod declares about its application. Used only if the image is a stand-in.
         package var standInRole = StandInServer.Role()
         /// Why the container's seccomp or AppArmor profile cannot be applied. If set, only a stand-in starts.
         package var profileProblem: String?
@@ -140,13 +140,13 @@ package enum CRI {
 
     /// The CPU and memory settings of a container's cgroup.
     package struct Resources: Hashable, Sendable {
-        /// Unit: thousandths of a CPU, guaranteed when containers compete for CPU time.
+        /// The CPU that is guaranteed when containers compete. Unit: thousandths of a CPU.
         package var cpuRequestMilli = 0
-        /// Unit: thousandths of a CPU; 0 is no limit, as for the next.
+        /// The CPU limit; 0 means no limit, as it does for `memoryLimit`. Unit: thousandths of a CPU.
         package var cpuLimitMilli = 0
         /// Unit: bytes.
         package var memoryLimit = 0
-        /// How soon the kernel ends it when memory runs out, from -1000 to 1000.
+        /// From -1000 to 1000. When memory runs out, the kernel kills higher scores first.
         package var outOfMemoryScore = 0
         /// Nil if the pod has no `spec.resources`.
         package var pod: PodResources?
@@ -166,7 +166,7 @@ package enum CRI {
     package enum ContainerState: Sendable { case created, running, exited }
 
     package struct ContainerStatus: Sendable {
-        /// 64 hexadecimal digits.
+        /// The container ID: 64 hexadecimal digits.
         package var id: String
         package var sandboxID: String
         package var podUID: String
@@ -177,17 +177,17 @@ package enum CRI {
         package var startedAt: SimulatedInstant?
         package var finishedAt: SimulatedInstant?
         package var exitCode = 0
-        /// `Completed`, `Error`, `OOMKilled`, `StartError`; empty before the end.
+        /// `Completed`, `Error`, `OOMKilled`, `StartError`; empty until the container exits.
         package var reason = ""
         package var message = ""
-        /// As the container's configuration had it: `busybox`.
+        /// The image name as written in the container's configuration: `busybox`.
         package var requestedImage: String
-        /// `docker.io/library/busybox:latest`.
+        /// The fully qualified image name: `docker.io/library/busybox:latest`.
         package var image: String
-        /// `docker.io/library/busybox@sha256:...`.
+        /// The repository and the digest: `docker.io/library/busybox@sha256:...`.
         package var imageID: String
         package var resources = Resources()
-        /// The user it runs as; nil for a container that was found dead.
+        /// The user that the container runs as; nil for a container from before a reboot.
         package var user: SimulatedMachine.User?
     }
 
@@ -208,7 +208,7 @@ package enum CRI {
 
     /// A container's current CPU and memory usage.
     package struct Usage: Sendable {
-        /// The processor time since the container started.
+        /// The CPU time that the container has used since it started.
         package var cpuSeconds: Double
         /// Unit: bytes.
         package var workingSetBytes: Int
@@ -219,7 +219,7 @@ package enum CRI {
         package var image: String
         package var imageID: String
         package var sizeBytes: Int
-        /// As the image's configuration has it: a name, a number or nothing for root.
+        /// The user in the image's configuration: a name, a user ID, or empty for root.
         package var user: String
     }
 }

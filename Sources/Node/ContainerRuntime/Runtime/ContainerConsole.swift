@@ -39,7 +39,7 @@ package final class ContainerConsole: Sendable {
         state = Confined(simulation, State())
     }
 
-    /// What the main process is started with.
+    /// The standard streams for the container's main process.
     func streams(_ simulation: Simulation) -> Process.Streams {
         if let terminal {
             return Process.Streams(
@@ -52,7 +52,7 @@ package final class ContainerConsole: Sendable {
             error: Sink(console: self, stream: .standardError))
     }
 
-    /// Shows all further output here too; give the token back to `detach`.
+    /// Copies all future output to these sinks. Returns a token to pass to `detach`.
     package func attach(output: any ByteSink, error: any ByteSink) -> Int {
         let token = state.value.nextToken
         state.value.nextToken += 1
@@ -91,7 +91,7 @@ package final class ContainerConsole: Sendable {
 }
 
 /// The terminal of a container; clients attach to it and detach from it.
-package final class ConsoleTerminal: ShellSeat, Sendable {
+package final class ConsoleTerminal: ShellTerminal, Sendable {
     private struct State {
         var seat: (any Terminal)?
         var shell: ShellSession?
@@ -117,7 +117,7 @@ package final class ConsoleTerminal: ShellSeat, Sendable {
         get { state.value.shell }
         set {
             state.value.shell = newValue
-            (state.value.seat as? any ShellSeat)?.shell = newValue
+            (state.value.seat as? any ShellTerminal)?.shell = newValue
         }
     }
 
@@ -146,17 +146,17 @@ package final class ConsoleTerminal: ShellSeat, Sendable {
     /// Attaches a client's terminal; Ctrl-C there reaches the container's foreground program.
     ///
     /// Returns a closure that detaches it.
-    package func sit(_ terminal: any Terminal) -> @Sendable () -> Void {
+    package func attach(_ terminal: any Terminal) -> @Sendable () -> Void {
         state.value.seat = terminal
         terminal.setEcho(state.value.isEchoOn)
-        let outer = (terminal as? any ShellSeat)?.shell
-        if let shell = state.value.shell { (terminal as? any ShellSeat)?.shell = shell }
+        let outer = (terminal as? any ShellTerminal)?.shell
+        if let shell = state.value.shell { (terminal as? any ShellTerminal)?.shell = shell }
         let token = terminal.interrupts.push { [interrupts] in interrupts.interrupt() }
         arrivals.wakeAll()
         return { [state] in
             terminal.interrupts.remove(token)
             terminal.setEcho(true)
-            (terminal as? any ShellSeat)?.shell = outer
+            (terminal as? any ShellTerminal)?.shell = outer
             state.value.seat = nil
         }
     }

@@ -8,14 +8,15 @@ package final class ContainerLog: Sendable {
         case standardOutput = "stdout", standardError = "stderr"
     }
 
-    /// A line, or the start of one that has not ended yet.
+    /// A line of output, possibly incomplete.
     package struct Entry: Sendable {
         package var time: SimulatedInstant
         package var stream: Stream
-        /// With its newline, unless the container ended in mid-line.
+        /// The text, including its newline unless the container exited in the middle of the line.
         package var bytes: [UInt8]
 
-        /// In the CRI's format: time, stream, `F` for a full line or `P` for a part, and the text.
+        /// The entry in the CRI log format: time, stream, `F` for a full line or `P` for a part,
+        /// and the text.
         package var line: [UInt8] {
             let isFull = bytes.last == UInt8(ascii: "\n")
             let head =
@@ -26,13 +27,13 @@ package final class ContainerLog: Sendable {
 
     private struct State {
         var entries: [Entry] = []
-        /// How many entries were dropped in front of `entries`.
+        /// How many of the oldest entries were dropped from `entries`.
         var dropped = 0
         var bytes = 0
         var partial: [Stream: Entry] = [:]
         var isClosed = false
         var origin = Origin.world
-        /// The first `written` entries as a file.
+        /// The first `written` entries, formatted as the content of the log file.
         var file = [UInt8]()
         /// The number of entries that `file` contains.
         var written = 0
@@ -50,7 +51,7 @@ package final class ContainerLog: Sendable {
         readers = WaitQueue(simulation)
     }
 
-    /// The number of the entry after the last: where a follower goes on.
+    /// The number that the next entry will get. A reader that follows the log continues there.
     package var end: Int { state.value.dropped + state.value.entries.count }
 
     /// The number of the oldest entry that the log still has.
@@ -59,13 +60,13 @@ package final class ContainerLog: Sendable {
     /// The size of the text that the log still has.
     var sizeBytes: Int { state.value.bytes }
 
-    /// The container has ended: nothing will follow.
+    /// Whether the container has exited, so that no more entries will be added.
     package var isClosed: Bool { state.value.isClosed }
 
-    /// Which programs of typed commands have written to the log.
+    /// Records which programs, started by typed commands, have written to the log.
     package var origin: Origin { state.value.origin }
 
-    /// The entries from number `start` on that are still kept.
+    /// The entries from number `start` onward that have not been dropped.
     package func entries(from start: Int = 0) -> ArraySlice<Entry> {
         state.value.entries[min(max(start - state.value.dropped, 0), state.value.entries.count)...]
     }
@@ -91,7 +92,7 @@ package final class ContainerLog: Sendable {
         }
     }
 
-    /// Waits until there is something after `end`, or nothing can follow.
+    /// Waits until an entry is added or the log is closed.
     package func waitForMore() async throws(CancellationError) { try await readers.wait() }
 
     func append(_ bytes: [UInt8], to stream: Stream) {
@@ -103,7 +104,7 @@ package final class ContainerLog: Sendable {
             state.value.partial[stream] = nil
             guard let newline = rest.firstIndex(of: 10) else {
                 entry.bytes += rest
-                // The runtime cuts lines of this length, as containerd does.
+                // Like containerd, split a line when it reaches this length.
                 if entry.bytes.count >= 16_384 {
                     add(entry)
                 } else {

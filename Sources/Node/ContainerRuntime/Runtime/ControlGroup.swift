@@ -1,11 +1,12 @@
 import Machine
 import Simulation
 
-/// The files under `/sys/fs/cgroup` in which a container reads its own limits, and what they have done.
+/// The files under `/sys/fs/cgroup` that show a container its own limits and their effects.
 ///
 /// Upstream: Linux `Documentation/admin-guide/cgroup-v2.rst`; runc's conversion of CPU shares.
 enum ControlGroup {
-    /// Generated on each read, since limits can change while a container runs.
+    /// Adds the cgroup files. They are generated on each read, since limits can change while a
+    /// container runs.
     static func files(
         _ simulation: Simulation, cpu: CPUGroup,
         _ resources: @escaping @Sendable () -> CRI.Resources
@@ -41,7 +42,7 @@ enum ControlGroup {
         ("memory.max", { $0.memoryLimit == 0 ? "max" : "\($0.memoryLimit)" }),
     ]
 
-    /// Microseconds of a CPU in each period; the kernel takes no fewer than a thousand.
+    /// Converts a CPU limit to microseconds per period. The kernel's minimum is 1000.
     ///
     /// Upstream: kubernetes pkg/kubelet/kuberuntime/helpers_linux.go milliCPUToQuota.
     private static func quota(_ milli: Int) -> String {
@@ -49,7 +50,8 @@ enum ControlGroup {
         return "\(max(milli * Defaults.quotaPeriod / 1000, Defaults.quotaMin))"
     }
 
-    /// 1024 shares are a CPU; 2 to 262144 shares become a weight of 1 to 10000.
+    /// Converts a CPU request to a weight. One CPU is 1024 shares, and 2 to 262144 shares map to
+    /// weights of 1 to 10000.
     private static func weight(_ milli: Int) -> Int {
         let shares = min(max(milli * 1024 / 1000, 2), 262_144)
         return 1 + (shares - 2) * 9999 / 262_142

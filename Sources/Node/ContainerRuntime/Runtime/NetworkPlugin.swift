@@ -5,11 +5,11 @@ import Simulation
 
 /// A CNI plugin: sets up and tears down the network of sandboxes.
 package protocol NetworkPlugin: Sendable {
-    /// Why no pod can have a network yet; nil when the plugin works.
+    /// The reason why the plugin cannot set up pod networks yet; nil if the plugin works.
     var failure: String? { get }
     /// Gives the sandbox's empty namespace an interface, an address and routes (ADD).
     func attach(_ sandbox: PodAttachment) async throws(CRI.Failure)
-    /// Undoes that, also after a failure (DEL).
+    /// Undoes `attach`, even if `attach` failed (DEL).
     func detach(_ sandbox: PodAttachment) async
 }
 
@@ -21,7 +21,7 @@ package struct PodAttachment: Sendable {
     package var network: NetworkNamespace
     package var portMappings: [HostPortMapping] = []
 
-    /// The sandbox of the pod `podName`, whose namespace is `network`.
+    /// `network` is the network namespace of the sandbox of the pod `podName`.
     package init(
         sandboxID: String, podName: String, podNamespace: String, network: NetworkNamespace
     ) {

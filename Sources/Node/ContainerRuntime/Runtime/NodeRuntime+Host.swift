@@ -1,16 +1,16 @@
 package import Machine
 import Simulation
 
-/// What an administrator sees of containers on their host: processes, log files and disk space.
+/// The host's view of its containers: their processes, log files and disk usage.
 ///
 /// Differs: a host has no `containerd-shim` and `pause` processes.
 extension NodeRuntime {
-    /// Who makes the cgroups of containers.
+    /// The component that creates the cgroups of containers.
     package enum CgroupDriver: String, Sendable { case systemd, cgroupfs }
 
-    /// The release of containerd on a prepared machine.
+    /// The containerd version on a machine that has containerd preinstalled.
     package static let usualVersion = "2.1.0"
-    /// Where clients reach containerd.
+    /// The socket on which containerd accepts clients.
     package static let socket = "/run/containerd/containerd.sock"
 
     /// What a gRPC client reports when nothing listens at the endpoint.
@@ -23,7 +23,7 @@ extension NodeRuntime {
     /// The main process of a running container.
     package func mainProcess(of id: String) -> RunningProcess? { container(id)?.main }
 
-    /// What a container's security settings have last refused to a server in it.
+    /// The last operation that the container's security settings denied to a server in the container.
     package func denial(of id: String) -> Denial? { container(id)?.machine?.denial.value }
 
     package func diskUsage(_ id: String) -> Int {

@@ -4,7 +4,7 @@ import Simulation
 
 /// Port forwarding: connects a remote client to a port inside a sandbox.
 extension NodeRuntime {
-    /// The texts are containerd's.
+    /// The error messages are the same as containerd's.
     ///
     /// Upstream: containerd internal/cri/server/sandbox_portforward_linux.go.
     package func portForward(

@@ -4,7 +4,7 @@ import PodNetwork
 import Simulation
 import Userland
 
-/// Making a container: its files, mounts, user and environment.
+/// Prepares a container's files, mounts, user and environment.
 extension NodeRuntime {
     func prepare(_ container: Container, in sandbox: Sandbox) throws(CRI.Failure) {
         guard let network = sandbox.network else {
@@ -38,7 +38,7 @@ extension NodeRuntime {
                 "failed to create containerd container: no users found for "
                     + "\"\(container.image.config.user)\"")
         }
-        // The kernel lists the first group among the others.
+        // The kernel also lists the primary group among the supplementary groups.
         let named = config.mergesGroups ? users.groups(of: user.name) : []
         var groups = [user.groupID]
         for id in named + config.supplementalGroups where !groups.contains(id) { groups.append(id) }
@@ -102,7 +102,7 @@ extension NodeRuntime {
         guard let status = containerStatus(id), let limit = status.resources.pod?.memoryLimit,
             limit > 0
         else { return nil }
-        // Only a container's newest run counts: it also has the tmpfs files of the earlier ones.
+        // Count only the newest run of each container: it includes the tmpfs files of earlier runs.
         var names: Set<String> = []
         let newest = containers(ofPod: status.podUID).reversed().filter {
             names.insert($0.name).inserted
@@ -111,7 +111,8 @@ extension NodeRuntime {
             limit: limit, containers: newest.compactMap { container($0.id)?.machine })
     }
 
-    /// Source: containerd's `enable_unprivileged_ports`, which is on from 2.0 and does not apply to the host's network.
+    /// The lowest port that a non-root process may bind. Source: containerd's
+    /// `enable_unprivileged_ports`, which is on from 2.0 and does not apply to the host's network.
     private func firstUnprivilegedPort(in sandbox: Sandbox) -> Int {
         let config = sandbox.status.config
         return config.sysctls[DeviceFiles.portSysctl].flatMap { Int($0) }
@@ -132,7 +133,8 @@ extension NodeRuntime {
         }
     }
 
-    /// Nil unless the image is a stand-in. A container with input is a person's shell, and runs its own command.
+    /// The server that runs instead of the container's command; nil unless the image is a stand-in.
+    /// A container with `stdin` is an interactive shell, so it runs its own command.
     private func standIn(for container: Container) -> StandInServer? {
         let image = container.image
         guard image.isStandIn, !container.config.hasInput else { return nil }
@@ -150,7 +152,7 @@ extension NodeRuntime {
         return image.workingDirectory.isEmpty ? "/" : image.workingDirectory
     }
 
-    /// The image's variables, HOSTNAME, TERM, the pod's own, and HOME last, as runc leaves them.
+    /// The variables in runc's order: those of the image, HOSTNAME, TERM, those of the pod, HOME.
     private func environment(
         _ config: CRI.ContainerConfig, _ image: Image.Config, hostname: String, home: String
     ) -> Environment {
@@ -207,7 +209,7 @@ extension NodeRuntime {
 }
 
 extension Image {
-    /// The command line of a container: the pod's `command` and `args` over the image's own.
+    /// The container's command line. The pod's `command` and `args` override the image's defaults.
     func commandLine(for config: CRI.ContainerConfig) -> [String] {
         if !config.command.isEmpty { return config.command + config.arguments }
         if !config.arguments.isEmpty { return self.config.entrypoint + config.arguments }
@@ -227,7 +229,6 @@ struct DeviceFiles: Sendable {
         ("net.ipv4.tcp_syncookies", "1"), ("vm.max_map_count", "262144"),
     ]
 
-    /// Sets a sysctl in `proc`.
     static func set(
         _ name: String, _ value: String, in proc: FileSystem
     ) throws(FileError) {

@@ -2,11 +2,11 @@ import Machine
 package import Simulation
 
 /// A container from before a reboot, as recorded on the node's disk.
-package struct RecalledContainer: Sendable {
+package struct PersistedContainer: Sendable {
     package var id: String
     package var name: String
     package var attempt: Int
-    /// As the container's configuration had it.
+    /// The image name as written in the container's configuration.
     package var image: String
     package var startedAt: SimulatedInstant?
     /// Nil if the container was running when the node went down.
@@ -49,7 +49,7 @@ extension NodeRuntime {
     /// as its finish time. Its image is still on the node. `containers` is ordered oldest first.
     ///
     /// Upstream: containerd internal/cri/server/restart.go.
-    package func recall(_ config: CRI.PodSandboxConfig, containers: [RecalledContainer]) {
+    package func recall(_ config: CRI.PodSandboxConfig, containers: [PersistedContainer]) {
         let sandboxID = newID()
         let sandbox = Sandbox(
             status: CRI.PodSandboxStatus(
@@ -59,9 +59,9 @@ extension NodeRuntime {
         enter(sandbox, containers.compactMap { recalled($0, config.uid, sandboxID) })
     }
 
-    /// Nil for one whose image neither the node nor a registry has.
+    /// Returns nil if the container's image is neither on the node nor in a registry.
     private func recalled(
-        _ container: RecalledContainer, _ podUID: String, _ sandboxID: String
+        _ container: PersistedContainer, _ podUID: String, _ sandboxID: String
     ) -> Container? {
         if image(container.image) == nil { preload(container.image) }
         guard let image = image(container.image) else { return nil }

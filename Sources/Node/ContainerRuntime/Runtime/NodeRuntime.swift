@@ -26,7 +26,7 @@ package final class NodeRuntime: RuntimeService, ImageStore {
         /// The node's own namespace, for pods on the host network.
         package var host: NetworkNamespace
         package var hardware: SimulatedMachine.Hardware
-        /// The host's processes, among which those of containers appear.
+        /// The host's process table, which also lists the processes of containers.
         package var processes: ProcessTable?
         package var version = NodeRuntime.usualVersion
 
@@ -46,9 +46,10 @@ package final class NodeRuntime: RuntimeService, ImageStore {
     struct Sandbox {
         var status: CRI.PodSandboxStatus
         var network: NetworkNamespace?
-        /// `/hostname` and `/resolv.conf`.
+        /// The sandbox's files `/hostname` and `/resolv.conf`.
         var files: FileSystem
-        /// The table that all containers share, which may be the host's; nil if each has its own.
+        /// The process table that the pod's containers share, which may be the host's table; nil if
+        /// each container has its own.
         var processes: ProcessTable?
         var userNamespace = UserNamespace.host
     }
@@ -63,7 +64,7 @@ package final class NodeRuntime: RuntimeService, ImageStore {
         var environment = Environment()
         var workingDirectory = "/"
         var main: RunningProcess?
-        /// Set if this runs in place of the container's command.
+        /// The stand-in server that runs instead of the container's command, if any.
         var standIn: StandInServer?
 
         init(
@@ -85,11 +86,11 @@ package final class NodeRuntime: RuntimeService, ImageStore {
                 workingDirectory: workingDirectory)
         }
 
-        /// An estimate from the image's size. Unit: bytes.
+        /// The idle container's memory usage, estimated from the image size. Unit: bytes.
         var restingMemory: Int { image.sizeBytes / 24 + (1 << 19) }
     }
 
-    /// The ids of what belongs to one pod, oldest first.
+    /// The IDs of one pod's sandboxes and containers, oldest first.
     private struct PodIndex {
         var sandboxes: [String] = []
         var containers: [String] = []
@@ -108,14 +109,14 @@ package final class NodeRuntime: RuntimeService, ImageStore {
             }
         }
         var imageChangeCount = 0
-        /// What `images()` answered last; the kubelet asks for each report of the node's status.
+        /// The cached result of `images()`, which the kubelet calls for each node status report.
         var imageList: [CRI.ImageStatus]?
         var isServing = true
         var cgroupDriver: CgroupDriver?
     }
 
     let simulation: Simulation
-    /// What it was made with.
+    /// The configuration that was passed to `init`.
     package let configuration: Configuration
     let deviceFiles: DeviceFiles
     package let processors: Processors
@@ -143,13 +144,13 @@ package final class NodeRuntime: RuntimeService, ImageStore {
         set { state.value.isServing = newValue }
     }
 
-    /// How the running containerd has cgroups made; nil if the kubelet simply follows it.
+    /// The cgroup driver of the running containerd; nil if the kubelet adopts the runtime's driver.
     package var cgroupDriver: CgroupDriver? {
         get { state.value.cgroupDriver }
         set { state.value.cgroupDriver = newValue }
     }
 
-    /// That of containerd.
+    /// The version of containerd.
     package var version: String { configuration.version }
 
     func newID() -> String { Hex.text(random.bytes(32)) }
@@ -197,7 +198,7 @@ package final class NodeRuntime: RuntimeService, ImageStore {
         return id
     }
 
-    /// The first range of the host's IDs that no other pod has.
+    /// The first range of host user IDs that no other pod uses.
     private func freeUserNamespace(forPod uid: String) -> UserNamespace {
         let others = state.value.sandboxes.values.filter { $0.status.config.uid != uid }
         let taken = Set(others.map(\.userNamespace))
@@ -206,7 +207,7 @@ package final class NodeRuntime: RuntimeService, ImageStore {
         return UserNamespace(number: number)
     }
 
-    /// Takes a pod as it is into the tables.
+    /// Adds a sandbox and its containers to the runtime's state, without starting them.
     func enter(_ sandbox: Sandbox, _ containers: [Container]) {
         let uid = sandbox.status.config.uid
         state.value.sandboxes[sandbox.status.id] = sandbox
@@ -240,7 +241,6 @@ package final class NodeRuntime: RuntimeService, ImageStore {
         for id in state.value.sandboxes.names { state.value.sandboxes[id]?.status.isReady = false }
     }
 
-    /// The network that a sandbox has; nil if it is gone.
     func network(of sandboxID: String) -> NetworkNamespace? {
         state.value.sandboxes[sandboxID]?.network
     }
@@ -382,11 +382,11 @@ package final class NodeRuntime: RuntimeService, ImageStore {
         state.value.sandboxes[container.status.sandboxID]?.status.config.sharesProcesses ?? false
     }
 
-    /// What the program left in its termination message file, at most 4096 bytes; else, if the
-    /// container wants that, the end of the log of one that failed.
+    /// The content of the container's termination message file, at most 4096 bytes. If there is
+    /// none and the container failed, `fallsBackToLog` selects the end of the log instead.
     private func terminationMessage(_ container: Container, exitCode: Int) -> String {
         let path = container.config.terminationMessagePath
-        // Reading the file would build the volumes of a pod that never used them.
+        // Skip an unused mount: reading it would force the pod's lazily created volumes to be built.
         let isUnused = container.config.mounts.last { $0.containerPath == path }?.source.isUnused
         let bytes =
             path.isEmpty || isUnused == true ? nil : try? container.machine?.files.read(path)
@@ -410,7 +410,7 @@ package final class NodeRuntime: RuntimeService, ImageStore {
         }
         _ = try? await main.wait()
         alarm.cancel()
-        // The task that watches the process writes the end down; it was woken before this one.
+        // Let the task that watches the process record the exit. That task was woken before this one.
         await simulation.yield()
     }
 
@@ -449,7 +449,7 @@ package final class NodeRuntime: RuntimeService, ImageStore {
 
     var containersVersion: Int { state.value.containersVersion }
 
-    /// A number that grows whenever a log gets an entry, or a container comes or goes.
+    /// A counter that increases when a log gets an entry, or a container is added or removed.
     package var logChangeCount: Int { logEntryCount.value + containersVersion }
 
     func container(_ id: String) -> Container? { state.value.containers[id] }
@@ -479,7 +479,7 @@ package final class NodeRuntime: RuntimeService, ImageStore {
         state.value.images[reference] = configuration.registry.image(reference)
     }
 
-    /// Puts an image on the node that was built or loaded there.
+    /// Stores an image that was built or loaded on the node.
     package func store(_ image: Image) { store(image, under: image.reference) }
 
     package func store(_ image: Image, under name: ImageReference) {

@@ -46,7 +46,7 @@ enum ProcessFiles {
         }
     }
 
-    /// `/proc/1`. `root` has the files of that process if it belongs to another container.
+    /// Adds `/proc/1`. If process 1 belongs to another container, `root` is that container's root.
     static func addFirst(
         arguments: [String], environment: Environment, root: FileSystem?, to proc: FileSystem
     ) throws(FileError) {
@@ -60,7 +60,7 @@ enum ProcessFiles {
         try proc.mount(root, at: "/1/root", device: "overlay", type: "overlay")
     }
 
-    /// The variables with which `process` was started.
+    /// Adds the file that lists the environment variables with which `process` was started.
     static func add(_ environment: Environment, of process: String, to proc: FileSystem)
         throws(FileError)
     {
@@ -68,7 +68,6 @@ enum ProcessFiles {
         try proc.write("/\(process)/environ", text.bytes)
     }
 
-    /// `/proc/self/mounts` and `/proc/mounts`.
     static func addMounts(of files: FileSystem, to proc: FileSystem) throws(FileError) {
         try proc.addGenerated("/self/mounts") { [weak files] in
             guard let files else { return [] }

@@ -9,20 +9,20 @@ package import Simulation
 package protocol RuntimeService: Sendable {
     /// Whether the daemon answers. Containers keep running while it does not.
     var isServing: Bool { get }
-    /// Whether pods can get a network, and if not the runtime's reason.
+    /// The reason why pods cannot get a network; nil if they can.
     var networkFailure: String? { get }
-    /// What happens to containers, for the one kubelet of the node.
+    /// The lifecycle events of containers. Only the node's kubelet reads them.
     var events: Mailbox<CRI.ContainerEvent> { get }
 
     // MARK: Sandboxes
 
-    /// Makes and starts a pod's sandbox and gives its id.
+    /// Creates and starts a pod's sandbox, and returns its ID.
     func runPodSandbox(_ config: CRI.PodSandboxConfig) async throws(CRI.Failure) -> String
-    /// Kills what still runs in it and takes its network away.
+    /// Kills the containers that still run in the sandbox, and tears down its network.
     func stopPodSandbox(_ id: String) async
-    /// Forgets it with its containers.
+    /// Removes the sandbox and its containers.
     func removePodSandbox(_ id: String)
-    /// Oldest first.
+    /// The sandboxes of the pod `uid`, or of all pods if `uid` is nil, oldest first.
     func podSandboxes(ofPod uid: String?) -> [CRI.PodSandboxStatus]
 
     // MARK: Containers
@@ -31,37 +31,37 @@ package protocol RuntimeService: Sendable {
         in sandboxID: String, _ config: CRI.ContainerConfig
     ) throws(CRI.Failure) -> String
     func startContainer(_ id: String) async throws(CRI.Failure)
-    /// Sends the image's stop signal, then after `gracePeriod` SIGKILL; returns when it has ended.
+    /// Sends the image's stop signal, and SIGKILL after `gracePeriod`. Returns when the container has exited.
     func stopContainer(_ id: String, gracePeriod: Duration) async
     func removeContainer(_ id: String)
     /// Changes a running container's limits.
     func updateContainerResources(_ id: String, _ resources: CRI.Resources)
-    /// Oldest first.
+    /// The containers of the pod `uid`, or of all pods if `uid` is nil, oldest first.
     func containers(ofPod uid: String?) -> [CRI.ContainerStatus]
     func containerStatus(_ id: String) -> CRI.ContainerStatus?
     func usage(_ id: String) -> CRI.Usage?
-    /// What all running containers use at rest. Unit: bytes.
+    /// The total memory that the running containers use when idle. Unit: bytes.
     var memoryInUse: Int { get }
-    /// What the container's writable layer takes of the `HostDisk`. Unit: bytes.
+    /// The space that the container's writable layer uses on the `HostDisk`. Unit: bytes.
     func diskUsage(_ id: String) -> Int
     /// The size of all files that the container has written, and of its log. Unit: bytes.
     func writtenBytes(_ id: String) -> Int
 
     // MARK: Inside a container
 
-    /// Runs a command with these streams; the caller waits for its end.
+    /// Starts a command with these streams. The caller must wait for the command to exit.
     func exec(
         _ id: String, _ command: [String], streams: Process.Streams
     ) throws(CRI.Failure) -> RunningProcess
-    /// Runs a command to its end, or kills it after `timeout`.
+    /// Runs a command until it exits, or kills it after `timeout`.
     func execSync(
         _ id: String, _ command: [String], timeout: Duration
     ) async throws(CRI.Failure) -> CRI.ExecResult
     /// Whether the stand-in in this container has started; nil if the container runs a program of its own.
     func isStandInUp(_ id: String) -> Bool?
-    /// What the container's main process reads and writes.
+    /// The standard streams of the container's main process.
     func console(_ id: String) throws(CRI.Failure) -> ContainerConsole
-    /// What the container has written.
+    /// The output that the container has written.
     func log(_ id: String) -> ContainerLog?
 
     /// Opens a connection to a port of a sandbox's own loopback address.
@@ -69,11 +69,11 @@ package protocol RuntimeService: Sendable {
 
     // MARK: Images
 
-    /// Pulls an image and gives its id.
+    /// Pulls an image and returns its status.
     func pullImage(_ name: String) async throws(CRI.Failure) -> CRI.ImageStatus
     func imageStatus(_ name: String) -> CRI.ImageStatus?
-    /// What an image of the node has in it.
+    /// The file system of an image that is on the node.
     func imageFiles(_ name: String) -> FileSystem?
-    /// By name.
+    /// The images on the node, sorted by name.
     func images() -> [CRI.ImageStatus]
 }

@@ -6,7 +6,7 @@ package struct UserDatabase {
     private let users: [[String]]
     private let groups: [[String]]
 
-    /// Reads both files of `files`.
+    /// Reads `/etc/passwd` and `/etc/group` from `files`.
     package init(_ files: FileSystem) {
         func table(_ path: String) -> [[String]] {
             let text = String(decoding: (try? files.read(path)) ?? [], as: UTF8.self)
@@ -30,7 +30,7 @@ package struct UserDatabase {
         return user(id: id, groupID: groupID)
     }
 
-    /// The user with this number, whether `/etc/passwd` knows it or not.
+    /// The user with this ID, even if `/etc/passwd` does not list the ID.
     func user(id: Int, groupID: Int?) -> SimulatedMachine.User {
         let entry = users.first { Int($0[2]) == id }
         let group = groupID ?? entry.flatMap { Int($0[3]) } ?? 0
@@ -40,7 +40,6 @@ package struct UserDatabase {
             home: entry.map { String($0[5]) } ?? "/")
     }
 
-    /// The groups that name `user` as a member.
     func groups(of user: String) -> [Int] {
         groups.filter {
             $0.count > 3 && $0[3].parts(between: ",", omittingEmpty: true).contains(user)

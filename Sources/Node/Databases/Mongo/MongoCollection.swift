@@ -42,7 +42,7 @@ struct MongoCollection {
         }
     }
 
-    /// Applies a method of a cursor, or takes a field of a result.
+    /// Applies a cursor method such as `limit` to `result`, or returns a field of `result`.
     static func refine(_ result: Value, by link: Value) throws -> Value {
         let name = link.text("name")
         let items = result.array ?? []

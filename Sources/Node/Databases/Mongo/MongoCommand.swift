@@ -6,12 +6,12 @@ import Encoding
 /// Differs: `mongosh` runs `use`, `show` and chains such as `db.users.find({...}).sort({...})`, but no other
 /// JavaScript, aggregation or replica sets.
 struct MongoCommand {
-    /// The text ends inside brackets; more lines may complete it.
+    /// Thrown if the text ends inside brackets. More lines may complete the command.
     struct Unfinished: Error {}
 
     private var cursor: TextCursor
 
-    /// Each command as a list of `{name, arguments}`; `use x` becomes the call `use("x")`.
+    /// Returns each command as a list of `{name, arguments}`; `use x` becomes the call `use("x")`.
     static func parse(_ text: String) throws -> [Value] {
         var parser = MongoCommand(cursor: TextCursor(text))
         var commands = [Value]()

@@ -42,7 +42,7 @@ struct MongoShell: DataClient {
         return 0
     }
 
-    /// A value as Node.js prints it: on one line if it is short.
+    /// Formats a value as Node.js does. A short value is printed on one line.
     private static func shown(_ value: Value) -> String {
         if let id = value["$oid"].string { return "ObjectId('\(id)')" }
         if let text = value.string { return "'\(text)'" }

@@ -69,7 +69,8 @@ struct PostgresClient: DataClient {
         }
     }
 
-    /// Runs each `-c`, or a script. An error ends only its statement or its `-c`, unless ON_ERROR_STOP is set.
+    /// Runs each `-c`, or a script. An error aborts only the current statement or `-c`, unless
+    /// ON_ERROR_STOP is set.
     private func read(_ console: SQLConsole, _ options: Options, _ call: Call) async throws -> Int32
     {
         let stops = options.all("set").contains { $0 != "ON_ERROR_STOP=0" }
@@ -110,7 +111,7 @@ struct PostgresClient: DataClient {
         return 0
     }
 
-    /// The statements of one `-c` are one transaction, unless they begin or end one themselves.
+    /// The statements of one `-c` run in one transaction, unless they control transactions themselves.
     private func run(command: String, _ console: SQLConsole, _ options: Options, _ call: Call)
         async throws
     {

@@ -4,12 +4,13 @@ import Encoding
 /// A column with its declared type. SQLite stores any value in any column, so the rows that a statement has written are rounded and checked afterwards.
 struct SQLColumn {
     let name: String
-    /// In lower case, as in `varchar(20)`.
+    /// The declared type in lower case, such as `varchar(20)`.
     let type: String
-    /// Whether it is a key or has a counter. One that counts up has lost its declared size, so its range is not checked.
+    /// Whether the column is a primary key or auto-increments; its range is then not checked. The
+    /// translation for SQLite drops the declared size of an auto-increment column.
     let counts: Bool
 
-    /// The number of bits of each type of integers.
+    /// The number of bits of each integer type.
     private static let integers = [
         "tinyint": 8, "smallint": 16, "int2": 16, "mediumint": 24, "integer": 32, "int": 32,
         "int4": 32, "bigint": 64, "int8": 64,
@@ -25,7 +26,7 @@ struct SQLColumn {
     /// The type's first word, as in `varchar`.
     private var base: String { String(type.prefix { $0.isLetter || $0.isNumber }) }
 
-    /// How many digits a number has in all and after the point, as `decimal(5,2)` declares. Nil if
+    /// The total number of digits and the number of decimal places, as in `decimal(5,2)`. Nil if
     /// the type does not limit them.
     private func digits(_ dialect: SQLDialect) -> (precision: Int, scale: Int)? {
         guard Self.fractions.contains(base) else { return nil }
@@ -34,7 +35,7 @@ struct SQLColumn {
         }
         if sizes.count == 2 { return (Int(sizes[0]), Int(sizes[1])) }
         guard base == "decimal" || base == "numeric" else { return nil }
-        // A stored table or a dump may have `decimal unsigned` for a column whose size is lost.
+        // A stored table or a dump may say only `decimal unsigned`, because the size was dropped.
         return sizes.first.map { (Int($0), 0) }
             ?? (dialect == .mySQL && type == base ? (10, 0) : nil)
     }
@@ -61,7 +62,7 @@ struct SQLColumn {
             dialect.error(
                 "1264 (22003)", "Out of range value for column '\(name)' at row 1", postgres)
         }
-        // SQLite has already converted each text that is a number.
+        // SQLite has already converted numeric strings to numbers.
         let isText = value.string != nil
         if Self.integers[base] != nil || dialect == .mySQL && base.hasPrefix("bool") {
             if isText { throw incorrect("1366 (HY000)", "integer") }
@@ -95,7 +96,8 @@ struct SQLColumn {
         return (type.contains("unsigned") ? 0..<2 * half : -half..<half).contains(number)
     }
 
-    /// The servers read many notations, so only words and impossible months and days are rejected.
+    /// Whether `text` may be a date. The real servers accept many formats, so this rejects only
+    /// words, and months or days that cannot exist.
     private static func mayBeDate(_ text: String) -> Bool {
         let numbers = text.split { !$0.isNumber }.compactMap { Int($0) }
         guard numbers.count >= 3, numbers[0] > 31 else {
@@ -114,7 +116,8 @@ extension Double {
 }
 
 extension SQLSandbox {
-    /// Rounds the written numbers as their columns demand, also in `returned`, the rows of a `RETURNING`.
+    /// Rounds newly written numbers to the scale of their columns. Also rounds them in `returned`,
+    /// the result of a `RETURNING` clause.
     ///
     /// - Throws: The server's error for the first written value that does not fit its column.
     func fitWrittenRows(_ dialect: SQLDialect, returned: inout SQLResult) throws {

@@ -3,13 +3,13 @@ import Encoding
 import PodNetwork
 import Userland
 
-/// What `mysql` and `psql` share: gathering lines into statements, and dumping a database.
+/// The code that `mysql` and `psql` share: it joins lines into statements, and dumps a database.
 final class SQLConsole {
     private let connection: Connection
     private let dialect: SQLDialect
     private(set) var database: String
     private(set) var isInTransaction = false
-    /// The start of a statement whose `;` has not come yet.
+    /// The beginning of a statement whose `;` has not been read yet.
     private(set) var pending = ""
     /// Whether the next line is data of a COPY.
     private(set) var isCopying = false
@@ -27,7 +27,6 @@ final class SQLConsole {
         return SQLResult(answer)
     }
 
-    /// The statements that `line` completes.
     func statements(after line: String) -> [SQLStatement] {
         let mayEnd = isCopying ? line == "\\." : line.contains(";") || line.contains("\\G")
         guard pending.isEmpty || mayEnd else {
@@ -45,14 +44,15 @@ final class SQLConsole {
     /// - Throws: The server's error if a string, a comment or a COPY is still open.
     func finish() async throws { if !pending.isEmpty { _ = try await run(pending) } }
 
-    /// Prints the statements that recreate these tables of the current database, or else all.
+    /// Prints the statements that recreate the `chosen` tables of the current database, or all
+    /// tables if `chosen` is empty.
     func dump(_ call: Call, tables chosen: [String] = []) async throws {
         let tables = try await run("SELECT name, sql FROM sqlite_master WHERE type = 'table'")
             .cells(null: "").filter { $0.count == 2 }
         if let missing = chosen.first(where: { !tables.map(\.first).contains($0) }) {
             throw DataError("\(call.name): Couldn't find table: \"\(missing)\"")
         }
-        // A table may refer to one that comes later.
+        // Turn off foreign key checks, because a table may refer to a table later in the dump.
         try await call.print(
             dialect == .mySQL
                 ? "SET FOREIGN_KEY_CHECKS = 0;" : "SET session_replication_role = replica;")

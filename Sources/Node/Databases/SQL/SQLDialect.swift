@@ -25,7 +25,7 @@ enum SQLDialect: Sendable {
         error("1049 (42000)", "Unknown database '\(name)'", "database \"\(name)\" does not exist")
     }
 
-    /// SQLite's error in this dialect's words.
+    /// Translates an SQLite error into the error message of this dialect.
     func error(_ failure: SQLSandbox.Failure, in database: String) -> DataError {
         let rules = [
             (

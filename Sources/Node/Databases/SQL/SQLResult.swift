@@ -6,9 +6,9 @@ import Userland
 struct SQLResult {
     var columns: [String] = []
     var rows: [[Value]] = []
-    /// The rows that it inserted, updated or deleted.
+    /// The number of rows that the statement inserted, updated or deleted.
     var changes = 0
-    /// Whether a COMMIT has ended a failed transaction.
+    /// Whether the statement was a COMMIT that rolled back a failed transaction.
     var isRolledBack = false
 
     var value: Value {
@@ -18,12 +18,11 @@ struct SQLResult {
         ]
     }
 
-    /// The rows as text.
     func cells(null: String) -> [[String]] {
         rows.map { $0.map { $0.isNull ? null : GoText.plain($0) } }
     }
 
-    /// The rows as text of equal width in each column; numbers stand at the right.
+    /// The rows as text, padded to the width of each column. Numbers are right-aligned.
     func aligned(null: String) -> (widths: [Int], cells: [[String]]) {
         let cells = cells(null: null)
         let widths = cells.reduce(columns.map(\.count)) { zip($0, $1).map { max($0, $1.count) } }

@@ -4,7 +4,7 @@ import Encoding
 import Simulation
 import Userland
 
-/// Runs a learner's SQL statement on an SQLite database in memory, which is opened from bytes.
+/// Runs a learner's SQL statement on an SQLite database in memory, which is loaded from a byte array.
 ///
 /// **Invariants**
 /// 1. No statement reaches a file: attaching is off, and the connection cannot open files.
@@ -13,17 +13,17 @@ import Userland
 /// 3. A statement is stopped after a fixed number of steps. `SQLTextSearch` bounds the functions
 ///    that can do much work in one step.
 /// 4. Temporary data is bounded for each connection. SQLite moves a temporary table to a file when
-///    it outgrows its cache (2 MB; 8 MB for sorting), and by 1 that fails.
+///    it outgrows its cache (2 MB; 8 MB for sorting), and invariant 1 makes that fail.
 final class SQLSandbox {
     /// SQLite's own message.
     struct Failure: Error {
         let message: String
 
-        /// What SQLite says of a statement that was stopped at a limit.
+        /// SQLite's error for a statement that was stopped because it reached a limit.
         static let tooLarge = Failure(message: "interrupted")
     }
 
-    /// Takes its arguments as text; returns nil if it is not supported.
+    /// An SQL function. It receives its arguments as text, and returns nil for an unsupported call.
     typealias Function = ([String?]) throws -> Value?
 
     private final class Box {
@@ -36,7 +36,7 @@ final class SQLSandbox {
         }
     }
 
-    /// The name of a file system for SQLite that opens no file. Other connections do not use it.
+    /// The name of an SQLite virtual file system that cannot open files. Only sandboxes use it.
     private static let noFiles: String = {
         let name: StaticString = "kubarium-no-files"
         guard var system = sqlite3_vfs_find(nil)?.pointee else { return "\(name)" }
@@ -51,7 +51,7 @@ final class SQLSandbox {
         return "\(name)"
     }()
 
-    /// The most temporary tables and sorts in one statement.
+    /// The maximum number of temporary tables and sorts in one statement.
     private static let temporaryTables = 32
 
     private var handle: OpaquePointer?
@@ -59,7 +59,7 @@ final class SQLSandbox {
     private var hasLargestRowID = false
     /// For each table, the row ids that statements have inserted or updated.
     private(set) var writtenRows: [String: Set<Int>] = [:]
-    /// What SQLite has reported while `tableUses` compiles a statement.
+    /// The table accesses that SQLite reports while `tableUses` compiles a statement.
     private var reportedUses: [(use: TableUse, view: String?)] = []
     /// The last number that `nextval` gave, by table and column.
     private var counters: [[String?]: Int] = [:]
@@ -108,7 +108,6 @@ final class SQLSandbox {
         return Array(UnsafeBufferPointer(start: start, count: Int(size)))
     }
 
-    /// Runs the first statement of `sql`.
     func run(_ sql: String) throws -> SQLResult {
         guard countTemporaryTables(sql) <= Self.temporaryTables else { throw Failure.tooLarge }
         let result = Result { try rows(sql) }
@@ -123,11 +122,11 @@ final class SQLSandbox {
 
     /// What a statement does to one table.
     struct TableUse {
-        /// With MySQL's name.
+        /// MySQL's name for the privilege that the access needs.
         let privilege: String
         let table: String
 
-        /// By the action codes of SQLite's authorizer.
+        /// The privilege for each action code of SQLite's authorizer.
         fileprivate static let privileges = [
             SQLITE_READ: "SELECT", SQLITE_INSERT: "INSERT", SQLITE_UPDATE: "UPDATE",
             SQLITE_DELETE: "DELETE", SQLITE_CREATE_TABLE: "CREATE",
@@ -137,7 +136,8 @@ final class SQLSandbox {
         ]
     }
 
-    /// The tables that `sql` would use, without running it. What a view reads or a foreign key checks needs no privilege.
+    /// Finds the tables that `sql` would use, without running it. Omits tables that only a view or
+    /// a foreign key check reads, because those reads need no privilege.
     func tableUses(of sql: String) throws -> [TableUse] {
         _ = try run("PRAGMA foreign_keys=OFF")
         let views = try run("SELECT lower(name) FROM sqlite_master WHERE type = 'view'")
@@ -160,7 +160,7 @@ final class SQLSandbox {
         let uses = reportedUses.filter { !views.contains($0.view ?? "") }.map(\.use).filter {
             !$0.table.hasPrefix("sqlite_") && !$0.table.hasPrefix("pragma_")
         }
-        // A statement that defines a table also reports the steps that SQLite takes on that table.
+        // For a statement that defines a table, SQLite also reports its own row operations on that table.
         let ofRows = ["SELECT", "INSERT", "UPDATE", "DELETE"]
         guard let definition = uses.first(where: { !ofRows.contains($0.privilege) }) else {
             return uses.filter { $0.privilege != "SELECT" }
@@ -169,7 +169,7 @@ final class SQLSandbox {
         return [definition] + uses.filter { $0.table != definition.table }
     }
 
-    /// Reads the program that SQLite makes of `sql`, without running it.
+    /// Counts the temporary tables in SQLite's compiled program for `sql`, without running it.
     private func countTemporaryTables(_ sql: String) -> Int {
         var statement: OpaquePointer? = nil
         var count: Int = 0
@@ -182,7 +182,7 @@ final class SQLSandbox {
         return count
     }
 
-    /// `nextval(TABLE, COLUMN)`: the default of a column that counts up but is not the primary key.
+    /// `nextval(TABLE, COLUMN)`: the default value of an auto-increment column that is not the primary key.
     private func nextValue(_ arguments: [String?]) throws -> Value? {
         guard arguments.count >= 2 else { return nil }
         let names = arguments.map { SQLStatement.Token(text: $0 ?? "", quote: "`").sql }

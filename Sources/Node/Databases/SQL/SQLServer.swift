@@ -4,9 +4,9 @@ import PodNetwork
 import Simulation
 import Userland
 
-/// `mysqld` and `postgres`, with what their images do at the first start.
+/// `mysqld` and `postgres`, including the initialization that their images do at the first start.
 ///
-/// The variables for passwords count only while the data directory is empty, as in the real images.
+/// The password variables have an effect only while the data directory is empty, as in the real images.
 struct SQLServer: Applet {
     static let usage = "[--port=PORT]"
 
@@ -62,7 +62,8 @@ struct SQLServer: Applet {
         return 0
     }
 
-    /// Why MySQL does not start: release 8.4 has removed an option that many tutorials give. MariaDB's releases begin at 10.
+    /// The error if MySQL is started with an option that version 8.4 removed and many tutorials
+    /// still use. MariaDB, whose versions begin at 10, is not affected.
     private func refusalOfMySQL(_ session: SQLSession) -> String? {
         guard ["8.4", "9."].contains(where: session.version.hasPrefix),
             let plugin = session.process.flag("default-authentication-plugin").last
@@ -71,7 +72,8 @@ struct SQLServer: Applet {
             "[ERROR] [MY-000067] [Server] unknown variable 'default-authentication-plugin=\(plugin)'."
     }
 
-    /// Why PostgreSQL does not start: its data is of another major release, or lies where releases before 18 kept it.
+    /// The error if PostgreSQL cannot start because its data is from another major version, or is
+    /// in the directory that versions before 18 used.
     ///
     /// Upstream: docker-library/postgres docker-entrypoint.sh docker_setup_env.
     private func refusalOfPostgres(_ session: SQLSession) -> String? {

@@ -7,15 +7,16 @@ import Userland
 /// Differs: of an SQL server's options, only `--port`, `--datadir`, a bind address on loopback and MySQL's
 /// `read_only` act. With another restriction the server does not start; options that tune it have no effect.
 struct SQLServerOptions {
-    /// The switches that decide who may connect or write, and that Kubarium does not have.
+    /// The unsupported options that control who may connect or write.
     private static let lackingSwitches = [
         "skip_networking", "skip_grant_tables", "require_secure_transport", "hba_file",
         "default_transaction_read_only",
     ]
-    /// A smaller `max_connections` is refused. A larger one is ignored, because no test by hand opens that many.
+    /// The smallest `max_connections` that is accepted. The limit is not enforced, because a manual
+    /// test never opens this many connections.
     private static let fewestConnections = 20
 
-    /// By name, with `_` for each `-`. A switch without a value has `on`.
+    /// The options by name, with `-` replaced by `_`. An option without a value has the value `on`.
     private var values: [String: String] = [:]
 
     init(_ dialect: SQLDialect, _ process: Process) {
@@ -32,7 +33,7 @@ struct SQLServerOptions {
             ? ["/etc/my.cnf", "/etc/mysql/my.cnf"] + added.map { folder + $0 }
             : [values["config_file"]].compactMap(\.self)
         for path in paths { read(file: process.files.text(path) ?? "") }
-        // The command line overrides the files, so it is read again.
+        // Read the command line again, because it overrides the configuration files.
         for argument in arguments { read(argument) }
     }
 
@@ -42,7 +43,7 @@ struct SQLServerOptions {
         values[name].map { !["0", "off", "false"].contains($0.lowercased()) } ?? false
     }
 
-    /// The first option that restricts the server in a way that Kubarium does not have.
+    /// The first option that sets a restriction that Kubarium does not support.
     var lackingRestriction: String? {
         if let limit = Int(values["max_connections"] ?? ""), limit < Self.fewestConnections {
             return "max_connections below \(Self.fewestConnections)"
@@ -50,7 +51,7 @@ struct SQLServerOptions {
         return Self.lackingSwitches.first(where: isOn)
     }
 
-    /// Leaves out MySQL's sections for its clients, such as `[client]`.
+    /// Reads a configuration file. Skips MySQL's client sections, such as `[client]`.
     private mutating func read(file text: String) {
         var isForServer = true
         for whole in TextFile.lines(text) {

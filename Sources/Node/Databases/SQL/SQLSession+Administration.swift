@@ -12,7 +12,7 @@ extension SQLSession {
             throw dialect.unsupported(words.prefix(2).joined(separator: " "))
         }
         guard mayAdminister(statement, name) else {
-            throw denial(of: words[1] == "DATABASE" ? name : SQLRight.every)
+            throw denial(of: words[1] == "DATABASE" ? name : SQLPrivilege.every)
         }
         let failure = dialect.error(
             "1396 (HY000)", "Operation \(words[0]) USER failed for '\(name)'",
@@ -36,7 +36,7 @@ extension SQLSession {
         case ("DROP", "DATABASE"):
             if databases.contains(name) || !isLenient {
                 try process.files.remove(path(usable(name)))
-                // MySQL keeps the privileges for a database that is gone.
+                // MySQL keeps the privileges on a database after the database is dropped.
                 guard dialect == .postgres else { return }
                 try disown(name)
                 try changeRights { $0.removeAll { $0.database == name } }
@@ -78,7 +78,7 @@ extension SQLSession {
         let changesOwnPassword =
             words[0] == "ALTER" && name == user
             && !words.contains { Self.attributes.contains(where: $0.hasSuffix) }
-        return changesOwnPassword || dialect == .mySQL && has("CREATE USER", in: SQLRight.every)
+        return changesOwnPassword || dialect == .mySQL && has("CREATE USER", in: SQLPrivilege.every)
     }
 
     /// The host of a MySQL account, as in `'app'@'localhost'`.
@@ -91,17 +91,17 @@ extension SQLSession {
         return host == "%" || name == "root" && host == "localhost"
     }
 
-    /// The attributes of a PostgreSQL role that act. Each has an opposite that begins with NO.
+    /// The supported attributes of a PostgreSQL role. Each has an opposite that begins with NO.
     private static let attributes = ["SUPERUSER", "CREATEDB", "LOGIN"]
 
-    /// The words of CREATE USER and ALTER USER for restrictions and rights that Kubarium does not have.
+    /// The keywords of CREATE USER and ALTER USER for unsupported restrictions and privileges.
     private static let lackingOptions: Set = [
         "ACCOUNT", "REQUIRE", "EXPIRE", "VALID", "LIMIT", "IN", "SET", "RENAME", "NOINHERIT",
         "CREATEROLE", "MAX_USER_CONNECTIONS", "MAX_CONNECTIONS_PER_HOUR", "MAX_QUERIES_PER_HOUR",
         "MAX_UPDATES_PER_HOUR",
     ]
 
-    /// Sets what a CREATE USER or ALTER USER names, and keeps the rest.
+    /// Applies the options of a CREATE USER or ALTER USER. Other settings of the user stay unchanged.
     private func change(user name: String, _ statement: SQLStatement) throws {
         let words = statement.keywords.dropFirst(3)
         if let option = words.first(where: Self.lackingOptions.contains) {
@@ -123,9 +123,11 @@ extension SQLSession {
                 accounts[name]["createsDatabases"] = .bool(creates)
             }
             if let isSuperuser = setting("SUPERUSER") {
-                let owned = (accounts[name]?.texts("grants") ?? []).filter { $0 != SQLRight.every }
+                let owned = (accounts[name]?.texts("grants") ?? []).filter {
+                    $0 != SQLPrivilege.every
+                }
                 accounts[name]["grants"] = Value(
-                    texts: owned + (isSuperuser ? [SQLRight.every] : []))
+                    texts: owned + (isSuperuser ? [SQLPrivilege.every] : []))
             }
         }
     }
@@ -149,7 +151,7 @@ extension SQLSession {
         try users.change { $0[user]["password"] = Self.hash(password) }
     }
 
-    /// Makes `user` the owner of `database`, or for `*` a superuser.
+    /// Makes `user` the owner of `database`, or a superuser if `database` is `*`.
     func grant(_ database: String, to user: String) throws {
         try requireAccount(user)
         try users.change {

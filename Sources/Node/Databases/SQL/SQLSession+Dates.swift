@@ -1,18 +1,18 @@
 import API
 
-/// SQLite has no dates. It would take `2023-03-05` for the number 2023, so arithmetic on dates is refused.
+/// SQLite has no date type and would treat `2023-03-05` as the number 2023, so date arithmetic is rejected.
 extension SQLSession {
     /// Functions that return a date or a time.
     private static let dateWords: Set = [
         "NOW", "CURDATE", "CURRENT_DATE", "CURRENT_TIME", "CURRENT_TIMESTAMP",
     ]
-    /// Functions that return a date if they are given one.
+    /// Functions that return a date if their argument is a date.
     private static let keepers: Set = ["MAX", "MIN", "COALESCE", "IFNULL", "DATE"]
     private static let dateTypes: Set = ["DATE", "TIME", "TIMESTAMP", "TIMESTAMPTZ", "INTERVAL"]
 
     /// - Throws: If `statement` has an interval, or a date as an operand of `+` or `-`.
     mutating func refuseDateArithmetic(_ statement: SQLStatement, in database: String?) throws {
-        // Of `now()` only the name stays.
+        // Remove empty parentheses, so that `now()` becomes `now`.
         let tokens = statement.tokens.applying(["( )": ""]).filter { !$0.text.isEmpty }
         let hasInterval = zip(tokens, tokens.dropFirst()).contains {
             $0.keyword == "INTERVAL" && ($1.quote == "'" || Int($1.text) != nil)
@@ -32,7 +32,8 @@ extension SQLSession {
         if hasInterval || hasDate { throw dialect.unsupported("date arithmetic") }
     }
 
-    /// The places of the values on both sides of the sign at `place`. In `max(t.day) + 1`, they are those of `day` and `1`.
+    /// The positions of the operands of the operator at `place`. In `max(t.day) + 1`, the operands
+    /// are `day` and `1`.
     private static func operands(ofSign place: Int, in words: [String]) -> [Int] {
         var left = place - 1
         var right = place + 1
@@ -49,7 +50,7 @@ extension SQLSession {
         return [left, right]
     }
 
-    /// The columns with a date or a time, of the tables that `statement` names. The names are in lower case.
+    /// The lower-case names of the date and time columns in the tables that `statement` mentions.
     private mutating func dateColumns(of statement: SQLStatement, in database: String?) throws
         -> [String]
     {

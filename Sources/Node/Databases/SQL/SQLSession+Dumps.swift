@@ -1,14 +1,14 @@
 import API
 import Encoding
 
-/// The statements that the dumps of the real tools need and SQLite does not have.
+/// Statements that SQLite lacks, but that appear in dumps from the real `mysqldump` and `pg_dump`.
 ///
 /// Differs: of an SQL session's settings only the checking of foreign keys has an effect: text is always
 /// UTF-8 and time UTC. A sequence goes on from its column's largest value; another start, step or limit is refused.
 extension SQLSession {
     private typealias Token = SQLStatement.Token
 
-    /// The settings that are accepted and change nothing.
+    /// The settings that are accepted but have no effect.
     private static let idleSettings = Set(
         """
         NAMES CHARACTER CHARACTER_SET_CLIENT CHARACTER_SET_RESULTS COLLATION_CONNECTION TIME_ZONE TIME \
@@ -18,7 +18,6 @@ extension SQLSession {
         DEFAULT_TABLESPACE DEFAULT_TABLE_ACCESS_METHOD DEFAULT_WITH_OIDS
         """.split(separator: " ").map(String.init))
 
-    /// `SET NAME = VALUE, ...`.
     mutating func set(_ statement: SQLStatement) throws {
         let tokens = Array(statement.tokens.dropFirst())
         for assignment in dialect == .mySQL ? tokens.commaSeparated : [tokens] {
@@ -39,7 +38,8 @@ extension SQLSession {
         }
     }
 
-    /// Accepts a CREATE SEQUENCE or an ALTER SEQUENCE that counts from 1 in steps of 1, as a dump has for a `SERIAL` column.
+    /// Accepts a CREATE SEQUENCE or an ALTER SEQUENCE that counts from 1 in steps of 1, which dumps
+    /// use for `SERIAL` columns.
     func checkSequence(_ statement: SQLStatement) throws {
         let words = statement.keywords
         let hasOtherNumber = words.contains { $0 == "-" || Int($0).map { $0 != 1 } == true }
@@ -83,7 +83,7 @@ extension SQLSession {
         return Token.string(text).sql
     }
 
-    /// `ALTER TABLE`. SQLite cannot add a constraint or a default, so the table is built again with it.
+    /// Runs `ALTER TABLE`. SQLite cannot add a constraint or a default, so the table is rebuilt.
     mutating func alterTable(_ statement: SQLStatement, in database: String) throws -> SQLResult {
         let tokens = statement.tokens.dropFirst(statement.begins("ALTER TABLE ONLY") ? 3 : 2)
         let name = tokens.first?.text ?? ""
@@ -131,7 +131,7 @@ extension SQLSession {
             else { throw SQLSandbox.Failure(message: "no such table: " + name) }
             try change(&table)
             table.head = [Token(text: "CREATE TABLE _rebuilt")]
-            // The two settings keep the rows and views that refer to the table as they are.
+            // The two PRAGMAs prevent changes to the rows and views that refer to the table.
             let steps = [
                 table.sql, "INSERT INTO _rebuilt SELECT * FROM" + old, "PRAGMA foreign_keys=OFF",
                 "PRAGMA legacy_alter_table=ON", "DROP TABLE" + old,

@@ -4,20 +4,20 @@ import API
 extension SQLSession {
     private typealias Tokens = [SQLStatement.Token]
 
-    /// The privileges that a statement can need here. `ALL` stands for them.
+    /// The privileges that Kubarium checks. `GRANT ALL` grants these privileges.
     private static let checkedPrivileges = [
         "SELECT", "INSERT", "UPDATE", "DELETE", "TRUNCATE", "CREATE", "CREATE VIEW", "DROP",
         "ALTER",
         "INDEX", "CONNECT", "CREATE USER",
     ]
 
-    /// The first words of the privileges for statements that Kubarium does not have or does not check.
+    /// The first words of the privileges that Kubarium does not check or has no statement for.
     private static let otherPrivileges: Set = [
         "USAGE", "REFERENCES", "TRIGGER", "EXECUTE", "EVENT", "TEMP", "TEMPORARY", "LOCK", "SHOW",
         "PROCESS", "RELOAD", "REPLICATION", "FILE", "SUPER", "MAINTAIN", "CREATE", "ALTER", "GRANT",
     ]
 
-    /// Runs a GRANT or a REVOKE, also one after `ALTER DEFAULT PRIVILEGES`.
+    /// Runs a GRANT or a REVOKE, including one that follows `ALTER DEFAULT PRIVILEGES`.
     mutating func changeGrants(_ statement: SQLStatement, in database: String) throws {
         let tokens = statement.tokens.drop { !["GRANT", "REVOKE"].contains($0.keyword) }
         let isGrant = tokens.first?.keyword == "GRANT"
@@ -25,7 +25,7 @@ extension SQLSession {
         let accounts = Array(tokens.dropFirst(head.count + 2)).commaSeparated
         let holders = accounts.map { $0.first?.text ?? "" }
         for (holder, account) in zip(holders, accounts)
-        where dialect == .mySQL || holder != SQLRight.everyone {
+        where dialect == .mySQL || holder != SQLPrivilege.everyone {
             let host = SQLStatement(tokens: Array(account)).name(after: "@")
             try requireAccount(holder, at: host ?? "%")
         }
@@ -45,7 +45,7 @@ extension SQLSession {
         var privileges = try privileges(named) + (passesOn ? ["GRANT OPTION"] : [])
         if head.contains(where: { ["SEQUENCE", "SEQUENCES"].contains($0.keyword) }) {
             let allowsCounting = named.contains { ["ALL", "USAGE", "UPDATE"].contains($0.keyword) }
-            privileges = allowsCounting ? [SQLRight.sequenceUsage] : []
+            privileges = allowsCounting ? [SQLPrivilege.sequenceUsage] : []
         }
         for object in try objects(Array(head.dropFirst(named.count + 1)), in: database) {
             try requireGrantOption(for: privileges, on: object)
@@ -55,10 +55,10 @@ extension SQLSession {
         }
     }
 
-    /// Every user has USAGE on the schema until PUBLIC loses it.
+    /// Grants or revokes USAGE on the schema. All users have it until it is revoked from PUBLIC.
     private func changeSchemaUsage(of holders: [String], in database: String, isGrant: Bool) throws
     {
-        let usage = Object(database: database, table: SQLRight.schemaUsage)
+        let usage = Object(database: database, table: SQLPrivilege.schemaUsage)
         try requireGrantOption(for: [], on: usage)
         for holder in holders { try change(["USAGE"], on: usage, of: holder, isGrant: isGrant) }
     }
@@ -88,7 +88,7 @@ extension SQLSession {
         let table: String
     }
 
-    /// What the words after `ON` name.
+    /// Parses the objects that follow `ON`.
     private mutating func objects(_ tokens: Tokens, in database: String) throws -> [Object] {
         let words = tokens.map(\.keyword) + [""]
         let lists = Array(tokens.drop { ["TABLE", "DATABASE"].contains($0.keyword) }).commaSeparated
@@ -104,11 +104,11 @@ extension SQLSession {
         switch words[0] == "ALL" ? "ALL " + words[1] : words[0] {
         case "DATABASE":
             return try lists.map {
-                Object(database: try usable($0.last?.text ?? ""), table: SQLRight.onDatabase)
+                Object(database: try usable($0.last?.text ?? ""), table: SQLPrivilege.onDatabase)
             }
-        case "SCHEMA": return [Object(database: database, table: SQLRight.onSchema)]
+        case "SCHEMA": return [Object(database: database, table: SQLPrivilege.onSchema)]
         case "TABLES", "SEQUENCES":
-            return [Object(database: database, table: SQLRight.onFutureTables)]
+            return [Object(database: database, table: SQLPrivilege.onFutureTables)]
         case "ALL TABLES", "ALL SEQUENCES":
             return tables.map { Object(database: database, table: $0) }
         case "SEQUENCE":
@@ -129,7 +129,7 @@ extension SQLSession {
         func holds(_ privilege: String) -> Bool {
             has(privilege, in: object.database, on: object.table)
         }
-        if dialect == .postgres, holds(SQLRight.owner) { return }
+        if dialect == .postgres, holds(SQLPrivilege.owner) { return }
         guard (privileges + ["GRANT OPTION"]).allSatisfy(holds) else {
             throw denial(of: object.database)
         }
@@ -138,15 +138,16 @@ extension SQLSession {
     private func change(_ privileges: [String], on object: Object, of holder: String, isGrant: Bool)
         throws
     {
-        func right(_ privilege: String) -> SQLRight {
-            SQLRight(
+        func right(_ privilege: String) -> SQLPrivilege {
+            SQLPrivilege(
                 holder: holder, privilege: privilege, database: object.database, table: object.table
             )
         }
         var changed = privileges.map(right)
-        // MySQL's user from the image's variables owns its database, until something is revoked there.
+        // In MySQL, the user that the image creates owns its database. The first REVOKE on that
+        // database replaces the ownership with individual privileges.
         let owned = users.value[holder]?.texts("grants") ?? []
-        if dialect == .mySQL, !isGrant, object.table == SQLRight.every,
+        if dialect == .mySQL, !isGrant, object.table == SQLPrivilege.every,
             owned.contains(object.database)
         {
             try users.change {
@@ -160,9 +161,9 @@ extension SQLSession {
                 "1141 (42000)", "There is no such grant defined for user '\(holder)' on host '%'")
         }
         let ofEveryone =
-            [SQLRight.onDatabase: "CONNECT", SQLRight.schemaUsage: "USAGE"][object.table]
+            [SQLPrivilege.onDatabase: "CONNECT", SQLPrivilege.schemaUsage: "USAGE"][object.table]
             ?? "CREATE"
-        let closes = !isGrant && holder == SQLRight.everyone && privileges.contains(ofEveryone)
+        let closes = !isGrant && holder == SQLPrivilege.everyone && privileges.contains(ofEveryone)
         let closing = Self.closing(object.table, of: object.database)
         if closes { changed.append(closing) }
         try changeRights { rights in
@@ -172,7 +173,7 @@ extension SQLSession {
     }
 
     private func changeRoles(_ tokens: Tokens, of members: [String], isGrant: Bool) throws {
-        guard isSuperuser else { throw denial(of: SQLRight.every) }
+        guard isSuperuser else { throw denial(of: SQLPrivilege.every) }
         guard dialect == .postgres else {
             guard !isGrant, tokens.first?.keyword == "ALL" else {
                 throw dialect.unsupported("a role")

@@ -5,7 +5,7 @@ struct SQLLock {
     /// The `SQLSession.client` that holds the lock.
     let client: String
     let database: String
-    /// In lower case.
+    /// The table name in lower case.
     let table: String
     /// True for `FOR UPDATE`, which lets others read and lasts until the transaction ends.
     let isForUpdate: Bool
@@ -14,7 +14,7 @@ struct SQLLock {
 /// Differs: an SQL statement that would wait for another client's lock is refused by name. `FOR UPDATE` locks its
 /// whole table. Of the statements `LOCK`, only MySQL's `LOCK TABLES ... WRITE` is supported.
 extension SQLSession {
-    /// - Throws: A refusal if `statement` names a table that another client has locked against it.
+    /// - Throws: If `statement` would have to wait for another client's lock on a table.
     func refuseWaiting(_ statement: SQLStatement, in database: String) throws {
         let onlyReads = statement.begins("SELECT") && !statement.isForUpdate
         let names = statement.tokens.filter { $0.quote != "'" }.map { $0.text.lowercased() }
@@ -27,7 +27,7 @@ extension SQLSession {
 
     /// Takes and releases the locks of this client, after `statement` has run.
     func updateLocks(after statement: SQLStatement, in database: String) {
-        // Each of these releases the locks of the last `LOCK TABLES`.
+        // Each of these statements releases the locks of the last `LOCK TABLES`.
         if ["LOCK", "UNLOCK", "BEGIN", "START"].contains(where: statement.begins) {
             locks.value.removeAll { $0.client == client && !$0.isForUpdate }
         }

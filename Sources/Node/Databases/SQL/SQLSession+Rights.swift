@@ -1,7 +1,8 @@
 import API
 import Machine
 
-/// What a user may do. `rights.json` has the privileges that were granted; `users.json` says who is a superuser, and who owns a database.
+/// Checks a user's privileges. `rights.json` has the privileges that were granted; `users.json`
+/// says who is a superuser, and who owns a database.
 ///
 /// Differs: SQL privileges exist for databases, tables and sequences. Those for columns are refused, and those for functions
 /// are never needed. A MySQL user name can have only one host, except for root, whose two accounts share their password and privileges.
@@ -13,11 +14,11 @@ extension SQLSession {
     }
 
     var account: Value { users.value[user ?? ""] ?? [:] }
-    var isSuperuser: Bool { account.texts("grants").contains(SQLRight.every) }
+    var isSuperuser: Bool { account.texts("grants").contains(SQLPrivilege.every) }
 
     /// The user, and in PostgreSQL the roles that the user is a member of.
     private var roles: [String] {
-        var roles = [user ?? ""] + (dialect == .postgres ? [SQLRight.everyone] : [])
+        var roles = [user ?? ""] + (dialect == .postgres ? [SQLPrivilege.everyone] : [])
         let accounts = users.value
         var next = 0
         while next < roles.count {
@@ -28,9 +29,9 @@ extension SQLSession {
         return roles
     }
 
-    var rights: [SQLRight] { rightsFile.value.list("rights").compactMap(SQLRight.init) }
+    var rights: [SQLPrivilege] { rightsFile.value.list("rights").compactMap(SQLPrivilege.init) }
 
-    func changeRights(_ change: (inout [SQLRight]) -> Void) throws {
+    func changeRights(_ change: (inout [SQLPrivilege]) -> Void) throws {
         var rights = rights
         change(&rights)
         try rightsFile.change { $0["rights"] = .array(rights.map(\.value)) }
@@ -41,40 +42,44 @@ extension SQLSession {
             || roles.contains { users.value[$0]?.texts("grants").contains(database) == true }
     }
 
-    /// Whether the user has `privilege` on a table, on all tables, or on one of the objects in `SQLRight`.
-    func has(_ privilege: String, in database: String, on table: String = SQLRight.every) -> Bool {
+    /// Whether the user has `privilege` on a table, on all tables, or on an object such as
+    /// `SQLPrivilege.onSchema`.
+    func has(_ privilege: String, in database: String, on table: String = SQLPrivilege.every)
+        -> Bool
+    {
         let roles = roles
         let applying = rights.filter { $0.covers(database, table) }
-        let hasOtherOwner = applying.contains { $0.privilege == SQLRight.owner }
+        let hasOtherOwner = applying.contains { $0.privilege == SQLPrivilege.owner }
         if isSuperuser || !hasOtherOwner && owns(database: database) && privilege != "GRANT OPTION"
         {
             return true
         }
         let readsAll = privilege == "SELECT" && roles.contains("pg_read_all_data")
         let writesAll =
-            ["INSERT", "UPDATE", "DELETE", SQLRight.sequenceUsage].contains(privilege)
+            ["INSERT", "UPDATE", "DELETE", SQLPrivilege.sequenceUsage].contains(privilege)
             && roles.contains("pg_write_all_data")
         return readsAll || writesAll
             || applying.contains {
-                roles.contains($0.holder) && [privilege, SQLRight.owner].contains($0.privilege)
+                roles.contains($0.holder) && [privilege, SQLPrivilege.owner].contains($0.privilege)
             }
     }
 
     /// Whether the user may connect to `database`, and see it.
     func mayUse(_ database: String) -> Bool {
         guard dialect == .mySQL else {
-            return isOpen(SQLRight.onDatabase, of: database)
-                || has("CONNECT", in: database, on: SQLRight.onDatabase)
+            return isOpen(SQLPrivilege.onDatabase, of: database)
+                || has("CONNECT", in: database, on: SQLPrivilege.onDatabase)
         }
         return owns(database: database)
             || rights.contains {
-                $0.holder == user && [SQLRight.every, database].contains($0.database)
+                $0.holder == user && [SQLPrivilege.every, database].contains($0.database)
             }
     }
 
-    /// The mark that PostgreSQL's role PUBLIC has lost what it has by default on a database or its schema.
-    static func closing(_ object: String, of database: String) -> SQLRight {
-        SQLRight(holder: SQLRight.everyone, privilege: "CLOSED", database: database, table: object)
+    /// A marker that PostgreSQL's role PUBLIC has lost its default privilege on a database or its schema.
+    static func closing(_ object: String, of database: String) -> SQLPrivilege {
+        SQLPrivilege(
+            holder: SQLPrivilege.everyone, privilege: "CLOSED", database: database, table: object)
     }
 
     private func isOpen(_ object: String, of database: String) -> Bool {
@@ -114,7 +119,7 @@ extension SQLSession {
     private mutating func requireSequences(for insert: SQLStatement, in database: String) throws {
         let table = insert.tokens[2].text
         guard ["(", "DEFAULT"].contains(insert.keywords[3]),
-            !has(SQLRight.sequenceUsage, in: database, on: table)
+            !has(SQLPrivilege.sequenceUsage, in: database, on: table)
         else { return }
         let named = insert.tokens.dropFirst(4).prefix { $0.keyword != ")" }.map(\.text)
         let serials = try query(
@@ -126,7 +131,8 @@ extension SQLSession {
         }
     }
 
-    /// `privilege` has MySQL's name. PostgreSQL asks the schema for a new table, and the owner for a changed one.
+    /// Throws unless the user has `privilege`, given by its MySQL name. In PostgreSQL, creating a
+    /// table needs CREATE on the schema, and only the owner may alter or drop a table.
     func require(_ privilege: String, on table: String, in database: String) throws {
         let denial =
             "\(privilege) command denied to user '\(user ?? "")'@'\(peer)' for table '\(table)'"
@@ -135,44 +141,45 @@ extension SQLSession {
         }
         if dialect == .mySQL { return try require(has(privilege, in: database, on: table), "") }
         try require(
-            isOpen(SQLRight.schemaUsage, of: database)
-                || has("USAGE", in: database, on: SQLRight.schemaUsage),
+            isOpen(SQLPrivilege.schemaUsage, of: database)
+                || has("USAGE", in: database, on: SQLPrivilege.schemaUsage),
             "permission denied for schema public")
         if privilege.hasPrefix("CREATE") {
             // Up to release 14, every user may create tables.
             let isOld = Int(majorVersion).map { $0 < 15 } ?? false
             try require(
-                isOld && isOpen(SQLRight.onSchema, of: database)
-                    || has("CREATE", in: database, on: SQLRight.onSchema),
+                isOld && isOpen(SQLPrivilege.onSchema, of: database)
+                    || has("CREATE", in: database, on: SQLPrivilege.onSchema),
                 "permission denied for schema public")
         } else if ["DROP", "ALTER", "INDEX"].contains(privilege) {
             try require(
-                has(SQLRight.owner, in: database, on: table), "must be owner of table \(table)")
+                has(SQLPrivilege.owner, in: database, on: table), "must be owner of table \(table)")
         } else {
             try require(
                 has(privilege, in: database, on: table), "permission denied for table \(table)")
         }
     }
 
-    /// Keeps PostgreSQL's owners and privileges with their tables, after `statement` has run.
+    /// Updates PostgreSQL's owners and privileges after `statement` has changed a table or a view.
     func followTables(after statement: SQLStatement, in database: String) throws {
         let words = statement.keywords + [""]
         guard dialect == .postgres, ["TABLE", "VIEW"].contains(words[1]) else { return }
         let name = statement.name(after: words.contains("ONLY") ? "ONLY" : words[1]) ?? ""
         let table = name.lowercased()
-        func isOfTable(_ right: SQLRight) -> Bool {
+        func isOfTable(_ right: SQLPrivilege) -> Bool {
             right.database == database && right.table == table
         }
-        func ownership(_ holder: String) -> SQLRight {
-            SQLRight(holder: holder, privilege: SQLRight.owner, database: database, table: table)
+        func ownership(_ holder: String) -> SQLPrivilege {
+            SQLPrivilege(
+                holder: holder, privilege: SQLPrivilege.owner, database: database, table: table)
         }
         let target = statement.name(after: "TO") ?? ""
         if words[0] == "CREATE" {
             if words.prefix(5).contains("EXISTS"), rights.contains(where: isOfTable) { return }
             let defaults = rights.filter {
-                $0.database == database && $0.table == SQLRight.onFutureTables
+                $0.database == database && $0.table == SQLPrivilege.onFutureTables
             }.map {
-                SQLRight(
+                SQLPrivilege(
                     holder: $0.holder, privilege: $0.privilege, database: database, table: table)
             }
             try changeRights {
@@ -186,7 +193,7 @@ extension SQLSession {
             }
         } else if words.contains(["OWNER", "TO"]) {
             try changeRights { rights in
-                rights.removeAll { isOfTable($0) && $0.privilege == SQLRight.owner }
+                rights.removeAll { isOfTable($0) && $0.privilege == SQLPrivilege.owner }
                 rights.append(ownership(target))
             }
         }

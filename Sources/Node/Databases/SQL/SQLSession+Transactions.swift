@@ -3,12 +3,14 @@ import Machine
 
 /// An open transaction of one client.
 struct SQLTransaction {
-    /// The bytes of a database when the transaction first used it, and now.
+    /// For each database, its bytes when the transaction first used it, and its current bytes.
     var images: [String: (old: [UInt8], new: [UInt8])] = [:]
-    /// The users and the privileges before the transaction first defined something. PostgreSQL rolls those back, too.
+    /// A copy of the users and privileges, saved before the transaction's first DDL statement.
+    /// PostgreSQL restores them on a rollback.
     var earlierAccounts: (users: Value, rights: Value)?
     var isReadOnly = false
-    /// Whether it goes on reading what it has first read: the isolation level REPEATABLE READ, which is MySQL's default.
+    /// Whether the transaction keeps reading the snapshot from its first read. This is the
+    /// isolation level REPEATABLE READ, MySQL's default.
     var keepsSnapshot = false
     /// After an error, PostgreSQL accepts only the end of the transaction.
     var hasFailed = false

@@ -15,9 +15,9 @@ struct SQLSession: DataSession {
     let directory: String
     /// The locks of all clients of the server.
     let locks: Confined<[SQLLock]>
-    /// The address and the port of the connection's other end, which tell this client from others.
+    /// The client's address and port, which identify this client.
     var client = ""
-    /// Nil while the image's scripts set the server up.
+    /// The server's options; nil while the image's scripts initialize the server.
     var options: SQLServerOptions?
     /// The client's address, or `localhost`.
     var peer = "localhost"
@@ -87,7 +87,7 @@ struct SQLSession: DataSession {
     var version: String { process.setting("MYSQL_VERSION", "PG_VERSION") ?? "" }
     var majorVersion: String { String(version.prefix(while: \.isNumber)) }
 
-    /// Whether one of the hosts of a MySQL account, as in `'app'@'10.%'`, fits the client.
+    /// Whether the client matches a host pattern of a MySQL account, as in `'app'@'10.%'`.
     private func admitsPeer(_ account: Value) -> Bool {
         let hosts = account.texts("hosts")
         let names = peer == "localhost" ? [peer, "127.0.0.1"] : [peer]
@@ -102,7 +102,7 @@ struct SQLSession: DataSession {
     func denial(of database: String) -> DataError {
         dialect.error(
             "1044 (42000)", "Access denied for user '\(user ?? "")'@'%' to database '\(database)'",
-            database == SQLRight.every
+            database == SQLPrivilege.every
                 ? "permission denied" : "permission denied for database \"\(database)\"")
     }
 
@@ -113,7 +113,7 @@ struct SQLSession: DataSession {
         return name
     }
 
-    /// Runs each statement of `script`; the result is that of the last.
+    /// Runs each statement of `script`, and returns the result of the last statement.
     @discardableResult
     mutating func run(_ script: String) throws -> SQLResult {
         var result = SQLResult()
@@ -185,7 +185,7 @@ struct SQLSession: DataSession {
         case ("LOCK", _) where dialect == .postgres || statement.keywords.contains("READ"):
             throw dialect.unsupported("a lock on a table")
         case ("CREATE", "SEQUENCE"), ("ALTER", "SEQUENCE"): try checkSequence(statement)
-        // Grants hold at once. For the others see `SQLSession+Locks.swift`.
+        // Grants take effect immediately, so FLUSH does nothing. `updateLocks` handles LOCK and UNLOCK.
         case ("FLUSH", "PRIVILEGES"), ("LOCK", _), ("UNLOCK", _): break
         default: try administer(statement)
         }
@@ -201,7 +201,8 @@ struct SQLSession: DataSession {
         }
     }
 
-    /// Opens a database, or an empty one for nil, and keeps the changes unless `body` throws.
+    /// Runs `body` on the database `name`, or on an empty database if `name` is nil. Saves the
+    /// changes unless `body` throws.
     mutating func withDatabase(_ name: String?, _ body: (SQLSandbox) throws -> SQLResult) throws
         -> SQLResult
     {
@@ -226,7 +227,8 @@ struct SQLSession: DataSession {
         } catch let failure as SQLSandbox.Failure { throw dialect.error(failure, in: name ?? "") }
     }
 
-    /// SQLite names a computed column by its translated text.
+    /// The column heading that the real server would show. SQLite's heading for a computed column
+    /// is the translated expression.
     private func title(_ column: String) -> String {
         if column.hasPrefix("variable('") { return "@@" + column.dropFirst(10).dropLast(2) }
         if column.contains("divisor(") {
@@ -268,7 +270,7 @@ struct SQLSession: DataSession {
         return all
     }
 
-    /// What MySQL's `@@NAME` can read.
+    /// The system variables that MySQL's `@@NAME` can read.
     private var variables: [String: String] {
         [
             "hostname": process.machine.hostname, "version": version, "datadir": directory + "/",

@@ -1,6 +1,6 @@
 import Encoding
 
-/// One statement as words, strings and signs, and its translation for SQLite.
+/// An SQL statement as a list of tokens, and its translation for SQLite.
 ///
 /// Differs: MySQL and PostgreSQL run their statements on SQLite. A column rejects values of another type, size or range,
 /// and rounds a number to its scale. A cast and a `DECIMAL UNSIGNED` without a size do not round, a constraint
@@ -8,15 +8,14 @@ import Encoding
 /// MySQL ignores case only for ASCII letters, and takes a collation only from a column or a table. A statement can use only one database, and there are no procedures, triggers or date arithmetic.
 struct SQLStatement {
     struct Token {
-        /// Without its quotes.
+        /// The token's text without quotes.
         var text: String
         var quote: Character?
         var followsSpace = true
 
-        /// In capitals; empty for what was quoted.
+        /// The text in upper case; empty for a quoted token.
         var keyword: String { quote == nil ? text.uppercased() : "" }
 
-        /// A string literal.
         static func string(_ text: String) -> Token { Token(text: text, quote: "'") }
 
         var sql: String {
@@ -26,16 +25,16 @@ struct SQLStatement {
     }
 
     var tokens: [Token] = []
-    /// As it was typed, without the `;`.
+    /// The statement as it was typed, without the `;`.
     var source = ""
-    /// Whether it ended with MySQL's `\G`, which asks for one line for each column.
+    /// Whether the statement ended with MySQL's `\G`, which prints each column on its own line.
     var isVertical = false
     /// The lines of data after `COPY ... FROM stdin`.
     var copiedLines: [Substring] = []
 
     var isCopy: Bool { begins("COPY") && tokens.suffix(2).map(\.keyword) == ["FROM", "STDIN"] }
 
-    /// Whether SQLite has this kind of statement, once it is translated.
+    /// Whether SQLite can run this kind of statement after translation.
     var runsInSQLite: Bool {
         [
             "SELECT", "INSERT", "UPDATE", "DELETE", "REPLACE", "WITH", "TRUNCATE", "CREATE TABLE",
@@ -56,7 +55,7 @@ struct SQLStatement {
         var tokens = [Token]()
         var start = 0
         var end = 0
-        // The last two are the lines that `pg_dump` puts around a dump.
+        // `pg_dump` writes `\restrict` and `\unrestrict` around a dump; treat them as comments.
         let lineComments = dialect == .mySQL ? ["--", "#"] : ["--", "\\restrict", "\\unrestrict"]
         while true {
             cursor.skipSpace()
@@ -91,7 +90,8 @@ struct SQLStatement {
         }
     }
 
-    /// MySQL runs what stands in `/*!VERSION ... */`. Dumps need two of these; the rest tune the server.
+    /// The tokens in a `/*!VERSION ... */` comment, which MySQL executes. Only the two kinds that
+    /// dumps need are returned; the others only tune the server.
     private static func code(inComment text: String) -> [Token] {
         guard text.hasPrefix("!"),
             ["FOREIGN_KEY_CHECKS", "IF NOT EXISTS"].contains(where: { text.contains($0) })
@@ -118,20 +118,20 @@ struct SQLStatement {
             text: name.isEmpty ? String(first) : dialect == .postgres ? name.lowercased() : name)
     }
 
-    /// Whether it begins with these keywords.
     func begins(_ words: String) -> Bool {
         let words = words.split(separator: " ").map(String.init)
         return tokens.prefix(words.count).map(\.keyword) == words
     }
 
-    /// The name that follows `keyword`, past `IF NOT EXISTS`.
+    /// The name that follows `keyword`, skipping `IF NOT EXISTS`.
     func name(after keyword: String) -> String? {
         tokens.drop { $0.keyword != keyword }.dropFirst().first {
             !["IF", "NOT", "EXISTS"].contains($0.keyword)
         }?.text
     }
 
-    /// Removes the `NAME.` before tables for each of `databases`, and returns the names that it found.
+    /// Removes the prefix `DATABASE.` from table names, for each of `databases`. Returns the
+    /// database names that were found.
     mutating func removeQualifiers(_ databases: [String]) -> Set<String> {
         var found: Set<String> = []
         for index in tokens.indices.dropFirst().dropLast(2).reversed()
@@ -153,7 +153,6 @@ struct SQLStatement {
         return found
     }
 
-    /// The same statement in SQLite's dialect.
     func translated(from dialect: SQLDialect) -> String {
         let tokens = tokens.applying([
             "TRUNCATE TABLE": "DELETE FROM", "TRUNCATE": "DELETE FROM",
@@ -181,7 +180,7 @@ struct SQLStatement {
 extension [SQLStatement.Token] {
     var sql: String { map(\.sql).joined() }
 
-    /// The parts between the commas that are outside of brackets.
+    /// Splits the tokens at the commas that are outside brackets.
     var commaSeparated: [Self] {
         var parts: [Self] = [[]]
         var depth: Int = 0
@@ -207,8 +206,9 @@ extension [SQLStatement.Token] {
         return nil
     }
 
-    /// Passes the operand after each of `signs` to the function `divisor`. SQLite itself gives NULL for a division
-    /// by zero, where PostgreSQL fails, and a whole number for `7/2`, where MySQL gives 3.5.
+    /// Wraps the operand after each of the operators `signs` in a call to `divisor`. This corrects
+    /// two differences: SQLite returns NULL for a division by zero, where PostgreSQL fails, and 3
+    /// for `7/2`, where MySQL returns 3.5.
     func markingDivisors(after signs: [String]) -> Self {
         var tokens = self
         for sign in indices.dropLast().reversed()
@@ -228,8 +228,8 @@ extension [SQLStatement.Token] {
         return tokens
     }
 
-    /// Replaces runs of keywords. `'` matches any quoted token. `?` matches any token, and in a
-    /// replacement is the run's last keyword.
+    /// Replaces sequences of keywords. In a pattern, `'` matches any quoted token and `?` matches
+    /// any token. In a replacement, `?` inserts the last keyword that was matched.
     func applying(_ rules: KeyValuePairs<String, String>) -> Self {
         let rules = rules.map { ($0.split(separator: " "), $1) }
         let words = map { $0.quote == nil ? $0.keyword : "'" }

@@ -2,17 +2,16 @@
 struct SQLTable {
     typealias Token = SQLStatement.Token
 
-    /// What stands before the opening bracket; the last token is the table's name.
+    /// The tokens before the opening bracket. The last one is the table's name.
     var head: [Token]
-    /// The columns and constraints.
     var items: [[Token]]
-    /// What stands after the closing bracket, such as `ENGINE=InnoDB`. SQLite's statement leaves it out.
+    /// The tokens after the closing bracket, such as `ENGINE=InnoDB`. They are not passed to SQLite.
     private let options: [Token]
 
-    /// The words that make a column count up.
+    /// The keywords that make a column auto-increment.
     static let counting: Set = ["SERIAL", "SMALLSERIAL", "BIGSERIAL", "AUTO_INCREMENT", "IDENTITY"]
 
-    /// What SQLite does not know in the definition of a column.
+    /// Replacements for the parts of a column definition that SQLite does not support.
     private static let columnRules: KeyValuePairs<String, String> = [
         "INT ( ? )": "integer", "INT": "integer", "( ? ) UNSIGNED": "unsigned",
         "AUTO_INCREMENT": "", "GENERATED ALWAYS AS IDENTITY": "",
@@ -23,10 +22,10 @@ struct SQLTable {
         "ON UPDATE CURRENT_TIMESTAMP": "", "COMMENT '": "", "CHARACTER SET ?": "", "COLLATE ?": "",
     ]
 
-    /// Returns the definition of a column without what SQLite does not know.
+    /// Returns a column definition without the parts that SQLite does not support.
     static func translated(definition: [Token]) -> [Token] {
         var tokens = definition
-        // SQLite wants the size of a type last, so `DECIMAL(5,2) UNSIGNED` becomes `DECIMAL UNSIGNED(5,2)`.
+        // SQLite expects the size of a type last, so `DECIMAL(5,2) UNSIGNED` becomes `DECIMAL UNSIGNED(5,2)`.
         if let end = tokens.firstIndex(where: { $0.keyword == "UNSIGNED" }),
             let open = tokens[..<end].lastIndex(where: { $0.keyword == "(" }), open > 0,
             tokens[end - 1].keyword == ")",
@@ -51,9 +50,9 @@ struct SQLTable {
     var name: String { head.last?.text ?? "" }
     var sql: String { head.sql + " (" + items.map(\.sql).joined(separator: ",") + ")" }
 
-    /// The default that gives `column` the next number; see `SQLSandbox.nextValue`.
+    /// The DEFAULT clause that auto-increments `column`; see `SQLSandbox.nextValue`.
     ///
-    /// An identity column gets a third argument as a mark, because it needs no privilege for a sequence.
+    /// A third argument marks an identity column, which needs no privilege on a sequence.
     func counter(for column: String, isIdentity: Bool = false) -> Token {
         let arguments = ([name, column] + (isIdentity ? ["identity"] : [])).map {
             Token.string($0).sql
@@ -75,7 +74,8 @@ struct SQLTable {
         return table
     }
 
-    /// SQLite's collation for a column of text in MySQL, which ignores case unless the column or its table says otherwise.
+    /// The SQLite collation for a MySQL text column. MySQL ignores case unless the column or its
+    /// table specifies otherwise.
     static func collation(of column: [Token], _ dialect: SQLDialect, tableOptions: [Token] = [])
         -> [Token]
     {
@@ -101,14 +101,15 @@ struct SQLTable {
             definition.replaceSubrange(
                 ...typeEnd, with: [Token(text: "text CHECK (\(name.sql) IN \(choices))")])
         } else if definition.contains(where: { Self.counting.contains($0.keyword) }) {
-            // Only a primary key of exactly the type INTEGER counts up by itself.
+            // SQLite auto-increments only a primary key whose type is exactly INTEGER.
             definition.replaceSubrange(...typeEnd, with: [Token(text: "integer")])
             definition.removeAll { $0.keyword == "UNSIGNED" }
-            // SQLite ignores this default for a primary key, but a dump then shows that the key counts.
+            // SQLite ignores this default on a primary key, but dumps use it to show the auto-increment.
             let isIdentity = definition.contains { $0.keyword == "IDENTITY" }
             definition.append(counter(for: name.text, isIdentity: isIdentity))
         } else if isPrimaryKey(item), !definition.contains(where: { $0.keyword == "NEXTVAL" }) {
-            // SQLite would invent a number for a missing key of the type INTEGER, and store NULL in another.
+            // If an INSERT omits the key, SQLite would generate one for the type INTEGER, and store
+            // NULL for other types.
             let translated = Self.translated(definition: definition).map {
                 $0.keyword == "INTEGER" ? Token(text: "int") : $0
             }

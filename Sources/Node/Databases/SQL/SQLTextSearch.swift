@@ -4,15 +4,15 @@ import Encoding
 
 /// Replacements for SQLite's functions that search one text for another.
 ///
-/// SQLite counts such a call as one step, although it may compare every byte of the one text with
-/// every byte of the other. These count that worst case before they start.
+/// SQLite counts such a call as one step, although it may compare every byte of the one text with every byte
+/// of the other. The replacements check that worst case against a budget before they start.
 final class SQLTextSearch {
-    /// What one statement may still do. Unit: comparisons of two bytes.
+    /// The remaining budget of the current statement. Unit: comparisons of two bytes.
     private var left = 200_000_000
 
-    /// Each with its name and its number of arguments.
+    /// The replacement functions, each with its name and its number of arguments.
     ///
-    /// PostgreSQL's `LIKE` tells capitals from small letters. Its `ILIKE` is translated to `MATCH`.
+    /// PostgreSQL's `LIKE` is case-sensitive. Its `ILIKE` is translated to `MATCH`.
     func functions(_ dialect: SQLDialect) -> [(
         name: String, count: Int32, function: SQLSandbox.Function
     )] {

@@ -10,9 +10,9 @@ package import Userland
 package struct KubeletConfiguration: Sendable {
     package var nodeName: String
     package var address: IPv4Address
-    /// Besides those that every node has.
+    /// The node's labels, in addition to the labels that every node has.
     package var labels: [String: String] = [:]
-    /// Set when the node registers: the control plane's `NoSchedule`.
+    /// The taints that the node registers with, such as the control plane's `NoSchedule` taint.
     package var taints: [Taint] = []
     package var clusterDNS = ["10.96.0.10"]
     package var clusterDomain = "cluster.local"
@@ -29,22 +29,22 @@ package struct KubeletConfiguration: Sendable {
     package var containerRuntimeVersion = "containerd://" + NodeRuntime.usualVersion
     package var osImage = "Debian GNU/Linux 12 (bookworm)"
     package var kernelVersion = "5.15.0-67-generic"
-    /// Unit: seconds east of UTC of the host's clock, which `config.seen` shows.
+    /// The host's time zone, used in the annotation `config.seen`. Unit: seconds east of UTC.
     package var secondsFromUTC = 28_800
     /// The node's own files: hostPath volumes, manifests, `/etc/resolv.conf`.
     package var hostFiles: FileSystem
-    /// The node's own network: probes go out from here.
+    /// The node's network namespace, from which probes are sent.
     package var hostNetwork: NetworkNamespace
     /// How often the machine was started before.
     package var bootCount = 0
-    /// Runs only static pods, and reports neither them nor the node to an API server.
+    /// Whether the kubelet runs only static pods, and reports neither pods nor its node to an API server.
     ///
     /// Upstream: a kubelet without `--kubeconfig`, kubernetes cmd/kubelet/app/server.go
     /// standaloneMode.
     package var isStandalone = false
     /// A directory of manifests, or one file; empty for none.
     package var staticPodPath = "/etc/kubernetes/manifests"
-    /// Serves a Pod or a PodList; empty for none.
+    /// A URL that serves a Pod or a PodList; empty if not set.
     var staticPodURL = ""
     var fileCheckFrequency = Defaults.fileCheckFrequency
     var httpCheckFrequency = Defaults.fileCheckFrequency
@@ -58,7 +58,7 @@ package struct KubeletConfiguration: Sendable {
     /// Whether the kubelet's server accepts requests with a token.
     var acceptsTokens = true
     var authorization = Authorization.webhook
-    /// Whether it asks for a new client certificate before the old one ends.
+    /// Whether the kubelet requests a new client certificate before the current one expires.
     package var rotatesCertificate = true
     package var log = KubeletLog.discarding
     /// Fetches `staticPodURL` with the host's resolver.
@@ -66,7 +66,7 @@ package struct KubeletConfiguration: Sendable {
     /// The pods' volumes, which outlive a kubelet.
     package var podDirectories: PodDirectories
 
-    /// Who decides about requests to the kubelet's port.
+    /// How requests to the kubelet's port are authorized.
     enum Authorization: String, Sendable {
         case webhook = "Webhook"
         case alwaysAllow = "AlwaysAllow"
@@ -89,10 +89,9 @@ package struct KubeletConfiguration: Sendable {
         return mebibytes.isMultiple(of: 1024) ? "\(mebibytes >> 10)Gi" : "\(mebibytes)Mi"
     }
 
-    /// What pods may use of the node.
+    /// The resources of the node that are available to pods.
     var allocatable: [String: Quantity] { capacity.merging(reserved, uniquingKeysWith: -) }
 
-    /// What the node has.
     var capacity: [String: Quantity] {
         var amounts: [String: Quantity] = [
             "cpu": Quantity(hardware.cpus), "pods": Quantity(podsMax),
@@ -102,7 +101,7 @@ package struct KubeletConfiguration: Sendable {
         return amounts
     }
 
-    /// As `/configz` shows it: what kubeadm writes, and the times that this kubelet keeps.
+    /// The content of `/configz`: the settings that kubeadm writes, and this kubelet's intervals.
     var described: Value {
         [
             "enableServer": true, "staticPodPath": .string(staticPodPath),

@@ -4,11 +4,11 @@ import Encoding
 import Machine
 import Simulation
 
-/// Why a kubelet does not start, as it logs it after `"command failed"`.
+/// The error that stops a kubelet from starting. It is logged after `"command failed"`.
 package struct KubeletStartError: Error {
     package let text: String
 
-    /// `text` is upstream's.
+    /// `text` is the error message of the real kubelet.
     package init(_ text: String) { self.text = text }
 }
 
@@ -25,7 +25,7 @@ package struct KubeletOptions {
         }
     }
 
-    /// Sets what the file and the flags say; notes about them go to the configuration's log.
+    /// Applies the settings of the file and the flags. Notes about them go to the configuration's log.
     package mutating func apply(to configuration: inout KubeletConfiguration)
         throws(KubeletStartError)
     {
@@ -145,7 +145,7 @@ extension KubeletConfiguration {
     private func reservation(_ settings: Settings) throws(KubeletStartError) -> [String: Quantity] {
         var sums: [String: Quantity] = [:]
         for (name, text) in settings.map("kubeReserved") + settings.map("systemReserved") {
-            // A node here has no limit on processes.
+            // Simulated nodes do not limit the number of processes.
             if name == "pid" { continue }
             guard name != "pods", let whole = capacity[name] else {
                 throw KubeletStartError("cannot reserve \(GoText.quoted(name)) resource")
@@ -166,7 +166,7 @@ extension KubeletConfiguration {
         return sums
     }
 
-    /// A file has objects; a flag has `KEY[=VALUE]:EFFECT`.
+    /// Parses taints, which are objects in the file and `KEY[=VALUE]:EFFECT` strings in a flag.
     private static func taints(_ list: Value) -> [Taint]? {
         let items = list.array ?? []
         let taints = items.compactMap { item -> Taint? in
@@ -180,7 +180,7 @@ extension KubeletConfiguration {
 }
 
 extension Manifest.Failure {
-    /// Without the words that kubectl puts before the parser's message.
+    /// The parser's message, without the prefix that kubectl adds.
     var parserText: String {
         description.firstRange(of: "yaml: ").map { String(description[$0.lowerBound...]) }
             ?? description

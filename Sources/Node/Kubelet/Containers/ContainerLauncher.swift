@@ -35,7 +35,7 @@ final class ContainerLauncher: Sendable {
             BackoffTable(first: Defaults.containerBackoff, limit: Defaults.backoffMax))
     }
 
-    /// Where a container is started, and with what.
+    /// The pod, sandbox and volumes with which a container is started.
     struct Place: Sendable {
         var pod: Pod
         var sandbox: CRI.PodSandboxStatus
@@ -44,7 +44,7 @@ final class ContainerLauncher: Sendable {
         var podIPs: [String] { sandbox.addresses.map(\.description) }
     }
 
-    /// - Throws: The reason why the container has to wait, after recording the events.
+    /// - Throws: The reason why the container must wait. Events are recorded before the error is thrown.
     func start(_ container: Container, in place: Place) async throws(KubeletFailure) {
         let pod = place.pod
         try rest(container, of: pod)
@@ -79,7 +79,7 @@ final class ContainerLauncher: Sendable {
         }
     }
 
-    /// The container once for each image that it mounts, as if it were to run that.
+    /// One copy of `container` for each image volume that it mounts, with that volume's image as its image.
     private func imageVolumes(of container: Container, _ pod: Pod) -> [Container] {
         let mounted = Set(container.volumeMounts.map(\.name))
         return pod.spec.volumes.filter { mounted.contains($0.name) }.compactMap(\.image).map {
@@ -183,7 +183,8 @@ final class ContainerLauncher: Sendable {
         return config
     }
 
-    /// The container's next `restartCount`. After `RestartAllContainers`, only the status has it.
+    /// The container's next `restartCount`. After `RestartAllContainers`, only the pod's status
+    /// still has the count.
     private func nextAttempt(of container: Container, _ pod: Pod) -> Int {
         if let latest = context.state(of: pod).latest(container.name) { return latest.attempt + 1 }
         let status = context.statuses.status(pod.metadata.uid)?.containerStatus(
@@ -191,7 +192,7 @@ final class ContainerLauncher: Sendable {
         return status.flatMap { $0.wasRemoved ? $0.restartCount : nil } ?? 0
     }
 
-    /// Refuses a container that would run as root although it must not.
+    /// Rejects a container that would run as root although `runAsNonRoot` is set.
     ///
     /// Upstream: kubernetes pkg/kubelet/kuberuntime/security_context.go verifyRunAsNonRoot.
     private func checkNonRoot(
@@ -298,7 +299,7 @@ final class ContainerLauncher: Sendable {
         }
     }
 
-    /// Keeps the last run for `logs --previous`, and forgets those before.
+    /// Keeps the container's last run for `logs --previous`, and removes older runs.
     private func removeOldContainers(_ name: String, of pod: Pod) {
         let all = context.state(of: pod).containers.filter { $0.name == name }
         for old in all.dropLast(2) { context.runtime.removeContainer(old.id) }

@@ -4,13 +4,13 @@ import ContainerRuntime
 import PodNetwork
 import Simulation
 
-/// Runs what a container's `lifecycle` asks for.
+/// Runs the hooks in a container's `lifecycle`.
 ///
 /// Upstream: kubernetes pkg/kubelet/lifecycle/handlers.go.
 struct HookRunner: Sendable {
     let context: KubeletContext
 
-    /// Runs a hook to its end; returns what went wrong, nil if nothing did.
+    /// Runs a hook until it finishes. Returns the error message, or nil on success.
     func run(
         _ hook: LifecycleHandler, _ container: Container, _ id: String, podIP: String?
     ) async -> String? {

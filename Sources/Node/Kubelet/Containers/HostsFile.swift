@@ -19,7 +19,7 @@ enum HostsFile {
         return text + entries(aliases)
     }
 
-    /// For a pod on the host's network: the host's own file.
+    /// The hosts file of a pod on the host network, which is based on the host's file.
     static func text(host: String, aliases: [HostAlias]) -> String {
         "# Kubernetes-managed hosts file (host network).\n" + host + entries(aliases)
     }
@@ -30,7 +30,7 @@ enum HostsFile {
             + aliases.map { "\($0.ip)\t\($0.hostnames.joined(separator: "\t"))\n" }.joined()
     }
 
-    /// `/etc/resolv.conf` for a pod; `host` is the node's own.
+    /// `/etc/resolv.conf` for a pod. `host` is the content of the node's `/etc/resolv.conf`.
     static func resolverConfig(
         _ pod: Pod, clusterDNS: [String], clusterDomain: String, host: String
     ) -> String {

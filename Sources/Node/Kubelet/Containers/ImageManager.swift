@@ -26,11 +26,11 @@ final class ImageManager: Sendable {
     }
 
     /// Records an event for the container.
-    typealias Teller = (_ isWarning: Bool, _ reason: String, _ message: String) -> Void
+    typealias RecordEvent = (_ isWarning: Bool, _ reason: String, _ message: String) -> Void
 
     /// Pulls the container's image, depending on its pull policy and on whether the node has it.
     func ensure(
-        _ container: Container, of pod: Pod, tell: Teller
+        _ container: Container, of pod: Pod, recordEvent: RecordEvent
     ) async throws(KubeletFailure) {
         let name = container.image
         let policy = container.imagePullPolicy
@@ -38,40 +38,42 @@ final class ImageManager: Sendable {
             let text =
                 "Failed to apply default image tag \"\(name)\": couldn't parse image name "
                 + "\"\(name)\": \(ImageReference.mistake(in: name))"
-            tell(true, "InspectFailed", text)
+            recordEvent(true, "InspectFailed", text)
             throw KubeletFailure(reason: "InvalidImageName", message: text)
         }
         let isPresent = runtime.imageStatus(name) != nil
         if isPresent, policy != "Always" {
-            return tell(
+            return recordEvent(
                 false, "Pulled",
                 "Container image \"\(name)\" already present on machine and can be accessed by the pod"
             )
         }
         if policy == "Never" {
             let text = "Container image \"\(name)\" is not present with pull policy of Never"
-            tell(true, "ErrImageNeverPull", text)
+            recordEvent(true, "ErrImageNeverPull", text)
             throw KubeletFailure(reason: "ErrImageNeverPull", message: text)
         }
-        try await pull(name, key: Key(podUID: pod.metadata.uid, image: name), tell)
+        try await pull(name, key: Key(podUID: pod.metadata.uid, image: name), recordEvent)
     }
 
-    private func pull(_ name: String, key: Key, _ tell: Teller) async throws(KubeletFailure) {
+    private func pull(_ name: String, key: Key, _ recordEvent: RecordEvent)
+        async throws(KubeletFailure)
+    {
         let start = simulation.now
         if let last = state.value.failures[key],
             state.value.backoff.remaining(key, since: last.at, now: start) != nil
         {
-            tell(false, "BackOff", "Back-off pulling image \"\(name)\"")
+            recordEvent(false, "BackOff", "Back-off pulling image \"\(name)\"")
             throw KubeletFailure(
                 reason: "ImagePullBackOff",
                 message: "Back-off pulling image \"\(name)\": ErrImagePull: \(last.message)")
         }
-        tell(false, "Pulling", "Pulling image \"\(name)\"")
+        recordEvent(false, "Pulling", "Pulling image \"\(name)\"")
         do {
             let image = try await runtime.pullImage(name)
             state.value.failures[key] = nil
             let took = GoDuration.text(start.duration(to: simulation.now))
-            tell(
+            recordEvent(
                 false, "Pulled",
                 "Successfully pulled image \"\(name)\" in \(took) (\(took) including waiting). "
                     + "Image size: \(image.sizeBytes) bytes.")
@@ -79,7 +81,7 @@ final class ImageManager: Sendable {
             let now = simulation.now
             state.value.backoff.next(key, now: now)
             state.value.failures[key] = (now, error.description)
-            tell(true, "Failed", "Failed to pull image \"\(name)\": \(error)")
+            recordEvent(true, "Failed", "Failed to pull image \"\(name)\": \(error)")
             throw KubeletFailure(reason: "ErrImagePull", message: error.description)
         }
     }

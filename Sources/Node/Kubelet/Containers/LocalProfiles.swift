@@ -7,7 +7,8 @@ import Simulation
 ///
 /// Programs here make no system calls that a profile could deny. A container whose profile would
 /// restrict it therefore does not start, unless its image is a stand-in. A profile that only logs
-/// system calls cannot change what the container does, so it is announced as not simulated.
+/// system calls cannot change what the container does, so the container starts and the user is told
+/// that the profile is not simulated.
 enum LocalProfiles {
     private static let seccompDirectory = "/var/lib/kubelet/seccomp/"
 

@@ -10,7 +10,7 @@ import Simulation
 /// ```
 /// Upstream: kubernetes pkg/kubelet/qos/policy.go GetContainerOOMScoreAdjust.
 enum MemoryPriority {
-    /// What is written to the container's `oom_score_adj`. Unit: of `memory`: the node's bytes.
+    /// The value of the container's `oom_score_adj`. `memory` is the node's total memory in bytes.
     static func adjustment(of container: Container, in pod: Pod, memory: Int) -> Int {
         if pod.spec.priorityClassName == "system-node-critical" { return -997 }
         switch PodQOS.classOf(pod.value) {
@@ -27,7 +27,7 @@ enum MemoryPriority {
         return min(max(1000 - requested.multipliedOrClamped(by: 1000) / max(1, memory), 3), 999)
     }
 
-    /// The part of the pod's own request that no container asks for, divided among the containers.
+    /// The part of the pod-level memory request that no container requests, divided among the containers.
     private static func shareOfPodRequest(_ pod: Pod) -> Int {
         guard let whole = pod.spec.resources?.requests["memory"]?.value else { return 0 }
         var spec = pod.spec.value

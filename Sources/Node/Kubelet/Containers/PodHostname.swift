@@ -4,13 +4,13 @@ import API
 ///
 /// Upstream: kubernetes pkg/kubelet/kubelet_pods.go GeneratePodHostNameAndDomain.
 struct PodHostname {
-    /// Without a domain, unless the pod says another name altogether.
+    /// The hostname. It has no domain, unless the pod's `hostnameOverride` includes one.
     var host: String
     /// `SUBDOMAIN.NAMESPACE.svc.cluster.local`; empty without a subdomain.
     var domain = ""
     private var showsDomain = false
 
-    /// Linux keeps no longer ones.
+    /// The maximum length of a hostname in Linux.
     static let lengthMax = 64
 
     init(_ pod: Pod, clusterDomain: String) {

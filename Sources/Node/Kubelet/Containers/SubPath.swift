@@ -5,9 +5,9 @@ import Machine
 ///
 /// Upstream: kubernetes pkg/kubelet/kubelet_pods.go makeMounts.
 enum SubPath {
-    /// The path below the volume's root; empty for all of it.
+    /// The path relative to the volume's root; empty for the whole volume.
     ///
-    /// - Throws: If a variable of the expression is not there, or if the path leads out.
+    /// - Throws: If the expression uses an undefined variable, or the path leads outside the volume.
     static func of(
         _ mount: VolumeMount, _ environment: Environment
     ) throws(KubeletFailure) -> String {

@@ -8,12 +8,12 @@ struct ContainerEnvironment: Sendable {
     let source: DownwardSource
     let services: Environment
     let objects: ObjectCache
-    /// Where files lie that have variables in them.
+    /// The pod's volumes, which hold the files that a `fileKeyRef` reads.
     let volumes: PodVolumes
 
-    /// The variables in order: those of `envFrom`, those of `env`, the services'.
+    /// The variables in order: first from `envFrom`, then from `env`, then the Service variables.
     ///
-    /// - Throws: What makes the container wait with `CreateContainerConfigError`.
+    /// - Throws: An error that leaves the container waiting with `CreateContainerConfigError`.
     func variables(of container: Container) async throws(KubeletFailure) -> Environment {
         var result = Environment()
         let namespace = source.pod.metadata.namespace

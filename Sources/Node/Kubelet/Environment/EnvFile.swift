@@ -1,10 +1,10 @@
-/// A file of variables that an init container writes for the others.
+/// A file of environment variables that an init container writes for the other containers.
 ///
 /// ```
 ///   # a comment
 ///   CITY='Saint Petersburg'
 /// ```
-/// What stands between the quotes is taken as it is, line breaks included.
+/// The text between the quotes is used literally, including line breaks.
 ///
 /// Upstream: kubernetes pkg/kubelet/util/env.
 enum EnvFile {

@@ -6,14 +6,14 @@ import Simulation
 ///
 /// Upstream: kubernetes pkg/fieldpath/fieldpath.go, pkg/api/v1/resource/helpers.go.
 struct DownwardSource: Sendable {
-    /// With the annotations that the kubelet adds in memory.
+    /// The pod, including the annotations that the kubelet adds only in memory.
     var pod: Pod
     var podIPs: [String]
     var hostIP: String
-    /// Stands in for limits that neither a container nor its pod sets.
+    /// The node's allocatable resources, used for limits that neither the container nor the pod sets.
     var allocatable: [String: Quantity]
 
-    /// The text of a field; nil if there is no such field to refer to.
+    /// The value of a field as text; nil if the downward API has no such field.
     func field(_ path: String) -> String? {
         let metadata = pod.metadata
         if let (map, key) = Self.subscripted(path) {
@@ -62,13 +62,13 @@ struct DownwardSource: Sendable {
         return String(counted)
     }
 
-    /// `key="value"` a line, sorted, without a newline at the end.
+    /// Formats a map as sorted `key="value"` lines, without a final newline.
     static func format(_ map: [String: String]) -> String {
         map.sorted { $0.key < $1.key }.map { "\($0.key)=\(GoText.quoted($0.value))" }
             .joined(separator: "\n")
     }
 
-    /// `metadata.labels['app']` as its two parts.
+    /// Splits a path such as `metadata.labels['app']` into the map and the key.
     static func subscripted(_ path: String) -> (map: String, key: String)? {
         guard path.hasSuffix("']"), let open = path.firstIndex(of: "[") else { return nil }
         let inner = path[path.index(after: open)...].dropLast()

@@ -10,7 +10,8 @@ import Simulation
 /// Differs: the environment variables for Services are sorted; upstream's order is random.
 struct ServiceEnvironment: Sendable {
     private let services: Informer<Service>
-    /// By namespace, until a Service changes; under "" for pods that want no links.
+    /// The variables by namespace, cached until a Service changes. The key "" is for pods that
+    /// disable `enableServiceLinks`.
     private let known: Confined<[String: Environment]>
 
     init(_ services: Informer<Service>, _ simulation: Simulation) {

@@ -1,6 +1,6 @@
 /// Replaces `$(NAME)` in arguments and variables.
 ///
-/// `$$` is a dollar sign; a reference to nothing stays as it is.
+/// `$$` becomes one dollar sign. A reference to an undefined variable is left unchanged.
 /// Upstream: kubernetes third_party/forked/golang/expansion/expand.go.
 enum VariableExpansion {
     static func expand(_ text: String, _ value: (String) -> String?) -> String {

@@ -4,11 +4,12 @@ import ContainerRuntime
 import Machine
 import Simulation
 
-/// Ends one pod at a time while the node has less free memory or disk space than `evictionHard` asks.
+/// Evicts one pod at a time while the node's free memory or disk space is below `evictionHard`.
 ///
-/// It also ends each pod that exceeds its own `StorageLimits`.
+/// It also evicts each pod that exceeds its own `StorageLimits`.
 ///
-/// Pods that use more than they request go first, then those of lower priority, then the larger ones.
+/// Pods that use more than they request are evicted first, then those of lower priority, then the
+/// larger ones.
 ///
 /// Upstream: kubernetes pkg/kubelet/eviction/eviction_manager.go.
 /// Differs: the kubelet removes no images to free space.
@@ -43,7 +44,6 @@ struct EvictionManager: Sendable {
         }
     }
 
-    /// The pods that may be evicted.
     private var candidates: [Pod] {
         workers.pods.filter { !$0.isCritical && workers[$0.metadata.uid]?.phase == .syncing }
     }
@@ -86,7 +86,7 @@ struct EvictionManager: Sendable {
     }
 
     private func evict(_ victim: Pod, _ message: String) {
-        let verdict = PodVerdict(reason: "Evicted", message: message)
+        let verdict = PodFailure(reason: "Evicted", message: message)
         context.recorder.record(victim, .warning, reason: verdict.reason, message: verdict.message)
         context.log.info(
             "eviction_manager.go:629", "Eviction manager: pod is evicted successfully",
@@ -96,7 +96,7 @@ struct EvictionManager: Sendable {
 }
 
 extension KubeletContext {
-    /// Whether the node is short of `resource`, or was within the transition period.
+    /// Whether the node is short of `resource` now, or was short of it within the transition period.
     func isUnderPressure(_ resource: EvictionThreshold.Resource) -> Bool {
         guard
             let end = lastShortages.value[resource]?.advanced(
@@ -107,8 +107,9 @@ extension KubeletContext {
         return true
     }
 
-    /// Under disk pressure a node admits only critical pods; under memory pressure no BestEffort pods.
-    func pressureRefusal(of pod: Pod) -> PodVerdict? {
+    /// Why the node rejects `pod`. Under disk pressure it admits only critical pods, and under
+    /// memory pressure it rejects BestEffort pods.
+    func pressureRefusal(of pod: Pod) -> PodFailure? {
         let short = EvictionThreshold.Resource.allCases.filter(isUnderPressure)
         guard !short.isEmpty, !pod.isCritical,
             short != [.memory] || PodQOS.classOf(pod.value) == .bestEffort

@@ -4,7 +4,7 @@ import API
 ///
 /// Upstream: kubernetes pkg/kubelet/eviction/helpers.go.
 struct EvictionThreshold: Sendable {
-    /// What a node can run out of, as pods request it.
+    /// The resources that a node can run out of, named as in a pod's requests.
     enum Resource: String, CaseIterable {
         case memory
         case disk = "ephemeral-storage"
@@ -17,7 +17,7 @@ struct EvictionThreshold: Sendable {
     /// A quantity or a percentage.
     let text: String
 
-    /// Images and pods share one disk here, so the larger of the two disk thresholds decides.
+    /// Images and pods share one disk here, so the larger of the two disk thresholds applies.
     static let defaults = [
         Self(signal: "imagefs.available", text: "15%"),
         Self(signal: "memory.available", text: "100Mi"),

@@ -18,7 +18,7 @@ struct NodeReporter: Sendable {
     private var simulation: Simulation { context.simulation }
     private var name: String { context.configuration.nodeName }
 
-    /// Makes the node known, retrying until the API server takes it.
+    /// Registers the node, and retries until the API server accepts it.
     func register() async throws(CancellationError) {
         var backoff = Backoff(first: .milliseconds(100), limit: .seconds(7))
         while true {
@@ -47,7 +47,7 @@ struct NodeReporter: Sendable {
     }
 
     /// Renews the node's lease until the task is cancelled. The kubelet is its only writer, so it
-    /// reads the lease only when its own copy turns out to be stale.
+    /// reads the lease only when its own copy is stale.
     func renewLease() async {
         var last: Lease?
         let routine = Routine(simulation, .renewal, every: Defaults.leaseRenewInterval)
@@ -111,10 +111,10 @@ struct NodeReporter: Sendable {
         }
     }
 
-    /// Writes the first status and each change, and notes in `written` when it did.
+    /// Writes the first status and every change, and records the time of each write in `written`.
     private func reportChanges(_ written: Confined<SimulatedInstant?>) async {
         let routine = Routine(simulation, every: Defaults.nodeStatusUpdateFrequency)
-        // The last status that needed no change, and the state of the machine then.
+        // The last status that needed no update, with the machine state that it was compared against.
         var settled: (NodeStatus, NodeStatusBuilder.Observation)?
         await routine.run(startingNow: true) {
             guard let node = context.node else { return .repeats }
@@ -122,7 +122,7 @@ struct NodeReporter: Sendable {
             let seen = builder.observation
             if let settled, settled == (node.status, seen) { return .repeats }
             let status = builder.status(seen, old: node.status, now: now)
-            tellOfReboot(old: node.status, new: status)
+            recordRebootEvent(old: node.status, new: status)
             if written.value != nil, status.isSameButForHeartbeats(as: node.status) {
                 settled = (node.status, seen)
                 return .repeats
@@ -183,7 +183,7 @@ struct NodeReporter: Sendable {
     }
 
     /// Upstream: kubernetes pkg/kubelet/nodestatus/setters.go MachineInfo.
-    private func tellOfReboot(old: NodeStatus, new: NodeStatus) {
+    private func recordRebootEvent(old: NodeStatus, new: NodeStatus) {
         let before = old.value["nodeInfo"]["bootID"].string ?? ""
         guard !before.isEmpty, let now = new.value["nodeInfo"]["bootID"].string, now != before
         else { return }

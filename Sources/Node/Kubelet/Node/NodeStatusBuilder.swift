@@ -11,7 +11,7 @@ import Simulation
 struct NodeStatusBuilder: Sendable {
     private let context: KubeletContext
     private var configuration: KubeletConfiguration { context.configuration }
-    /// Of the machine, which stays what it is while the kubelet runs.
+    /// The machine's system information, which does not change while the kubelet runs.
     private let nodeInfo: Value
 
     init(_ context: KubeletContext) {
@@ -19,16 +19,15 @@ struct NodeStatusBuilder: Sendable {
         nodeInfo = Self.nodeInfo(context.configuration)
     }
 
-    /// All of a status that can change while the kubelet runs.
+    /// The inputs of the node's status that can change while the kubelet runs.
     struct Observation: Equatable, Sendable {
         var isShortOfMemory: Bool
         var isShortOfDisk: Bool
-        /// Why the node is not ready.
+        /// Why the node is not ready; nil if it is ready.
         var problem: String?
         var images: [CRI.ImageStatus]
     }
 
-    /// The state of the machine now.
     var observation: Observation {
         Observation(
             isShortOfMemory: context.isUnderPressure(.memory),
@@ -38,7 +37,6 @@ struct NodeStatusBuilder: Sendable {
             images: context.runtime.images())
     }
 
-    /// The node as it registers.
     func newNode(now: SimulatedInstant) -> Node {
         var node = Node(name: configuration.nodeName)
         var labels = configuration.labels
@@ -56,7 +54,7 @@ struct NodeStatusBuilder: Sendable {
         return node
     }
 
-    /// The status that reports `seen`; what did not change keeps its times of transition.
+    /// Builds the status for `seen`. Unchanged conditions keep their `lastTransitionTime`.
     func status(_ seen: Observation, old: NodeStatus, now: SimulatedInstant) -> NodeStatus {
         var members = old.value.object ?? Object()
         (members["capacity"], members["allocatable"]) = amounts(old: old.value)
@@ -78,10 +76,10 @@ struct NodeStatusBuilder: Sendable {
         return NodeStatus(.object(members))
     }
 
-    /// What the machine has, and what pods may take of it: here all.
+    /// The node's capacity, and the part of it that pods can request.
     ///
-    /// Extended resources (`example.com/dongle`) are written into the capacity by an administrator.
-    /// The kubelet knows nothing of them but offers them, and takes back what is gone.
+    /// Extended resources (`example.com/dongle`) are written into the capacity by an administrator. The
+    /// kubelet copies them to `allocatable`, and removes them there when they leave the capacity.
     private func amounts(old: Value) -> (capacity: Value, allocatable: Value) {
         var capacity: Value = [
             "cpu": .string(String(configuration.hardware.cpus)),
@@ -111,7 +109,7 @@ struct NodeStatusBuilder: Sendable {
         func uuid() -> String { "\(hex(4))-\(hex(2))-\(hex(2))-\(hex(2))-\(hex(6))" }
         let machine = hex(16)
         let system = uuid()
-        // Each start of the machine has an id of its own.
+        // Each boot of the machine gets a different boot ID.
         for _ in 0..<min(configuration.bootCount, 1000) { _ = uuid() }
         return [
             "machineID": .string(machine), "systemUUID": .string(system),

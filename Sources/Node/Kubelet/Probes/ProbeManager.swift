@@ -32,7 +32,7 @@ final class ProbeManager: Sendable {
             self.isSuccess = isSuccess
         }
 
-        /// Whether the container is well; nil until the streak has reached its threshold.
+        /// The probe's result; nil until the streak has reached the success or failure threshold.
         func verdict(of probe: Probe) -> Bool? {
             length >= (isSuccess ? probe.successThreshold : probe.failureThreshold)
                 ? isSuccess : nil
@@ -41,11 +41,11 @@ final class ProbeManager: Sendable {
     private struct State {
         var tasks: [Key: Task<Void, Never>] = [:]
         /// The results that have reached their success or failure threshold.
-        var isWell: [Key: Bool] = [:]
+        var isPassing: [Key: Bool] = [:]
         var podOf: [String: String] = [:]
         /// Uids of terminating pods; only their readiness probes still run.
         var ending: Set<String> = []
-        /// Readiness probes that wait for their next turn, by their container's id.
+        /// Readiness probes that are waiting for their next run, by container ID.
         var resting: [String: WaitQueue] = [:]
         var onChange: @Sendable (String) -> Void = { _ in }
         var answers = MetricFamily(
@@ -81,29 +81,29 @@ final class ProbeManager: Sendable {
     /// Which of these running containers have started, which are ready, and which must be killed.
     func verdicts(
         for pod: Pod, _ containers: [CRI.ContainerStatus]
-    ) -> (started: Set<String>, ready: Set<String>, actions: PodActions.ProbeVerdicts) {
+    ) -> (started: Set<String>, ready: Set<String>, actions: PodActions.ProbeResults) {
         var started = Set<String>()
         var ready = Set<String>()
-        var actions = PodActions.ProbeVerdicts()
+        var actions = PodActions.ProbeResults()
         for status in containers where status.state == .running {
             guard let spec = Self.spec(status.name, in: pod) else { continue }
-            let hasStarted = isWell(status.id, .startup)
+            let hasStarted = isPassing(status.id, .startup)
             if spec.startupProbe == nil || hasStarted == true {
                 started.insert(status.id)
             } else {
                 actions.notStarted.insert(status.id)
                 if hasStarted == false { actions.failed[status.id] = "startup" }
             }
-            if spec.readinessProbe == nil || isWell(status.id, .readiness) == true {
+            if spec.readinessProbe == nil || isPassing(status.id, .readiness) == true {
                 ready.insert(status.id)
             }
-            if isWell(status.id, .liveness) == false { actions.failed[status.id] = "liveness" }
+            if isPassing(status.id, .liveness) == false { actions.failed[status.id] = "liveness" }
         }
         return (started, ready, actions)
     }
 
-    private func isWell(_ id: String, _ kind: Kind) -> Bool? {
-        state.value.isWell[Key(containerID: id, kind: kind)]
+    private func isPassing(_ id: String, _ kind: Kind) -> Bool? {
+        state.value.isPassing[Key(containerID: id, kind: kind)]
     }
 
     static func spec(_ name: String, in pod: Pod) -> Container? {
@@ -161,7 +161,7 @@ final class ProbeManager: Sendable {
         guard (try? await simulation.sleep(for: delay)) != nil else { return }
         while !Task.isCancelled, prober.isRunning(key.containerID) {
             await routine.runPass {
-                guard !waitsForStart || isWell(key.containerID, .startup) == true else {
+                guard !waitsForStart || isPassing(key.containerID, .startup) == true else {
                     return .undecided
                 }
                 let outcome = await Routine.repeating(.output) {
@@ -176,7 +176,7 @@ final class ProbeManager: Sendable {
                 settle(key, verdict)
                 return verdict ? .repeats : .changed
             }
-            switch (key.kind, isWell(key.containerID, key.kind)) {
+            switch (key.kind, isPassing(key.containerID, key.kind)) {
             // The container will be killed; probing resumes with its replacement.
             case (.startup, false), (.liveness, false): return
             case (.startup, true):
@@ -215,14 +215,14 @@ final class ProbeManager: Sendable {
     /// The readiness probe of a container that has just started runs at once, whatever the period.
     private func awaitPass(of routine: Routine, _ key: Key) async -> Bool {
         guard key.kind == .readiness else { return (try? await routine.awaitPass()) != nil }
-        let turn = state.value.resting[key.containerID] ?? WaitQueue(simulation)
-        state.value.resting[key.containerID] = turn
-        return (try? await turn.wait(forPassOf: routine)) != nil
+        let queue = state.value.resting[key.containerID] ?? WaitQueue(simulation)
+        state.value.resting[key.containerID] = queue
+        return (try? await queue.wait(forPassOf: routine)) != nil
     }
 
-    private func settle(_ key: Key, _ isWell: Bool) {
-        guard state.value.isWell[key] != isWell else { return }
-        state.value.isWell[key] = isWell
+    private func settle(_ key: Key, _ isPassing: Bool) {
+        guard state.value.isPassing[key] != isPassing else { return }
+        state.value.isPassing[key] = isPassing
         guard let uid = state.value.podOf[key.containerID] else { return }
         let handler = state.value.onChange
         handler(uid)
@@ -232,20 +232,18 @@ final class ProbeManager: Sendable {
         for kind in [Kind.startup, .liveness, .readiness] {
             let key = Key(containerID: id, kind: kind)
             state.value.tasks.removeValue(forKey: key)?.cancel()
-            state.value.isWell[key] = nil
+            state.value.isPassing[key] = nil
         }
         state.value.podOf[id] = nil
         state.value.resting[id] = nil
     }
 
-    /// Stops probing the containers of a pod.
     func forget(podUID: String) {
         state.value.ending.remove(podUID)
         let ids = state.value.podOf.filter { $0.value == podUID }.map(\.key)
         for id in ids.sorted() { forget(id) }
     }
 
-    /// Stops all probes when the kubelet stops.
     func stop() {
         for id in state.value.podOf.keys.sorted() { forget(id) }
     }

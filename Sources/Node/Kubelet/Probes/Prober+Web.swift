@@ -8,7 +8,8 @@ import Userland
 ///
 /// Upstream: kubernetes pkg/probe/http/http.go, pkg/probe/grpc/grpc.go.
 extension Prober {
-    /// Redirects are followed on the same host; one that leads elsewhere is a success with a warning.
+    /// The maximum number of redirects on the same host. A redirect to another host counts as a
+    /// success with a warning.
     private static let redirectsMax = 10
 
     func get(
@@ -63,7 +64,7 @@ extension Prober {
         return Outcome(problem: "Get \"\(url)\": stopped after 10 redirects")
     }
 
-    /// The path of a redirect that stays on the host; nil if it leaves it.
+    /// The path of a redirect to the same host; nil for a redirect to another host.
     private static func localPath(_ location: String, of target: SocketAddress) -> String? {
         if location.hasPrefix("/"), !location.hasPrefix("//") { return location }
         let parts = location.split(separator: "/", maxSplits: 2, omittingEmptySubsequences: false)
@@ -73,7 +74,7 @@ extension Prober {
         return "/" + (rest.count > 1 ? rest[1] : "")
     }
 
-    /// Asks the health service that a container offers by gRPC.
+    /// Calls the container's gRPC health service.
     func check(_ service: GRPCAction, podIP: String?, timeout: Duration) async -> Outcome {
         guard let address = IPv4Address(podIP ?? "") else {
             return Outcome(problem: "invalid port or host")
@@ -101,7 +102,7 @@ extension Prober {
         }
     }
 
-    /// Why there was no answer, in Go's words.
+    /// The reason why no response arrived, worded like Go's error message.
     private struct ProbeFailure: Error { var text: String }
 
     /// Sends one request; like upstream, does not verify certificates.
@@ -125,7 +126,7 @@ extension Prober {
             try await HTTP1.writeRequest(request, to: connection)
             var response = try await HTTP1.readResponseHead(from: reader)
             var body = try HTTP1.body(of: response, method: request.method, from: reader)
-            // As much as a message shows. Upstream: `maxRespBodyLength`.
+            // Read only as much of the body as a message can show. Upstream: `maxRespBodyLength`.
             while response.body.count < 10_240, let piece = try await body.next() {
                 response.body += piece
             }

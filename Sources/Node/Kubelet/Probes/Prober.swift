@@ -5,7 +5,7 @@ import Encoding
 import PodNetwork
 import Simulation
 
-/// Named apart from the API's `Endpoint` of an EndpointSlice.
+/// An address and a port. The alias avoids a conflict with the API type `Endpoint`.
 typealias SocketAddress = PodNetwork.Endpoint
 
 /// Runs one probe against a container.
@@ -14,11 +14,11 @@ typealias SocketAddress = PodNetwork.Endpoint
 struct Prober: Sendable {
     let simulation: Simulation
     let runtime: any RuntimeService
-    /// Probes leave from the node, not from the pod.
+    /// The node's network namespace. Probes are sent from the node, not from the pod.
     let network: NetworkNamespace
 
     struct Outcome: Sendable {
-        /// Nil is success; else the text after `Liveness probe failed: `.
+        /// The text after `Liveness probe failed: `; nil on success.
         var problem: String?
         /// Set if the probe succeeded with a warning.
         var warning: String?
@@ -99,7 +99,7 @@ struct Prober: Sendable {
         return SocketAddress(address, number)
     }
 
-    /// The outcome if `target` has returned nil.
+    /// The outcome of a probe whose host or port is not valid, so that `target` returned nil.
     static func noTarget(host: String?) -> Outcome {
         guard let host, address(host) == nil else {
             return Outcome(problem: "invalid port or host")
@@ -118,7 +118,7 @@ struct Prober: Sendable {
         "dial tcp \(target): connect: \(error.text.lowercased())"
     }
 
-    /// Runs `body`, and gives it up after `timeout`.
+    /// Runs `body`, and cancels it after `timeout`.
     func limited(
         _ timeout: Duration, _ body: @escaping @Sendable () async -> Outcome,
         onTimeout: () -> Outcome

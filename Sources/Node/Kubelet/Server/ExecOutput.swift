@@ -35,7 +35,7 @@ final class ExecOutput: ByteSink, Sendable {
         throw .broken
     }
 
-    /// Breaks the pipe for the jobs that the command has left behind.
+    /// Closes the pipe, so that writes fail for background jobs that the command has left running.
     func close() {
         state.value.isClosed = true
         blocked.wakeAll()

@@ -70,7 +70,7 @@ struct KubeletAccess: Sendable {
         ]
     }
 
-    /// By a certificate of the authority in `clientCAFile`.
+    /// The user of a client certificate; nil unless the CA in `clientCAFile` signed the certificate.
     func holder(of chain: [[UInt8]]) -> DelegatedAccess.User? {
         guard !chain.isEmpty,
             let file = try? context.configuration.hostFiles.read(

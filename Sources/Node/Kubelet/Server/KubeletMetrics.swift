@@ -11,10 +11,9 @@ import Simulation
 struct KubeletMetrics: Sendable {
     let kubelet: KubeletProcess
 
-    /// What may follow `/metrics`.
+    /// The subpaths of `/metrics`.
     static let paths = ["", "probes", "slis", "resource", "cadvisor"]
 
-    /// The page behind one of `paths`.
     func page(_ path: String) -> String {
         switch path {
         case "probes": kubelet.context.probes.answers.text

@@ -4,7 +4,7 @@ import Machine
 package import PodNetwork
 package import Simulation
 
-/// What the API server asks a kubelet for: logs, commands, and the streams of containers.
+/// The API server's requests to a kubelet: logs, exec, attach and port forwarding.
 ///
 /// Upstream: kubernetes pkg/kubelet/server/server.go, pkg/kubelet/kubelet_pods.go.
 extension KubeletProcess {
@@ -42,10 +42,10 @@ extension KubeletProcess {
         return LogStream(context.simulation, log, options)
     }
 
-    /// Runs a command in a container and joins it to the session; ends the session when it ends.
+    /// Runs a command in a container with the session's streams, and ends the session when the command exits.
     ///
-    /// `route` is the caller's way to this kubelet; nil if no network lies between them.
-    /// A command without a terminal keeps running when the caller goes away.
+    /// `route` is the network route from the caller to this kubelet; nil if no network lies between
+    /// them. A command without a terminal keeps running when the caller disconnects.
     ///
     /// Differs: a command with a terminal ends when its client disconnects; containerd can leave it running.
     package func exec(
@@ -61,7 +61,8 @@ extension KubeletProcess {
             var carried = connection?.carrying(streams) ?? streams
             let output = ExecOutput(simulation, client: carried.output)
             let errors = ExecOutput(simulation, client: carried.error)
-            // A terminal goes back to its owner, and a lab's check must leave no process behind.
+            // Two kinds of commands end with their client: one with a terminal, because the user needs the
+            // terminal back, and one from a lab's check, which must leave no process behind.
             let outlivesClient = !tty && !Peek.isActive
             if outlivesClient {
                 carried.output = output
@@ -84,7 +85,7 @@ extension KubeletProcess {
                 }
                 connection?.close()
             }
-            // A shell in front takes Ctrl-C for itself; without one it ends the command.
+            // A foreground shell handles Ctrl-C itself. Otherwise Ctrl-C sends SIGINT to the command.
             let token = remote?.interrupts.push { [weak remote] in
                 remote?.show(Array("^C".utf8))
                 process.signal(.interrupt)
@@ -93,7 +94,8 @@ extension KubeletProcess {
                 let code = (try? await process.wait()) ?? 137
                 output.close()
                 errors.close()
-                // A learner's terminal is given back at once: Ctrl-C could not end the wait.
+                // If the route is broken, release the learner's terminal now: Ctrl-C could not
+                // interrupt the wait.
                 let isLost = tty && route?.path.isOpen == false
                 if isLost { connection?.close() }
                 try? await connection?.flush()
@@ -155,7 +157,8 @@ extension KubeletProcess {
             await simulation.yield()
             await remote?.flush()
             leave()
-            // Nobody started a command here that could fail: the pod's status has the code.
+            // Attaching starts no command, so it always succeeds. The pod's status has the
+            // container's exit code.
             session.finish(.exited(code: 0))
             remote?.hangUp()
         }
@@ -177,7 +180,7 @@ extension KubeletProcess {
     private func join(
         _ session: RemoteSession, _ seat: (any Terminal)?, to console: ContainerConsole
     ) -> @Sendable () -> Void {
-        if let terminal = console.terminal, let seat { return terminal.sit(seat) }
+        if let terminal = console.terminal, let seat { return terminal.attach(seat) }
         let token = console.attach(
             output: session.standardOutput, error: session.standardError)
         return { console.detach(token) }

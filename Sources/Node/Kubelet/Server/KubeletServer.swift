@@ -69,7 +69,7 @@ struct KubeletServer: Sendable {
         ["kind": "PodList", "apiVersion": "v1", "metadata": [:], "items": .array(pods)]
     }
 
-    /// A pod with the status that the kubelet holds of it, told to the API server or not.
+    /// The pod with the kubelet's latest status, which the API server may not have received yet.
     private func described(_ pod: Pod) -> Value {
         var pod = pod
         if let status = kubelet.context.statuses.status(pod.metadata.uid) { pod.status = status }

@@ -2,7 +2,7 @@ package import API
 import ContainerRuntime
 package import Simulation
 
-/// Which part of a container's log is wanted.
+/// The options that select which part of a container's log is returned.
 ///
 /// Upstream: kubernetes core/v1 PodLogOptions.
 package struct LogOptions: Sendable {
@@ -67,7 +67,7 @@ final class LogStream: ByteSource, Sendable {
     }
 
     func read(upTo limit: Int) async throws(CancellationError) -> [UInt8]? {
-        // What is left over when the limit is reached is not wanted either.
+        // Once the byte limit is reached, any buffered output is discarded.
         if state.value.isClosed || state.value.bytesLeft <= 0 { return nil }
         while state.value.pending.isEmpty {
             if state.value.isClosed { return nil }

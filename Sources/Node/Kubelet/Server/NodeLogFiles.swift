@@ -16,7 +16,8 @@ struct NodeLogFiles {
         }
         let root = "/var/log"
         let rest = request.path.dropFirst("/logs".count)
-        // Links may lead out of it, as the real ones of /var/log/containers do; `..` may not.
+        // Symbolic links may point outside `/var/log`, as those in /var/log/containers do, but `..`
+        // is rejected.
         guard !rest.split(separator: "/").contains(".."),
             let status = try? files.stat(root + rest)
         else { return .text("404 page not found\n", status: 404) }
@@ -34,7 +35,7 @@ struct NodeLogFiles {
         return .text(index(of: root + rest), contentType: "text/html; charset=utf-8")
     }
 
-    /// The page that Go's file server makes of a directory.
+    /// The directory listing, in the HTML format of Go's file server.
     private func index(of directory: String) -> String {
         var page =
             "<!doctype html>\n<meta name=\"viewport\" content=\"width=device-width\">\n<pre>\n"

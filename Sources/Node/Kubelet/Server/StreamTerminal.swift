@@ -13,15 +13,15 @@ import Userland
 ///
 /// Differs: a remote terminal echoes typed-ahead input only when a program reads it; arrow keys do
 /// nothing.
-final class StreamTerminal: ShellSeat, Sendable {
+final class StreamTerminal: ShellTerminal, Sendable {
     private struct State {
-        /// Typed and not read yet.
+        /// Input that was typed but not yet read.
         var keys: [UInt8] = []
         var isInputClosed = false
         var isInterrupted = false
         /// The prompt of the program that is reading a line; empty if it has no prompt.
         var prompt: String?
-        /// Shown and not sent yet.
+        /// Output that has not been sent to the client yet.
         var screen: [UInt8] = []
         var isSending = false
         var isHungUp = false
@@ -71,7 +71,7 @@ final class StreamTerminal: ShellSeat, Sendable {
         while state.value.screen.count > Defaults.terminalBytesMax, !state.value.isHungUp {
             try await writers.wait()
         }
-        // A terminal that has hung up always has room, so nothing else would stop a cancelled writer.
+        // After a hang-up, writes never wait, so a cancelled writer must be stopped here.
         if state.value.isHungUp, Task.isCancelled { throw CancellationError() }
     }
 
@@ -122,7 +122,7 @@ final class StreamTerminal: ShellSeat, Sendable {
         readers.wakeAll()
     }
 
-    /// Ctrl-C: at a prompt the line is given up, otherwise the program in front is told.
+    /// Handles Ctrl-C: discards the line at a prompt, and otherwise interrupts the foreground program.
     private func interrupt() {
         state.value.keys = []
         let isAtPrompt = state.value.prompt.map { !$0.isEmpty } ?? false
@@ -165,7 +165,7 @@ final class StreamTerminal: ShellSeat, Sendable {
     }
 }
 
-/// Bytes that a keyboard sends for keys without a letter.
+/// The bytes that a terminal sends for control keys.
 enum Key {
     static let interrupt: UInt8 = 3
     static let endOfFile: UInt8 = 4
@@ -178,17 +178,17 @@ enum Key {
     static let delete: UInt8 = 127
 }
 
-/// A line while it is typed.
+/// The line that the user is typing.
 struct EditedLine: Sendable {
-    /// What a key led to.
+    /// The result of handling one key.
     enum Outcome: Sendable {
         case show([UInt8])
         case end
-        /// Ctrl-D: hands over what there is; nothing is the end of the file.
+        /// Ctrl-D: delivers the text typed so far. On an empty line it means end of file.
         case endOfFile
     }
     private var bytes: [UInt8] = []
-    /// How much of an escape sequence has come.
+    /// The bytes of an incomplete escape sequence.
     private var escape: [UInt8] = []
 
     var isEmpty: Bool { bytes.isEmpty }
@@ -214,11 +214,11 @@ struct EditedLine: Sendable {
         }
     }
 
-    /// Takes away the last character, and those before it as long as `goesOn`.
+    /// Erases the last character, and then more characters while `goesOn` returns true.
     private mutating func erase(while goesOn: (UInt8) -> Bool) -> [UInt8] {
         var shown: [UInt8] = []
         while !bytes.isEmpty {
-            // The bytes 0b10xxxxxx belong to the character before them.
+            // Bytes of the form 0b10xxxxxx are UTF-8 continuation bytes.
             while let last = bytes.last, last & 0xc0 == 0x80 { bytes.removeLast() }
             _ = bytes.popLast()
             shown += [8, 32, 8]
@@ -227,7 +227,7 @@ struct EditedLine: Sendable {
         return shown
     }
 
-    /// `ESC [ A` and the like: read to their last byte and dropped.
+    /// Reads and discards an escape sequence such as `ESC [ A`.
     private mutating func skipEscape(_ key: UInt8) -> [UInt8] {
         escape.append(key)
         let isSequence = escape.count == 2 && (key == UInt8(ascii: "[") || key == UInt8(ascii: "O"))

@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// The conditions that the kubelet writes, in the order in which 1.36 has them.
+/// The conditions that the kubelet writes, in the same order as Kubernetes 1.36.
 ///
 /// Upstream: kubernetes pkg/kubelet/status/generate.go.
 struct PodConditions {
@@ -13,8 +13,8 @@ struct PodConditions {
     let phase: String
     /// Whether a rule has asked for `RestartAllContainers`, and the containers are not removed yet.
     let isRestartingAll: Bool
-    /// Why a change of resources waits.
-    var resize: PodVerdict?
+    /// Why a resize is pending.
+    var resize: PodFailure?
 
     private struct Outcome {
         var isTrue: Bool
@@ -22,7 +22,7 @@ struct PodConditions {
         var message = ""
     }
 
-    /// The types that only the kubelet writes.
+    /// The condition types that only the kubelet writes.
     static let own = [
         "PodResizePending", "PodReadyToStartContainers", "Initialized", "Ready", "ContainersReady",
         "PodScheduled", restartingAll,
@@ -46,7 +46,7 @@ struct PodConditions {
             condition("PodScheduled", Outcome(isTrue: true)),
         ]
         if pod.mayRestartAll { written.append(condition(Self.restartingAll, allRestarting)) }
-        // Others write conditions too; theirs stay, as the API server has them now.
+        // Keep the conditions that other components write, as the API server currently has them.
         return pod.status.conditions.filter { !Self.own.contains($0.type) }
             + (waiting.map { [$0] } ?? []) + written
     }
@@ -115,7 +115,7 @@ struct PodConditions {
         if !outcome.reason.isEmpty { members.append(("reason", .string(outcome.reason))) }
         if !outcome.message.isEmpty { members.append(("message", .string(outcome.message))) }
         let made = PodCondition(.object(Object(uniqueMembers: members)))
-        // An unchanged condition keeps its memory, so that later comparisons end at once.
+        // Reuse an unchanged condition, so that later comparisons find the same storage and are fast.
         return before.flatMap { $0 == made ? $0 : nil } ?? made
     }
 }

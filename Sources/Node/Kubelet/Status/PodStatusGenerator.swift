@@ -14,7 +14,7 @@ struct PodStatusGenerator {
     let state: PodRuntimeState
     /// The status that was last written or read.
     let old: PodStatus
-    /// Why containers wait, by name.
+    /// The reason why each waiting container has not started, by container name.
     let failures: [String: KubeletFailure]
     /// Ids of containers whose startup probe (if they have one) has succeeded.
     let started: Set<String>
@@ -22,12 +22,12 @@ struct PodStatusGenerator {
     let ready: Set<String>
     let hostIP: String
     let now: SimulatedInstant
-    /// All containers have been stopped for good.
+    /// Whether all containers have been stopped and will not be restarted.
     var isTerminated = false
-    /// Why the pod has failed although its containers might say otherwise.
-    var verdict: PodVerdict?
-    /// Why a change of resources waits.
-    var resize: PodVerdict?
+    /// Why the pod has failed, regardless of the states of its containers.
+    var verdict: PodFailure?
+    /// Why a resize is pending.
+    var resize: PodFailure?
 
     func generate() -> PodStatus {
         let isInitialized = isInitialized
@@ -79,7 +79,7 @@ struct PodStatusGenerator {
         return PodStatus(.object(members))
     }
 
-    /// The status that others may see while something still runs in a pod that is about to end.
+    /// Replaces a terminal phase in `status` with the previous phase, for a pod whose containers still run.
     func whileRunning(_ status: PodStatus) -> PodStatus {
         guard status.isTerminal else { return status }
         var status = status
@@ -89,13 +89,13 @@ struct PodStatusGenerator {
         return status
     }
 
-    /// The sandbox's addresses; a pod whose sandbox is gone keeps those it had.
+    /// The sandbox's IP addresses. A pod whose sandbox is gone keeps its previous addresses.
     private var podIPs: [String] {
         if let sandbox = state.readySandbox { return sandbox.addresses.map(\.description) }
         return old.podIPs.map(\.ip)
     }
 
-    /// Whether all init containers have done their part.
+    /// Whether all init containers have succeeded or, if they are sidecars, have started.
     private var isInitialized: Bool {
         if pod.spec.containers.contains(where: { state.latest($0.name) != nil }) { return true }
         return pod.spec.initContainers.allSatisfy { container in
@@ -185,7 +185,7 @@ struct PodStatusGenerator {
         return ContainerStatus(.object(members))
     }
 
-    /// An ephemeral container is never ready, and nobody asks whether it has started.
+    /// The status of an ephemeral container, which is never ready and has no field `started`.
     private func ephemeralStatus(of container: Container) -> ContainerStatus {
         var status = status(of: container, isInit: false, defaultReason: "ContainerCreating")
         status.value["ready"] = false
@@ -193,7 +193,7 @@ struct PodStatusGenerator {
         return status
     }
 
-    /// What the runtime has granted: resources, mounts and the user.
+    /// Adds the container's resources, volume mounts and user to its status.
     private func addDetails(of container: Container, isRunning: Bool, to members: inout Object) {
         if isRunning {
             let resources = container.resources
@@ -220,7 +220,7 @@ struct PodStatusGenerator {
         members["exitCode"] = .int(Int64(status.exitCode))
         members["reason"] = .string(status.reason)
         if !status.message.isEmpty { members["message"] = .string(status.message) }
-        // A container that could not be started shows the beginning of time.
+        // A container that failed to start shows the Unix epoch as its start time.
         members["startedAt"] = time(status.startedAt ?? SimulatedInstant(secondsSinceEpoch: 0))
         members["finishedAt"] = time(status.finishedAt)
         members["containerID"] = .string(status.qualifiedID)
@@ -269,7 +269,7 @@ struct PodStatusGenerator {
         return stopped == succeeded ? "Succeeded" : "Failed"
     }
 
-    /// Whether a container that has run, and does not run now, will start again.
+    /// Whether a container that has exited will be restarted.
     private func willRestart(_ container: Container, _ status: ContainerStatus) -> Bool {
         let rules = RestartRules(container, of: pod)
         if let end = status.state.terminated { return rules.restarts(after: end.exitCode) }

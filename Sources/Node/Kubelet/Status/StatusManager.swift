@@ -4,20 +4,20 @@ import Simulation
 
 /// Writes the latest status of each pod to the API server, one pod at a time.
 ///
-/// A pod that is being deleted and has nothing left to stop is taken out of the API here, after
-/// its last status was written.
+/// When a pod is being deleted and all its containers have stopped, the status manager writes the
+/// final status and then deletes the Pod object.
 ///
 /// Upstream: kubernetes pkg/kubelet/status/status_manager.go.
 final class StatusManager: Sendable {
     private struct Entry {
         var pod: Pod
         var status: PodStatus
-        /// What the API server has, as far as is known.
+        /// The last status that the API server is known to have.
         var written: PodStatus
-        /// The pod has ended on this node; its object may go.
+        /// Whether the pod has terminated on this node, so that its object can be deleted.
         var canBeDeleted = false
         var isQueued = false
-        /// Statuses of static pods are written to their mirrors, if these are there.
+        /// The status of a static pod is written to its mirror pod, if the mirror pod exists.
         var isStatic = false
         /// The sync that produced the status.
         var cause: Cause?
@@ -26,7 +26,7 @@ final class StatusManager: Sendable {
     private let log: KubeletLog
     private let entries: Confined<[String: Entry]>
     private let queue: Mailbox<String>
-    /// By the static pod's uid.
+    /// The mirror pods, by the uid of their static pod.
     private let mirrors: Confined<[String: Pod]>
 
     init(client: KubeClient, log: KubeletLog) {
@@ -37,10 +37,10 @@ final class StatusManager: Sendable {
         mirrors = Confined(client.simulation, [:])
     }
 
-    /// The newest status of a pod, written or not.
+    /// The newest status of a pod, even if it has not been written to the API server yet.
     func status(_ uid: String) -> PodStatus? { entries.value[uid]?.status }
 
-    /// Notes a new status; `run` writes it if it says anything new.
+    /// Stores a new status. `run` writes it to the API server if it has changed.
     func set(_ pod: Pod, _ status: PodStatus) {
         let uid = pod.metadata.uid
         var entry = entries.value[uid] ?? Entry(pod: pod, status: status, written: pod.status)
@@ -65,7 +65,7 @@ final class StatusManager: Sendable {
         enqueue(uid)
     }
 
-    /// The mirror that shows the static pod `uid` has come or changed; nil if it has gone.
+    /// Records the current mirror pod of the static pod `uid`. `mirror` is nil if it was deleted.
     func showOn(_ mirror: Pod?, for uid: String) {
         mirrors.value[uid] = mirror
         guard entries.value[uid] != nil else { return }
@@ -73,7 +73,7 @@ final class StatusManager: Sendable {
         enqueue(uid)
     }
 
-    /// The pod has ended here for good.
+    /// Records that the pod has terminated on this node, so that its object can be deleted.
     func finish(_ pod: Pod) {
         let uid = pod.metadata.uid
         if entries.value[uid] == nil {
@@ -96,7 +96,7 @@ final class StatusManager: Sendable {
         queue.send(uid)
     }
 
-    /// Writes until the task is cancelled.
+    /// Writes changed statuses until the task is cancelled.
     func run() async {
         while let uid = try? await queue.next() {
             entries.value[uid]?.isQueued = false
@@ -147,9 +147,9 @@ final class StatusManager: Sendable {
             ])
     }
 
-    /// The members of a status that differ, as a strategic merge patch: gone ones are null.
+    /// The changed fields of a status, as a strategic merge patch. Removed fields are null.
     ///
-    /// Of the conditions only the kubelet's own are in it: others write theirs meanwhile.
+    /// The patch has only the kubelet's own conditions, because other components write theirs concurrently.
     static func changes(from old: PodStatus, to new: PodStatus) -> Object {
         var changes = Object()
         for (name, value) in new.value.object ?? Object() where old.value[name] != value {
@@ -183,7 +183,8 @@ final class StatusManager: Sendable {
         return condition
     }
 
-    /// A list of addresses is merged by address, so that those that are gone have to be named.
+    /// The patch for a list of IP addresses. Such lists are merged, so each removed address needs
+    /// `$patch: delete`.
     private static func replacement(of old: Value?, by new: Value) -> Value {
         let items = new.array ?? []
         let gone = (old?.array ?? []).filter { !items.contains($0) }

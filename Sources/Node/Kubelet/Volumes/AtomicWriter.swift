@@ -23,7 +23,7 @@ struct AtomicWriter {
 
     private let payload: Payload
     private let directory: String
-    /// The parts of the new directory's name.
+    /// The time, which is part of the new directory's name.
     private let time: SimulatedInstant
     private let random: Int
 
@@ -40,7 +40,8 @@ struct AtomicWriter {
         random = simulation.random("atomic writer").int(in: 100_000_000..<4_294_967_296)
     }
 
-    /// False if all paths are plain file names. Others can collide, as `a` and `a/b` do.
+    /// Whether the write can fail. Plain file names are safe, but nested paths such as `a` and
+    /// `a/b` can collide.
     var mayFail: Bool {
         payload.keys.contains {
             !(1...255).contains($0.utf8.count) || $0.hasPrefix(".")
@@ -48,7 +49,7 @@ struct AtomicWriter {
         }
     }
 
-    /// Makes the volume show the payload.
+    /// Replaces the volume's files with the payload.
     func write(to files: FileSystem) throws(FileError) {
         let dataLink = directory + "/..data"
         let old = try? files.readLink(dataLink)
@@ -85,7 +86,7 @@ struct AtomicWriter {
         path.lastIndex(of: "/").map { String(path[..<$0]) } ?? ""
     }
 
-    /// `..2006_01_02_15_04_05.` in UTC and a random number.
+    /// A directory name: the UTC time in the form `..2006_01_02_15_04_05.`, followed by a random number.
     private func newVersionName() -> String {
         let time = CivilTime(time)
         let date = "\(padded(time.year, 4))_\(padded(time.month, 2))_\(padded(time.day, 2))"

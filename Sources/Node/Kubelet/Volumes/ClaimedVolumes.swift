@@ -94,7 +94,8 @@ struct ClaimedVolumes: Sendable {
         return policy == "File" || !fsType.isEmpty && isForOneNode
     }
 
-    /// Why a PersistentVolume with this `spec` is not mounted, whatever its source is.
+    /// The reason, independent of the volume source, why a PersistentVolume with this `spec` cannot
+    /// be mounted.
     private static func problem(with spec: Value) -> String? {
         if spec["volumeMode"] == "Block" { return "volumeMode Block is not supported by Kubarium" }
         let options = mountOptions(of: spec)

@@ -9,12 +9,12 @@ import Client
 struct ObjectCache: Sendable {
     let client: KubeClient
 
-    /// Nil if there is none.
+    /// Nil if the ConfigMap does not exist.
     func configMap(_ namespace: String, _ name: String) async throws(KubeletFailure) -> ConfigMap? {
         try await get(namespace, name, "configmap")
     }
 
-    /// Nil if there is none.
+    /// Nil if the Secret does not exist.
     func secret(_ namespace: String, _ name: String) async throws(KubeletFailure) -> Secret? {
         try await get(namespace, name, "secret")
     }

@@ -9,10 +9,10 @@ package final class PodDirectories: Sendable {
     let disk: HostDisk?
     private let simulation: Simulation
     private let host: FileSystem
-    /// By the pods' uids.
+    /// The spec and the volumes of each pod, by uid.
     private let pods: Confined<[String: (spec: PodSpec, volumes: PodVolumes)]>
 
-    /// `host` has the node's own files, and `disk` counts its space.
+    /// `host` is the node's file system, and `disk` tracks the node's disk usage.
     package init(_ simulation: Simulation, host: FileSystem, disk: HostDisk?) {
         self.simulation = simulation
         self.host = host
@@ -20,7 +20,7 @@ package final class PodDirectories: Sendable {
         pods = Confined(simulation, [:])
     }
 
-    /// Shows the directories among the host's files.
+    /// Makes the pods' directories visible in the host's file system.
     package func show() throws(FileError) {
         try host.addView("/var/lib/kubelet/pods") { [pods] files in
             for (uid, pod) in pods.value.sorted(by: { $0.key < $1.key }) {
@@ -53,13 +53,14 @@ package final class PodDirectories: Sendable {
     /// A pod that has `emptyDir` volumes on the node's disk.
     package struct EmptyDirs: Sendable {
         package let uid: String
-        /// All that the kubelet makes for the pod.
+        /// All files that the kubelet creates for the pod.
         package let files: FileSystem
-        /// The other paths in `files`. The kubelet makes them again after a reboot.
+        /// The paths in `files` that are not `emptyDir` volumes on disk. The kubelet recreates them
+        /// after a reboot.
         package let otherPaths: Set<String>
     }
 
-    /// Order: by uid. O(pods of the node).
+    /// The pods that have `emptyDir` volumes on disk. Order: by uid. O(pods of the node).
     package var emptyDirs: [EmptyDirs] {
         pods.value.filter { $0.value.spec.volumes.contains(where: Self.outlivesReboot) }
             .sorted { $0.key < $1.key }.map { uid, pod in

@@ -5,15 +5,15 @@ import Simulation
 
 /// The volumes of one pod on its node.
 ///
-/// All that the kubelet makes for the pod lies in one file system of its own:
-/// `/volumes/<name>` for each volume, `/etc-hosts`, `/termination/<container>`.
+/// The files that the kubelet creates for the pod are in a separate file system: `/volumes/<name>`
+/// for each volume, `/etc-hosts`, `/termination/<container>`.
 final class PodVolumes: Sendable {
     let files: FileSystem
     private let simulation: Simulation
     private let host: FileSystem
-    /// What was found behind the pod's claims, by the volume's name.
+    /// The host paths that the pod's claims resolved to, by volume name.
     private let claimed: Confined<[String: HostPathVolumeSource]>
-    /// What the kubelet last wrote to each volume in `files`; no files for an `emptyDir`.
+    /// The files that the kubelet last wrote to each volume. The payload of an `emptyDir` is empty.
     private let written: Confined<[String: AtomicWriter.Payload]>
 
     init(_ simulation: Simulation, host: FileSystem) {
@@ -24,10 +24,10 @@ final class PodVolumes: Sendable {
         written = Confined(simulation, [:])
     }
 
-    /// Makes every volume, or brings it up to date. Safe to call again and again.
+    /// Creates or updates every volume. It is safe to call this repeatedly.
     ///
-    /// A volume that has its files keeps them if new ones cannot be had, so containers can still
-    /// start. The result is the last such failure.
+    /// If the new content of a volume cannot be fetched, the volume keeps its old files, so that
+    /// containers can still start. The last such failure is returned.
     func setUp(
         _ pod: Pod, _ payloads: VolumePayload, _ claims: ClaimedVolumes
     ) async throws(VolumeFailure) -> VolumeFailure? {
@@ -50,7 +50,7 @@ final class PodVolumes: Sendable {
         return stale
     }
 
-    /// The directory or file of the node that `volume` is, by itself or by its claim.
+    /// The host path of `volume`, from its `hostPath` or from its claim.
     private func path(of volume: Volume) -> HostPathVolumeSource? {
         volume.hostPath ?? claimed.value[volume.name]
     }
@@ -73,7 +73,8 @@ final class PodVolumes: Sendable {
                 try writer?.write(to: files)
                 if let group { try files.setGroupOfAll(directory, group: group) }
             }
-            // Only a first write that cannot fail is postponed: the sync must report a failure.
+            // Postpone the first write until the volume is used, unless it can fail: the sync must
+            // report a failure.
             if isNew, writer?.mayFail != true {
                 try files.beforeUse(directories: [directory], change)
             } else {
@@ -91,13 +92,13 @@ final class PodVolumes: Sendable {
         }
     }
 
-    /// Whether it is a tmpfs, which hides secrets from the disk, and not a directory of the node.
+    /// Whether the volume is a tmpfs, which keeps secrets off the node's disk.
     private func isInMemory(_ volume: Volume) -> Bool {
         if let directory = volume.emptyDir { return directory.medium == "Memory" }
         return volume.configMap == nil && path(of: volume) == nil && volume.image == nil
     }
 
-    /// Refuses what cannot be mounted, by name.
+    /// Throws an error that names the problem if `volume` cannot be mounted.
     private func check(_ volume: Volume) throws(VolumeFailure) {
         if let medium = volume.emptyDir?.medium, !["", "Memory"].contains(medium) {
             throw VolumeFailure(
@@ -106,7 +107,7 @@ final class PodVolumes: Sendable {
                     ? "the node has no huge pages for the medium \(medium)"
                     : "unknown storage medium \"\(medium)\"")
         }
-        // An image is mounted from where the runtime has it.
+        // An image volume is mounted directly from the runtime's copy of the image.
         if volume.emptyDir != nil || volume.image != nil { return }
         guard let path = path(of: volume) else {
             throw VolumeFailure(
@@ -120,7 +121,7 @@ final class PodVolumes: Sendable {
         case "Directory", "DirectoryOrCreate": fits = kind == .directory
         case "File", "FileOrCreate": fits = kind == .file
         case "CharDevice": fits = kind == .device
-        // Nodes have no such files.
+        // Simulated nodes have no sockets or block devices in their file systems.
         case "Socket", "BlockDevice": fits = false
         default: fits = true
         }
@@ -136,17 +137,17 @@ final class PodVolumes: Sendable {
         }
     }
 
-    /// A file that a container has left in an `emptyDir`.
+    /// Reads a file that a container has written to an `emptyDir`.
     func read(_ path: String, in volume: String) -> [UInt8]? {
         try? files.read("/volumes/\(volume)/\(path)")
     }
 
-    /// What a container mounts; nil if the pod has no such volume.
+    /// The source of a container's volume mount; nil if the pod has no such volume.
     ///
-    /// A path below a volume (`subPath`) of the API's contents is a snapshot: it is not brought up
-    /// to date, as with the kubelet's bind mounts.
+    /// A `subPath` of a volume with content from the API, such as a ConfigMap, is a snapshot. As
+    /// with the real kubelet's bind mounts, it is never updated.
     ///
-    /// - Throws: If `subPath` leads out of the volume, as through a link that a container made.
+    /// - Throws: If `subPath` leads outside the volume, for example through a symbolic link.
     func mount(
         _ mount: VolumeMount, subPath: String, of pod: Pod
     ) throws(FileError) -> CRI.Mount? {
@@ -159,7 +160,7 @@ final class PodVolumes: Sendable {
         if let hostPath = self.path(of: volume) {
             source = host
             path = hostPath.path
-            // Without a type the runtime makes a missing directory, as containerd does.
+            // If the `hostPath` has no type, a missing directory is created, as containerd does.
             if !host.exists(path) { try? host.makeDirectory(path, withParents: true) }
         } else {
             isFromAPI = volume.emptyDir == nil

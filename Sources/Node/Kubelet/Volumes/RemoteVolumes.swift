@@ -14,7 +14,7 @@ struct RemoteVolumes: Sendable {
     let client: KubeClient
     let configuration: KubeletConfiguration
 
-    /// Each file here is named after a CSI driver and holds its address.
+    /// Each file in this directory is named after a CSI driver and holds the driver's address.
     private static let registry = "/var/lib/kubelet/plugins_registry"
     private static let mounts = "/var/lib/kubelet/plugins/kubernetes.io"
     private var files: FileSystem { configuration.hostFiles }
@@ -41,7 +41,7 @@ struct RemoteVolumes: Sendable {
         return target
     }
 
-    /// Has the driver publish a volume once it is attached; returns the directory.
+    /// Waits until the volume is attached, asks the CSI driver to publish it, and returns the directory.
     func mount(_ source: CSISource, _ name: String, for pod: Pod) async throws(VolumeFailure)
         -> String
     {
@@ -109,7 +109,7 @@ struct RemoteVolumes: Sendable {
         return CSIClient(address.trimmed, web)
     }
 
-    /// Returns what the driver's controller has left for its node part.
+    /// Waits for the VolumeAttachment, and returns the metadata that the driver's controller stored in it.
     private func waitForAttachment(of source: CSISource) async throws(Status) -> Value {
         if (try? await client.get(CSIDriver.self, name: source.driver))?.requiresAttachment == false
         {

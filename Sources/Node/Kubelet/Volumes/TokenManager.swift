@@ -3,7 +3,7 @@ import Client
 import PKI
 import Simulation
 
-/// Tokens of service accounts for pods, asked for once and again before they expire.
+/// Requests service account tokens for pods, caches them, and renews them before they expire.
 ///
 /// Upstream: kubernetes pkg/kubelet/token/token_manager.go: renewed after 80% of their life or a
 /// day, whichever comes first.
@@ -16,7 +16,8 @@ final class TokenManager: Sendable {
     private struct Entry {
         var token: String
         var renewAt: SimulatedInstant
-        /// The latest time for the renewal in a steady cluster. It is after `renewAt` if the API server has extended the token's life.
+        /// The latest time to which the renewal can be postponed while passes are skipped. It is
+        /// after `renewAt` if the API server has extended the token's lifetime.
         var renewAtLatest: SimulatedInstant
     }
     private let client: KubeClient
@@ -51,7 +52,7 @@ final class TokenManager: Sendable {
             Routine.pass?.holds(until: entry.renewAtLatest)
             return status.token
         } catch {
-            // An old token that still holds is better than none.
+            // If the renewal fails, keep using the old token.
             Routine.pass?.preventSkipping()
             if let known { return known.token }
             throw .config("failed to fetch token: \(error.message)")
@@ -62,7 +63,6 @@ final class TokenManager: Sendable {
         for key in entries.value.keys.filter({ $0.podUID == podUID }) { entries.value[key] = nil }
     }
 
-    /// The claim `exp` of a token.
     private static func expiry(of token: String) -> SimulatedInstant? {
         guard let bytes = SignedTokenKey.unverifiedClaims(of: token),
             let seconds = (try? JSONParser.parse(bytes))?["exp"].int

@@ -3,7 +3,7 @@ import API
 
 /// Why a volume cannot be set up.
 struct VolumeFailure: Error, Hashable, Sendable {
-    /// As the Event `FailedMount` has it.
+    /// The message of the Event `FailedMount`.
     var text: String
 
     init(volume: String, message: String) {
@@ -99,7 +99,7 @@ struct VolumePayload: Sendable {
         return try project(contents, items, mode: mode, optional: optional, "secret")
     }
 
-    /// All keys by their own names, or the chosen ones at their paths.
+    /// The files for a ConfigMap or a Secret: one per key, or only the selected keys at their given paths.
     private func project(
         _ contents: [String: [UInt8]], _ items: [KeyToPath], mode: Int, optional: Bool,
         _ kind: String
@@ -138,7 +138,7 @@ struct VolumePayload: Sendable {
         return payload
     }
 
-    /// A token is for its user alone when all containers run as one.
+    /// The token file. If all containers run as the same user, only that user can read the file.
     private func token(
         _ token: ServiceAccountTokenProjection, mode: Int
     ) async throws(KubeletFailure) -> AtomicWriter.Payload {

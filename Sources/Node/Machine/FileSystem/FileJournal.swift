@@ -4,9 +4,9 @@ package import Simulation
 /// Something that a program did to a path.
 package struct FileOperation: Hashable, Sendable {
     package enum Kind: Hashable, Sendable {
-        /// Made it, changed its content, or moved something there.
+        /// The program created the path, changed its content, or moved something to it.
         case wrote
-        /// Removed it with all that was in it, or moved it away.
+        /// The program removed the path with everything below it, or moved it away.
         case removed
     }
 
@@ -24,8 +24,8 @@ package struct FileOperation: Hashable, Sendable {
 /// which of the `OutsideFile`s there they have seen or read.
 ///
 /// An outside file is *seen* once its name or metadata may have reached a program, and *read* once
-/// its content may have. A run is the same without the files that it has not seen, and with zeros in
-/// the place of those that it has not read.
+/// its content may have. A replay can therefore omit unseen files, and replace the content of
+/// unread files by zeros.
 package final class FileJournal: Sendable {
     private struct State {
         var operations: Set<FileOperation> = []
@@ -68,7 +68,7 @@ package final class FileJournal: Sendable {
         return state.value.newlyRead
     }
 
-    /// Runs `body`, which is not a program of the machine, and records nothing of it.
+    /// Runs `body` without recording, for work that is not done by a program of the machine.
     package func unrecorded<Result>(_ body: () -> Result) -> Result {
         let wasPaused = exchange(&state.value.isPaused, with: true)
         defer { state.value.isPaused = wasPaused }
@@ -85,7 +85,7 @@ package final class FileJournal: Sendable {
     /// From now on records only the changes that typed commands make.
     package func takeOnlyTypedWork() { state.value.takesOnlyTypedWork = true }
 
-    /// Records no change that the commands with these ids make, also through jobs that they have left running.
+    /// Ignores all changes by the commands with these ids, including changes by their background jobs.
     ///
     /// A range replaces an earlier one with the same start.
     package func distrust(commands: Range<Int>) {
@@ -93,7 +93,8 @@ package final class FileJournal: Sendable {
         state.value.distrusted.append(commands)
     }
 
-    /// Whether a change has been left unrecorded since the last call because of who made it.
+    /// Whether a change was ignored since the last call, because of `distrust` or because no typed
+    /// command made it.
     package func takeIgnoredChange() -> Bool {
         exchange(&state.value.hasIgnoredChange, with: false)
     }
@@ -112,7 +113,7 @@ package final class FileJournal: Sendable {
         if inode >= OutsideFile.firstInode, !state.value.isPaused { state.value.seen.insert(inode) }
     }
 
-    /// Notes that the names in a directory were looked at.
+    /// Records that a directory was listed.
     func noteListed(_ node: FileNode) {
         for entry in node.entries?.values ?? [] { noteSeen(entry.number) }
     }

@@ -10,7 +10,7 @@ import Simulation
 struct FileNode: Sendable {
     enum Kind: Sendable {
         case file([UInt8])
-        /// Made at each read, as files under `/proc` are.
+        /// A file whose content is generated at each read, like the files under `/proc`.
         case generated(@Sendable () -> [UInt8])
         case directory(NameTable<FileNode>)
         case link(String)
@@ -25,15 +25,15 @@ struct FileNode: Sendable {
     var kind: Kind
     /// The twelve permission bits.
     var mode: UInt16
-    /// Of its content.
+    /// Where the content came from.
     var origin = Origin.world
     var user: Int32 = 0
     var group: Int32 = 0
     var number: UInt64
     var modified: SimulatedInstant
-    /// Counts the content of a `file` that did not come from outside.
+    /// The content's share of the `ByteBudget`. Files from outside have no share.
     var share: ByteBudget.Share?
-    /// For a file in a tmpfs, the name of the container whose memory the file takes.
+    /// For a file in a tmpfs, the name of the container that is charged for its memory.
     var chargedContainer: String?
 
     init(_ kind: Kind, mode: UInt16, number: UInt64, modified: SimulatedInstant) {
@@ -71,14 +71,13 @@ struct FileNode: Sendable {
         return node
     }
 
-    /// Changes the node at a path without links; copies only the directories on the way that
-    /// somebody else shares.
+    /// Changes the node at a path without links. Copies only the shared directories along the path.
     mutating func change(
         at path: ArraySlice<String>, _ body: (inout FileNode) throws(FileError) -> Void
     ) throws(FileError) {
         guard let name = path.first else { return try body(&self) }
         guard case .directory(var entries) = kind else { throw .notDirectory }
-        // Lets go of the entries, so that they are changed in place if nobody else has them.
+        // Release the entries, so that they can be changed in place if they are not shared.
         kind = .null
         defer { kind = .directory(entries) }
         guard try entries[name]?.change(at: path.dropFirst(), body) != nil else { throw .notFound }
@@ -132,11 +131,11 @@ struct FileNode: Sendable {
             status.size = target.utf8.count
         case .directory(let entries):
             status.kind = .directory
-            // A tmpfs counts 20 bytes for each name, and `.` and `..` among them.
+            // A tmpfs counts 20 bytes for each entry, including `.` and `..`.
             status.size = isInMemory ? 20 * (entries.count + 2) : 4096
             status.diskKiB = isInMemory ? 0 : 4
             status.links = 2
-            // An outside directory that nobody has seen must not show in a number.
+            // The link count must not reveal an outside directory that no program has seen.
             for entry in entries.values where !entry.isFromOutside {
                 if case .directory = entry.kind { status.links += 1 }
             }

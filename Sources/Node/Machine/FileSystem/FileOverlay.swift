@@ -1,21 +1,21 @@
 import Encoding
 
-/// Follows how a file system differs from the files that it began with, for storing on a real disk.
+/// Tracks how a file system differs from its initial files, so that the difference can be saved.
 ///
 /// ```
 ///   base    /etc/hosts  /etc/motd  /bin/ls            the overlay's records
 ///   now     /etc/hosts*            /bin/ls  /srv/a    /etc/hosts: file   /etc/motd: absent   /srv/a: file
 /// ```
-/// `FileSystem.restore` applies the records, also to another base. The overlay reads nodes directly,
-/// so no journal counts it as a reader. It does not look into mounts.
+/// `FileSystem.restore` applies the records, also to another base. The overlay reads nodes
+/// directly, so no journal records its reads. It does not look into mounts.
 ///
 /// **Invariants**
 /// 1. A path has a record only if its content, mode or owner is not that of the base.
 /// 2. `update` visits only the directories that were written to since the last call.
 package struct FileOverlay: Sendable {
-    /// One step from the records of the last update to those of now.
+    /// One change to the records since the last update.
     package enum Edit: Sendable {
-        /// Drops the records of a path and of all below it.
+        /// Drops the records of a path and of everything below it.
         case dropTree(String)
         /// Drops the record of a path.
         case drop(String)
@@ -29,7 +29,7 @@ package struct FileOverlay: Sendable {
     private var last: FileNode
     private var changeCount: Int?
 
-    /// An overlay without records; the present files of `base` are its base.
+    /// Creates an overlay without records, based on the current files of `base`.
     ///
     /// It leaves out the `volatile` directories, and the `OutsideFile`s below `mirror`.
     package init(base: FileSystem, volatile: Set<String> = [], mirror: String? = nil) {
@@ -42,7 +42,7 @@ package struct FileOverlay: Sendable {
     /// Whether `files` is unchanged since the last `update` or `accept`. O(1).
     package func isCurrent(with files: FileSystem) -> Bool { changeCount == files.changeCount }
 
-    /// Takes the present state of `files` as stored, as after a `restore`.
+    /// Marks the current state of `files` as already stored, for example after a `restore`.
     package mutating func accept(_ files: FileSystem) {
         last = files.rootNode
         changeCount = files.changeCount
@@ -56,7 +56,7 @@ package struct FileOverlay: Sendable {
         return edits
     }
 
-    /// One path in the three trees.
+    /// One path with its node in the base, at the last update, and now.
     private struct Place {
         var path: String
         var base: FileNode?
@@ -64,7 +64,7 @@ package struct FileOverlay: Sendable {
         var now: FileNode?
         var isMirrored = false
 
-        /// The record that the path has while `node` is there.
+        /// The record that the path needs if `node` is at that path.
         func record(of node: FileNode?) -> FileRecord? {
             if isMirrored, node?.isFromOutside == true { return nil }
             let record = FileRecord(node)
@@ -90,7 +90,7 @@ package struct FileOverlay: Sendable {
         for entry in entries(of: place) { compare(entry, &edits) }
     }
 
-    /// Sets the records of a tree that has none.
+    /// Adds the records for a subtree that has no records yet.
     private func describe(_ place: Place, _ edits: inout [Edit]) {
         if let record = place.record(of: place.now) {
             edits.append(.set(place.path, record, earlier: nil))
@@ -99,7 +99,7 @@ package struct FileOverlay: Sendable {
         for entry in entries(of: place) { describe(entry, &edits) }
     }
 
-    /// The entries that the directory has now or had last, in no particular order.
+    /// The directory's entries now and at the last update, in no particular order.
     private func entries(of place: Place) -> [Place] {
         guard let now = place.now?.entries else { return [] }
         let base = place.base?.entries

@@ -5,7 +5,7 @@ package import Simulation
 package struct FileRecord: Hashable, Sendable {
     /// What is at the path.
     package enum Content: Hashable, Sendable {
-        /// Nothing; what was there has been removed.
+        /// The path has been removed.
         case absent
         case directory
         case file([UInt8])
@@ -20,12 +20,12 @@ package struct FileRecord: Hashable, Sendable {
     package var group: Int32 = 0
     package var modified = SimulatedInstant(nanosecondsSinceEpoch: 0)
 
-    /// Restored files have inode numbers from here on, so that they shift no other file's number.
+    /// The first inode number of restored files. A separate range keeps other numbers stable.
     static let firstInode: UInt64 = 1 << 32
 
     package init(_ content: Content) { self.content = content }
 
-    /// `.absent` for no node, and for one that no disk stores: a device, or what is made at each read.
+    /// The record of a node; `.absent` for nil, a device or a generated file.
     init(_ node: FileNode?) {
         guard let node else {
             content = .absent
@@ -46,7 +46,7 @@ package struct FileRecord: Hashable, Sendable {
         modified = node.modified
     }
 
-    /// Whether the two differ in their times at most.
+    /// Whether the two records are equal, ignoring their times.
     func matches(_ other: FileRecord) -> Bool {
         var other = other
         other.modified = modified
@@ -55,7 +55,7 @@ package struct FileRecord: Hashable, Sendable {
 }
 
 extension FileSystem {
-    /// Puts each record at its path, in this file system's own tree, and tells no journal.
+    /// Applies each record to this file system's own tree, without notifying the journal.
     ///
     /// A directory keeps the entries that it has; missing parents are made. Files of zeros take their
     /// space on `disk`.

@@ -6,9 +6,9 @@ package struct FileStatus: Sendable {
     package var kind: Kind
     /// The twelve permission bits.
     package var mode: UInt16
-    /// Unit: bytes; of a directory those of its list of names.
+    /// Unit: bytes. For a directory, the size of its list of names.
     package var size: Int
-    /// What it takes of the disk, in whole blocks of 4 KiB.
+    /// The disk space used, rounded up to blocks of 4 KiB.
     package var diskKiB: Int
     package var modified: SimulatedInstant
     package var user: Int

@@ -15,7 +15,7 @@ extension FileSystem {
         package var isNoExec: Bool
         /// Unit: bytes; nil if only the device is a limit.
         package var sizeBytes: Int?
-        /// For a network file system: gives the error of every access while its server does not answer.
+        /// For a network file system: returns the error for any access while the server is unreachable.
         var outage: (@Sendable () -> FileError?)?
 
         /// The mount options, as `mount` and `/proc/mounts` show them.
@@ -26,7 +26,7 @@ extension FileSystem {
 
     struct MountTable {
         private(set) var all: [MountPoint] = []
-        /// The indices in `all` by the last name of the path, so that a walk seldom needs the rest.
+        /// The indices in `all` by last path component, so that a walk rarely compares paths.
         private(set) var byName = NameTable<[Int]>()
         /// Whether any mount has `sizeBytes`.
         private(set) var hasSizes = false
@@ -39,7 +39,7 @@ extension FileSystem {
         }
     }
 
-    /// Shows `source`, or `sourcePath` of it, at `path`; makes the directory or file to mount on.
+    /// Mounts `source`, or its `sourcePath`, at `path`. Creates the mount point if it is missing.
     package func mount(
         _ source: FileSystem, from sourcePath: String = "/", at path: String, device: String,
         type: String, isReadOnly: Bool = false, isNoExec: Bool = false, sizeBytes: Int? = nil,
@@ -76,17 +76,17 @@ extension FileSystem {
         for mount in rest { mountTable.add(mount) }
     }
 
-    /// The file system that has the entry `path`, and its path there. A container that mounts
-    /// something in that place makes it visible to its host, as Bidirectional propagation does.
+    /// The file system that owns the entry `path`, and the path within it. A mount that a container
+    /// makes there is also visible to the host, as with Bidirectional propagation.
     package func origin(of path: String) throws(FileError) -> (files: FileSystem, path: String) {
         let (parent, name) = try placeForNew(path)
         return (parent.owner, Self.join(parent.path + [name]))
     }
 
-    /// In the order in which they were mounted.
+    /// The mounts, in the order in which they were mounted.
     package var mounts: [MountPoint] { mountTable.all }
 
-    /// What is mounted on top at a path without links, whose last name is `name`.
+    /// The topmost mount at a path without links. `name` is the path's last component.
     func mount(named name: String, at components: @autoclosure () -> [String]) -> MountPoint? {
         guard let indices = mountTable.byName[name] else { return nil }
         let path = Self.join(components())

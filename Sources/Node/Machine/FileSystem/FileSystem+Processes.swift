@@ -5,7 +5,7 @@ import Simulation
 ///
 /// Upstream: Linux proc_pid(5).
 extension FileSystem {
-    /// The processes that `/proc` lists, and the user who looks at them.
+    /// The processes that `/proc` lists, and the user who reads `/proc`.
     struct ProcessView {
         weak var table: ProcessTable?
         let credentials: Credentials
@@ -32,7 +32,7 @@ extension FileSystem {
                 .view { Self.directory(of: entry, environment, users) }, mode: 0o555, number: 1,
                 modified: entry.started)
         }
-        // The runtime has written a container's `self`.
+        // In a container, the runtime has already created `self`.
         if entries["self"] == nil {
             let made = proc.modified
             entries["self"] = FileNode(

@@ -14,7 +14,7 @@ extension FileSystem {
         try write(path, Array(text.utf8), mode: mode)
     }
 
-    /// The paths of all that lies below `directory`, relative to it, parents first. Links are not followed.
+    /// The relative paths of everything below `directory`, parents first. Links are not followed.
     package func descendants(of directory: String) -> [String] {
         var found = [String]()
         var pending = Array(((try? list(directory)) ?? []).reversed())

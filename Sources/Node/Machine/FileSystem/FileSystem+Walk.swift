@@ -6,10 +6,10 @@ extension FileSystem {
     /// A resolved path: its node, the file system that owns the node, and its path there.
     struct Place {
         var owner: FileSystem
-        /// In `owner`, without links.
+        /// The path within `owner`, without links.
         var path: [String]
         var node: FileNode
-        /// As seen from the file system where the walk began, without links.
+        /// The path in the file system where the walk began, without links.
         var visible: [String]
         var isReadOnly: Bool
         var isMountPoint = false
@@ -39,13 +39,13 @@ extension FileSystem {
         var isInMemory = false
         var isNoExec = false
         var outage: (@Sendable () -> FileError?)?
-        /// Where in `owner` the mount begins that this step is in.
+        /// The path within `owner` at which the current mount begins.
         var mountRoot: [String] = []
-        /// How many names of the walk lie below it.
+        /// How many path components the walk has passed below `mountRoot`.
         var depth = 0
     }
 
-    /// The place of a path.
+    /// Resolves a path.
     ///
     /// - Throws: `.notFound`, `.notDirectory`, `.permissionDenied`, `.tooManyLinks` or `.nameTooLong`, as Linux does.
     ///   The error of `MountPoint.outage` in a network file system whose server does not answer.
@@ -53,7 +53,7 @@ extension FileSystem {
         try walk(path, followsLast: followsLast, keepsTrail: false)
     }
 
-    /// Only `..` needs the earlier steps, so a walk that meets it starts again with `keepsTrail`.
+    /// Only `..` needs the earlier steps, so a walk that finds `..` restarts with `keepsTrail`.
     private func walk(_ path: String, followsLast: Bool, keepsTrail: Bool) throws(FileError)
         -> Place
     {
@@ -134,7 +134,7 @@ extension FileSystem {
         if names.count == 1, name.hasSameBytes(as: "proc") {
             step.node = addingProcesses(to: step.node)
         }
-        // A host directory that is mounted may itself have something mounted in it.
+        // A mounted host directory may itself contain mounts.
         guard step.owner !== self else { return }
         let root = step.mountRoot
         let depth = step.depth

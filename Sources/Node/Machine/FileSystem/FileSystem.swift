@@ -20,7 +20,7 @@ package final class FileSystem: Sendable {
 
     private struct PostponedChanges {
         var changes: [(time: SimulatedInstant, change: Change)] = []
-        /// By the paths that the changes will create.
+        /// For each path that the changes will create, whether it is a directory.
         var isDirectory = NameTable<Bool>()
     }
 
@@ -29,9 +29,9 @@ package final class FileSystem: Sendable {
         var nextNumber: UInt64
         var mountTable = MountTable()
         var isRootReadOnly = false
-        /// Nil once the files have been read or written.
+        /// The changes that wait for the first use; nil once the files have been read or written.
         var postponed: PostponedChanges? = PostponedChanges()
-        /// While a postponed change is made, the time at which it was asked for.
+        /// While a postponed change is being applied, the time at which it was requested.
         var backdate: SimulatedInstant?
         var journal: FileJournal?
         var changeCount = 0
@@ -48,9 +48,9 @@ package final class FileSystem: Sendable {
         state = Confined(simulation, State(root: root, nextNumber: 3))
     }
 
-    /// A file system with the same files, whose changes are its own; mounts are left out.
+    /// Copies the files of `other`, without its mounts. Later changes affect only one side.
     ///
-    /// It shares the journal: to read a copy is to read the original.
+    /// The journal is shared, so a read of the copy counts as a read of the original.
     package init(copying other: FileSystem) {
         simulation = other.simulation
         let root = other.rootNode
@@ -75,7 +75,7 @@ package final class FileSystem: Sendable {
         set { state.value.isRootReadOnly = newValue }
     }
 
-    /// Where operations on this file system's own files are recorded, also those through a mount.
+    /// The journal for operations on this file system's own files, including those through a mount.
     package var journal: FileJournal? {
         get { state.value.journal }
         set { state.value.journal = newValue }
@@ -84,7 +84,7 @@ package final class FileSystem: Sendable {
     /// Grows with each change of this file system's own tree.
     package var changeCount: Int { state.value.changeCount }
 
-    /// The root of the tree, whatever is mounted in it. Every read and write starts here.
+    /// The root of this file system's own tree, without mounts. Every read and write starts here.
     var rootNode: FileNode {
         if !isUnused { return state.value.root }
         for (time, change) in state.value.postponed.take()?.changes ?? [] {
@@ -120,7 +120,7 @@ package final class FileSystem: Sendable {
         for path in files { state.value.postponed?.isDirectory[path] = false }
     }
 
-    /// Whether `path` of unused files will be a directory; nil if only a walk can tell.
+    /// Whether postponed changes will make `path` a directory; nil if that needs a walk to decide.
     func willBeDirectory(_ path: String) -> Bool? {
         isUnused && path == "/" ? true : state.value.postponed?.isDirectory[path]
     }
@@ -161,12 +161,12 @@ package final class FileSystem: Sendable {
         return entries.names.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
     }
 
-    /// What a path is, following symbolic links at its end.
+    /// The metadata of a path. A symbolic link at the end is followed.
     package func stat(_ path: String) throws(FileError) -> FileStatus {
         try walk(path).status
     }
 
-    /// What a path is, the link itself if it is one. A slash at its end leads through the link.
+    /// Like `stat`, but does not follow a final link unless the path ends with a slash.
     package func linkStat(_ path: String) throws(FileError) -> FileStatus {
         try walk(path, followsLast: path.hasSuffix("/")).status
     }
@@ -190,7 +190,7 @@ package final class FileSystem: Sendable {
 
     // MARK: - Writing
 
-    /// Makes the file or replaces its content; its parent must exist.
+    /// Creates the file or replaces its content. The parent directory must exist.
     package func write(
         _ path: String, _ bytes: [UInt8], mode: UInt16? = nil
     ) throws(FileError) {
@@ -198,7 +198,7 @@ package final class FileSystem: Sendable {
         try enforceMountSize(at: path)
     }
 
-    /// Adds to the end of a file, making it if it is not there.
+    /// Appends to a file, and creates it if it is missing.
     package func append(_ path: String, _ bytes: [UInt8]) throws(FileError) {
         try put(path, mode: nil, replaces: false) { $0 += bytes }
         try enforceMountSize(at: path)
@@ -230,7 +230,7 @@ package final class FileSystem: Sendable {
             if replaces, case .zeros = node.kind { node.kind = .file([]) }
             switch node.kind {
             case .file(var bytes):
-                node.kind = .null  // lets go of the bytes, so that they are changed in place
+                node.kind = .null  // releases the bytes, so that they are changed in place
                 node.share = nil
                 let before = replaces ? 0 : bytes.count
                 edit(&bytes)
@@ -241,7 +241,7 @@ package final class FileSystem: Sendable {
                     isPostponed ? .max : max(before, Self.room(forFileOf: bytes.count, in: budget))
                 let most = min(room, Defaults.fileSizeMaxBytes)
                 let isTooBig = bytes.count > most
-                // A shortened array would keep its memory.
+                // Copy, because an array that is only shortened keeps its memory.
                 if isTooBig { bytes = Array(bytes[..<most]) }
                 node.kind = .file(bytes)
                 node.share = budget.share(bytes.count)
@@ -258,7 +258,7 @@ package final class FileSystem: Sendable {
         }
     }
 
-    /// The error of a write that exceeds Kubarium's own limits. `df` does not explain it, so a gap does.
+    /// The error for a write beyond Kubarium's own limits. Notes a gap, because `df` still shows free space.
     private func limitReached() -> FileError {
         let each = Defaults.fileSizeMaxBytes >> 20
         let all = Defaults.allFilesMaxBytes >> 20
@@ -269,29 +269,29 @@ package final class FileSystem: Sendable {
         return .noSpace
     }
 
-    /// How many bytes a file may have that asks for `count`.
+    /// The bytes left in `budget` for a file of size `count`. Small files may use the reserve.
     private static func room(forFileOf count: Int, in budget: ByteBudget) -> Int {
         let reserve = count <= Defaults.smallFileBytes ? Defaults.smallFilesReserveBytes : 0
         return max(0, Defaults.allFilesMaxBytes + reserve - budget.used)
     }
 
-    /// Makes an outside file one of the machine's own, before it is written to: a later read is then
-    /// a read of the outside content only if that is kept.
+    /// Turns an outside file into an ordinary file before a write. With `keepsContent`, this counts
+    /// as a read of the outside content.
     private func disown(_ target: Target, _ path: String, keepsContent: Bool) throws(FileError) {
         if keepsContent { _ = try read(path) }
         let number = target.owner.takeNumber()
         try change(target) { if $0.entries == nil { $0.number = number } }
     }
 
-    /// A file whose content is made at each read, as those under `/proc` are.
+    /// Adds a file whose content is generated at each read, like the files under `/proc`.
     package func addGenerated(
         _ path: String, mode: UInt16 = 0o444, _ make: @escaping @Sendable () -> [UInt8]
     ) throws(FileError) {
         try add(path, .generated(make), mode: mode)
     }
 
-    /// A read-only directory that `fill` builds whenever a path leads into it; with a `version`, only once for each
-    /// version. Its files have the time of the lookup.
+    /// Adds a read-only directory that `fill` builds at each lookup, or once per `version` if that
+    /// is given. Its files have the time of the lookup.
     package func addView(
         _ path: String, version: (@Sendable () -> Int)? = nil,
         _ fill: @escaping @Sendable (FileSystem) throws -> Void
@@ -337,12 +337,12 @@ package final class FileSystem: Sendable {
         return target.owner
     }
 
-    /// Whether `HostDisk.allocate` has made the file, so that its zeros take no memory.
+    /// Whether the file was made by `HostDisk.allocate`, so that its zeros take no memory.
     package func hasOnlyZeros(_ path: String) -> Bool {
         if case .zeros? = (try? walk(path))?.node.kind { true } else { false }
     }
 
-    /// A device that swallows everything and gives nothing: `/dev/null`.
+    /// Adds a device like `/dev/null`, which discards writes and reads as empty.
     package func addNull(_ path: String) throws(FileError) { try add(path, .null, mode: 0o666) }
 
     /// Creates a directory. `withParents` also creates missing parents and accepts a directory that
@@ -361,7 +361,7 @@ package final class FileSystem: Sendable {
         guard try walk(path).node.entries != nil else { throw .notDirectory }
     }
 
-    /// A symbolic link at `path`; what it points to need not exist.
+    /// Creates a symbolic link at `path`. The target need not exist.
     package func link(_ path: String, to target: String) throws(FileError) {
         try add(path, .link(target), mode: 0o777)
     }
@@ -395,7 +395,7 @@ package final class FileSystem: Sendable {
             if old.number == place.node.number, parent.owner === place.owner { return }
         }
         try detach(place)
-        // Under its new name, the content is no longer the mirror's to bring back.
+        // Count this as a read, because a replay needs the content under its new name.
         place.owner.journal?.noteRead(place.node)
         try setEntry(name, of: Target(parent), to: place.node)
         guard case .file = place.node.kind else { return }
@@ -414,7 +414,7 @@ package final class FileSystem: Sendable {
         }
     }
 
-    /// Gives a path and all that is under it to a group, as `fsGroup` wants.
+    /// Sets the group of a path and of everything below it, as `fsGroup` requires.
     package func setGroupOfAll(_ path: String, group: Int, isWritable: Bool = false)
         throws(FileError)
     {
@@ -463,7 +463,7 @@ package final class FileSystem: Sendable {
         _ path: [String], _ body: (inout FileNode) throws(FileError) -> Void
     ) throws(FileError) {
         state.value.changeCount += 1
-        // A postponed change is applied during a read, and so is the filling of a view. Neither counts as a change.
+        // Postponed changes and views are written during a read, so they do not count as changes.
         if state.value.backdate == nil, !state.value.isView { simulation.noteWrite(.file) }
         try state.value.root.change(at: path[...], body)
     }

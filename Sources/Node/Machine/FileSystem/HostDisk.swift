@@ -6,12 +6,12 @@ package import Simulation
 /// files count only against the limits of pods and volumes. Each of those holds at most 64 MiB, and
 /// all together 512 MiB; a write beyond that is refused by name.
 package final class HostDisk: Sendable {
-    /// Unit: bytes, as all amounts here.
+    /// Unit: bytes, like all sizes in this class.
     package static let capacity = 100 << 30
     /// What the operating system and the images take.
     package static let systemBytes = 9 << 30
 
-    /// The file systems that have had large files.
+    /// The file systems on which large files have been allocated.
     private let users: Confined<[FileSystem]>
 
     /// A disk with only the system on it.
@@ -31,7 +31,7 @@ package final class HostDisk: Sendable {
 
     /// Makes `path` a file of `count` zeros.
     ///
-    /// - Throws: `.noSpace` after taking all that was free.
+    /// - Throws: `.noSpace` if the file does not fit. It then takes all free space.
     package func allocate(_ count: Int, at path: String, in files: FileSystem) throws(FileError) {
         try files.write(path, [])
         let free = available

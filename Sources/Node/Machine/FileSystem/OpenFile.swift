@@ -43,7 +43,7 @@ package final class OpenFile: Sendable {
     private func find(_ known: Location) throws(FileError) -> Location? {
         do throws(FileError) {
             let place = try files.walk(known.path)
-            // A mirrored file that was edited outside comes back with a new inode number.
+            // A mirrored file gets a new inode number when it is edited outside.
             let isSame = place.node.number == known.inode || place.node.isFromOutside
             if place.owner === owner, isSame {
                 return Location(path: known.path, inode: place.node.number)

@@ -1,7 +1,7 @@
 import Encoding
 import Simulation
 
-/// What a real machine has at a path that a simulated one mirrors.
+/// A file of the real machine, at a path that a simulated machine mirrors.
 package enum OutsideFile: Hashable, Sendable, Codable {
     case file([UInt8], isExecutable: Bool)
     /// A file of which only the size is known. It reads as zeros.
@@ -9,7 +9,7 @@ package enum OutsideFile: Hashable, Sendable, Codable {
     case folder
     case absent
 
-    /// Outside files have inode numbers from here on, so that they shift no other file's number.
+    /// The first inode number of outside files. A separate range keeps other files' numbers stable.
     package static let firstInode: UInt64 = 1 << 40
 }
 
@@ -18,17 +18,17 @@ extension FileNode {
 }
 
 extension FileSystem {
-    /// Puts `file` at `path` under the number `inode`, and changes nothing else: no time of a
-    /// directory, no later inode number. A directory that is not empty stays as it is.
+    /// Puts `file` at `path` with the number `inode`. Directory times and later inode numbers are
+    /// not affected. A non-empty directory at `path` is not replaced.
     ///
-    /// - Throws: Unless the parent is a directory that is reached without links.
+    /// - Throws: If the parent is not a directory, or its path contains a link.
     package func take(_ file: OutsideFile, at path: String, inode: UInt64) throws(FileError) {
         var parent = Self.components(path)
         guard let name = parent.popLast() else { throw .invalid }
         let old = rootNode.descendant(parent[...])?[name]
         let isOwn = old.map { !$0.isFromOutside } ?? false
         if file == .folder, old?.entries != nil { return }
-        // A run without this file would still have the machine's own.
+        // The file replaces one of the machine's own files, so a replay needs it.
         if isOwn { journal?.noteSeen(inode) }
         if let old, old.entries?.isEmpty == false {
             journal?.noteListed(old)

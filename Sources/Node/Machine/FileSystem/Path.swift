@@ -2,12 +2,12 @@ import Encoding
 
 /// Helpers for the components of a path.
 package enum Path {
-    /// What stands after the last slash; `/` for the root.
+    /// The part after the last slash; `/` for the root.
     package static func name(_ path: String) -> String {
         FileSystem.components(path).last ?? (path.isEmpty ? "" : "/")
     }
 
-    /// What stands before the last slash: `.` if there is none.
+    /// The part before the last slash; `.` if there is no slash.
     package static func parent(_ path: String) -> String {
         var bytes = Array(path.utf8)
         while bytes.count > 1, bytes.last == UInt8(ascii: "/") { bytes.removeLast() }

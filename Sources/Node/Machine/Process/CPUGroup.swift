@@ -2,11 +2,11 @@ package import Simulation
 
 /// Counts and limits the processor time of a container's processes, like a CPU cgroup.
 ///
-/// A *spinning* thread only counts: nothing is computed for it. The same holds for requests that `traffic` counts
-/// without sending them. All other work is computed, and waits as long as
-/// the container's share of its node's `Processors` demands.
+/// A *spinning* thread uses CPU time without running any code, and so do the requests that
+/// `traffic` counts without sending. All other work is *computed*: it really runs, and is delayed
+/// to fit the container's share of the node's `Processors`.
 package final class CPUGroup: Sendable {
-    /// Unit: thousandths of a CPU; a limit of 0 is none.
+    /// Unit: thousandths of a CPU. A limit of 0 means no limit.
     package typealias Resources = (request: Int, limit: Int)
 
     /// The request and the limit of a pod's cgroup, which the pod's containers share.
@@ -20,43 +20,43 @@ package final class CPUGroup: Sendable {
         }
     }
 
-    /// What a limit has done. Unit: seconds.
+    /// How much the CPU limit has throttled the container. Unit: seconds.
     package struct Throttling: Sendable {
         /// How long the container was busy while it had a limit.
         package var busy = 0.0
         /// The part of `busy` during which the container reached its limit.
         package var atLimit = 0.0
-        /// How long its threads have waited, summed up.
+        /// The total time that the container's threads have waited.
         package var waited = 0.0
     }
 
     private struct State {
         var resources: Resources
         var pod: Pod?
-        /// Unit: seconds, up to `since`.
+        /// The processor time used up to `since`. Unit: seconds.
         var used = 0.0
         var since: SimulatedInstant
-        /// What a thread that had spun all the time would have used. Unit: seconds.
+        /// The processor time that one permanently spinning thread would have used. Unit: seconds.
         var usedByThread = 0.0
         var throttling = Throttling()
-        /// What a second adds to `throttling`.
+        /// How much `throttling` grows per second.
         var throttlingRate = Throttling()
         var spinning = 0
-        /// What unsent requests ask for in each second.
+        /// The processor time per second that unsent requests need.
         var unsent = Duration.zero
-        /// What the spinning threads and the unsent requests get. Unit: CPUs.
+        /// The CPU use of the spinning threads and the unsent requests. Unit: CPUs.
         var countedRate = 0.0
         var shareOfThread = 0.0
-        /// What computed work has lately asked for. Unit: CPUs.
+        /// The recent demand of computed work. Unit: CPUs.
         var computing = 0.0
-        /// What computed work has lately used. Unit: CPUs.
+        /// The recent CPU use of computed work. Unit: CPUs.
         var computedRate = 0.0
         /// Computed work since `computing` was last measured.
         var recent = Duration.zero
         var isMeasured = false
-        /// When the computed work so far is paid for.
+        /// When the computed work so far will be finished, at the container's share.
         var busyUntil = SimulatedInstant(secondsSinceEpoch: 0)
-        /// What computed work may use, in CPUs, as of a generation of the processors.
+        /// The CPUs that computed work may use, cached for one `Processors.generation`.
         var allowance = (cpus: 0.0, generation: -1)
     }
 
@@ -73,7 +73,7 @@ package final class CPUGroup: Sendable {
         state = Confined(simulation, State(resources: resources, pod: pod, since: simulation.now))
     }
 
-    /// How long the present rates have held. Unit: seconds.
+    /// The time since the rates last changed. Unit: seconds.
     private var sinceGrant: Double { state.value.since.duration(to: simulation.now).inSeconds }
 
     /// The processor time used so far. Unit: seconds.
@@ -114,7 +114,7 @@ package final class CPUGroup: Sendable {
         processors.note(RequestCost(cpu: self, duration: duration), from: sender)
     }
 
-    /// From now on, counts `duration` more of processor time in each second. A negative one takes that back.
+    /// Adds a constant load of `duration` of processor time per second. A negative value removes load.
     package func addLoad(perSecond duration: Duration) {
         state.value.unsent += duration
         processors.reshare(for: self)
@@ -122,7 +122,7 @@ package final class CPUGroup: Sendable {
 
     // MARK: - For `Work`
 
-    /// Starts `threads` that spin; a negative number ends them.
+    /// Starts `threads` spinning threads, or ends them if the number is negative.
     func spin(_ threads: Int) {
         state.value.spinning += threads
         processors.reshare(for: self)
@@ -131,13 +131,14 @@ package final class CPUGroup: Sendable {
     /// What each spinning thread gets. Unit: CPUs.
     var shareOfThread: Double { state.value.shareOfThread }
 
-    /// A clock that runs as fast as a spinning thread uses processor time. Unit: seconds.
+    /// The processor time that one permanently spinning thread would have used. Unit: seconds.
     var usedByThread: Double {
         state.value.usedByThread + shareOfThread
             * sinceGrant
     }
 
-    /// Counts `duration` of computing; returns how long it takes. As in the kernel, a short command is not slowed.
+    /// Charges `duration` of CPU time, and returns how long that work takes on the clock. As in
+    /// Linux, a short command is not throttled.
     func charge(_ duration: Duration) -> Duration {
         state.value.used += duration.inSeconds
         return reserve(duration, burst: Defaults.quotaPeriod)
@@ -162,7 +163,7 @@ package final class CPUGroup: Sendable {
             busy: hasLimit && share > 0 ? 1 : 0, atLimit: isAtLimit ? 1 : 0,
             waited: isAtLimit ? wanted - limit : 0)
         let spinRate = share > 0 ? share * Double(state.value.spinning) / threads : 0
-        // Unsent requests slow no computed work, so they get only what is left of the share.
+        // Unsent requests must not slow computed work, so they get only the rest of the share.
         let left = max(0, share - spinRate - state.value.computedRate)
         state.value.countedRate = spinRate + min(state.value.unsent.inSeconds, left)
         state.value.shareOfThread = share > 0 ? share / threads : 0
@@ -201,13 +202,13 @@ package final class CPUGroup: Sendable {
         return max(duration, now.duration(to: end))
     }
 
-    /// Tells the processors each second what computed work asks for, until that is next to nothing.
+    /// Reports the demand of computed work to the processors each second, until it is almost zero.
     @Sendable private func measureDemand() async {
         repeat {
             state.value.recent = .zero
             try? await simulation.sleep(for: .seconds(1))
             let cpus = state.value.recent.inSeconds
-            // Work that waits for its share would use a whole CPU.
+            // Throttled work would use a whole CPU if it could.
             let isHeldBack = state.value.busyUntil >= simulation.now
             state.value.computedRate = cpus < Defaults.noticedCPUs ? 0 : cpus
             state.value.computing = isHeldBack ? max(1, cpus) : state.value.computedRate

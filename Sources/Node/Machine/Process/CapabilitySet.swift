@@ -17,7 +17,7 @@ package struct CapabilitySet: OptionSet, Sendable, Hashable {
     package static let systemAdmin = Self(named: ["SYS_ADMIN"])
     package static let systemTime = Self(named: ["SYS_TIME"])
 
-    /// Order: by their bits.
+    /// Order: by bit number.
     private static let names = """
         CHOWN DAC_OVERRIDE DAC_READ_SEARCH FOWNER FSETID KILL SETGID SETUID SETPCAP LINUX_IMMUTABLE NET_BIND_SERVICE
         NET_BROADCAST NET_ADMIN NET_RAW IPC_LOCK IPC_OWNER SYS_MODULE SYS_RAWIO SYS_CHROOT SYS_PTRACE SYS_PACCT SYS_ADMIN
@@ -29,7 +29,7 @@ package struct CapabilitySet: OptionSet, Sendable, Hashable {
 
     package init(rawValue: UInt64) { self.rawValue = rawValue }
 
-    /// The capabilities with these names, which are in capitals and lack `CAP_`.
+    /// The capabilities with these names, given in upper case without `CAP_`.
     package init(named list: [String]) {
         rawValue = list.compactMap(Self.names.firstIndex).reduce(0) { $0 | 1 << UInt64($1) }
     }

@@ -3,7 +3,7 @@
 /// Upstream: Linux credentials(7), chown(2) and chmod(2).
 package struct Credentials: Sendable {
     package let user: SimulatedMachine.User
-    /// Only root has any: Kubernetes sets no ambient capabilities, so `add` gives another user nothing.
+    /// Empty unless the user is root: Kubernetes sets no ambient capabilities, so `add` does not help other users.
     package let capabilities: CapabilitySet
 
     package init(_ user: SimulatedMachine.User, _ privileges: SimulatedMachine.Privileges) {
@@ -11,7 +11,7 @@ package struct Credentials: Sendable {
         capabilities = user.id == 0 ? CapabilitySet(boundedBy: privileges) : []
     }
 
-    /// Whether no permission bit stops a read or a write.
+    /// Whether the process may read and write regardless of permission bits.
     package var overridesPermissions: Bool { capabilities.contains(.dacOverride) }
 
     /// Whether the user has the permission bits `wanted` (4, 2, 1) on a file.
@@ -28,8 +28,8 @@ package struct Credentials: Sendable {
         status.user == user.id || capabilities.contains(.fileOwner)
     }
 
-    /// Whether `chown` may give the file to `owner` and `group`. Without CHOWN, the file's owner can choose only among
-    /// the owner's own groups.
+    /// Whether `chown` may give the file to `owner` and `group`. Without CHOWN, the file's owner
+    /// may only choose a group of which the owner is a member.
     package func mayGive(_ status: FileStatus, to owner: Int, group: Int) -> Bool {
         capabilities.contains(.chown)
             || status.user == user.id && owner == user.id
@@ -52,7 +52,7 @@ package struct Credentials: Sendable {
     }
 }
 
-/// What a container's security settings have refused to a starting server. `why` explains it.
+/// An action that a container's security settings denied to a starting server. `why` explains it.
 package enum Denial: Sendable, Hashable {
     /// A write in `directory`, which is on a read-only root or volume.
     case readOnly(directory: String)
@@ -60,7 +60,7 @@ package enum Denial: Sendable, Hashable {
     case permission(directory: String, user: Int)
     /// A change of the mode of `directory`, which does not belong to `user`.
     case ownership(directory: String, user: Int)
-    /// An action that needs the first of these capabilities. The rest of the start needs the others.
+    /// The denied action needs the first capability. Later startup steps need the others.
     case capabilities([String])
     /// A port below `Privileges.firstUnprivilegedPort`.
     case port(Int)

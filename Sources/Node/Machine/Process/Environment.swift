@@ -7,7 +7,8 @@ package struct Environment: Hashable, Sendable {
     package typealias Variable = (name: String, value: String)
 
     private var entries: [Entry] = []
-    /// Empty up to `walkedMax` variables. A container has seven for each Service of its namespace.
+    /// An index, used only above `walkedMax` variables. A container has seven for each Service in
+    /// its namespace.
     private var positions = NameTable<Int>()
     private static let walkedMax = 64
     private struct Entry: Hashable, Sendable {

@@ -27,10 +27,10 @@ package enum LaunchError: Error, Hashable, Sendable {
     case isDirectory(String)
     /// The file is neither a script nor one of the simulation's programs.
     case execFormat(String)
-    /// The first line of this script names a program that is not there, as it does after CR LF.
+    /// The interpreter in the script's `#!` line is missing, as happens with CR LF line ends.
     case noInterpreter(String)
 
-    /// As runc tells it: `exec: "foo": executable file not found in $PATH`.
+    /// The error as runc reports it: `exec: "foo": executable file not found in $PATH`.
     package var runtimeText: String {
         switch self {
         case .notInPath(let name): "exec: \"\(name)\": executable file not found in $PATH"
@@ -44,20 +44,21 @@ package enum LaunchError: Error, Hashable, Sendable {
 }
 
 extension SimulatedMachine {
-    /// Where commands are looked up when nothing says otherwise.
+    /// The search path if `PATH` is not set.
     package static let defaultPath =
         "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
-    /// How many `#!` lines may lead from one to the next.
+    /// The maximum length of a chain of `#!` interpreters.
     private static let interpreterLimit = 4
 
-    /// How much of a file's first line tells text from a binary. Source: bash `check_binary_file`.
+    /// How many bytes of the first line are checked to detect a binary file. Source: bash
+    /// `check_binary_file`.
     private static let binaryCheckBytes = 80
 
     /// Finds the program that `arguments` name.
     ///
-    /// `shell` is what runs a text file without a first line `#!...`: shells and `env` have one,
-    /// a container runtime has none.
+    /// `shell` runs a text file that has no `#!` line. Shells and `env` pass a shell here; a
+    /// container runtime does not.
     package func executable(
         for arguments: [String], path: String, workingDirectory: String, shell: String? = nil
     ) throws(LaunchError) -> Executable {
@@ -76,8 +77,7 @@ extension SimulatedMachine {
         }
     }
 
-    /// Where `command` is: itself if it has a slash, else the first directory of `path` that has
-    /// it.
+    /// The path of `command`. A name without a slash is searched in the directories of `path`.
     ///
     /// - Throws: `.permissionDenied` if files of that name exist but are not executable.
     package func find(
@@ -101,7 +101,7 @@ extension SimulatedMachine {
         throw isForbidden ? .permissionDenied(command) : .notInPath(command)
     }
 
-    /// Notes a gap if a scenario's script misses `program` on a host.
+    /// Notes a gap if a scenario's script calls `program` and the host lacks it.
     ///
     /// A person may have mistyped the name, but a script was written on a host that had the program.
     package func noteMissing(_ program: String) {
@@ -147,7 +147,7 @@ extension SimulatedMachine {
             let status = place.status
             if status.kind == .directory { throw .isDirectory }
             if status.mode & 0o111 == 0 || place.isNoExec { throw .permissionDenied }
-            // The kernel reads it, not the command.
+            // The kernel reads this file, so the read is not an effect of the typed command.
             let content = try TypedWork.apart { () throws(FileError) in try files.read(path) }
             let line = content.prefix(256).prefix { $0 != UInt8(ascii: "\n") }
             return String(decoding: line, as: UTF8.self)

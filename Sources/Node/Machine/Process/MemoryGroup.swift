@@ -7,7 +7,7 @@ package import Simulation
 /// from before a restart.
 ///
 /// If the pod has a limit of its own, its containers share that. When it is reached, the container
-/// whose processes hold most is killed, which need not be the one that asks for more.
+/// that holds the most memory is killed, even if another container made the allocation.
 package final class MemoryGroup: Sendable {
     /// The limit of a pod's cgroup, and the containers that count against it.
     package struct Pod: Sendable {
@@ -27,7 +27,7 @@ package final class MemoryGroup: Sendable {
     }
 
     private struct State {
-        /// By the numbers of processes. Unit: bytes.
+        /// The allocated memory by PID. Unit: bytes.
         var held: [Int: Int] = [:]
         var hasRunOut = false
     }
@@ -38,8 +38,8 @@ package final class MemoryGroup: Sendable {
     private let pod: @Sendable () -> Pod?
     private let state: Confined<State>
 
-    /// `limit` and `pod` are asked each time, because a resize changes them. `pod` returns nil for
-    /// a pod without a limit of its own.
+    /// `limit` and `pod` are called at each use, because a resize changes them. `pod` returns nil
+    /// for a pod without a limit of its own.
     package init(
         _ simulation: Simulation, container: String, limit: @escaping @Sendable () -> Int,
         pod: @escaping @Sendable () -> Pod? = { nil }
@@ -56,17 +56,17 @@ package final class MemoryGroup: Sendable {
     /// What the processes have allocated. Unit: bytes.
     package var held: Int { state.value.held.values.reduce(0, +) }
 
-    /// False if the limit does not allow it.
+    /// Allocates `bytes` for a process. Returns false if that exceeds the limit.
     fileprivate func hold(_ bytes: Int, for process: Int, in root: FileSystem) -> Bool {
         guard makeRoom(for: bytes, in: root) else { return false }
         state.value.held[process, default: 0] += bytes
         return true
     }
 
-    /// False if the container's tmpfs files in `root` leave no memory for the processes.
+    /// Returns false if the container's tmpfs files in `root` leave no memory for processes.
     func holdFiles(in root: FileSystem) -> Bool { makeRoom(for: 1, in: root) }
 
-    /// False if this container has to be killed.
+    /// Makes room for `bytes`. Returns false if this container must be killed.
     private func makeRoom(for bytes: Int, in root: FileSystem) -> Bool {
         if bytes <= limit() - used(in: root), makeRoomInPod(for: bytes) { return true }
         state.value.hasRunOut = true
@@ -78,8 +78,8 @@ package final class MemoryGroup: Sendable {
         guard bytes > 0, let pod = pod() else { return true }
         while bytes > pod.room {
             let largest = pod.containers.max { $0.memory?.held ?? 0 < $1.memory?.held ?? 0 }
-            // Count the remaining room as this container's, because it would take that before the
-            // kernel kills anything.
+            // Add the free memory to this container's, because it would use that before any OOM
+            // kill.
             guard let largest, let victim = largest.memory, victim.held > held + max(pod.room, 0)
             else { return false }
             victim.state.value = State(hasRunOut: true)
@@ -104,7 +104,7 @@ extension Process {
         throw CancellationError()
     }
 
-    /// Takes memory for a moment only, which no statistics show.
+    /// Allocates memory and frees it at once, so that no statistics show it.
     ///
     /// - Throws: As `allocate`.
     package func peak(at bytes: Int) throws(CancellationError) {

@@ -10,7 +10,7 @@ package final class Process: Sendable {
     package let id: Int
     package let arguments: [String]
     package let machine: SimulatedMachine
-    /// Stands in the process table while the process runs.
+    /// The PID of the parent process.
     package let parent: Int
     package let streams: Streams
     /// Accounts for the process's CPU time, which advances the cluster's clock.
@@ -27,7 +27,7 @@ package final class Process: Sendable {
         var datagramPorts: [Int] = []
     }
 
-    /// The three standard streams, and the terminal they belong to if they do.
+    /// The three standard streams, and their terminal if they have one.
     package struct Streams: Sendable {
         package var input: any ByteSource
         package var output: any ByteSink
@@ -50,11 +50,11 @@ package final class Process: Sendable {
             self.isOutputTerminal = isOutputTerminal
         }
 
-        /// The same streams, where what is written counts as the work of one process.
+        /// The same streams, with all output counted as the work of one process.
         fileprivate func counting(for work: Work, on machine: SimulatedMachine) -> Streams {
             var streams = self
-            streams.output = WorkingSink(output, work)
-            streams.error = WorkingSink(error, work, errorsOf: machine)
+            streams.output = MeteredSink(output, work)
+            streams.error = MeteredSink(error, work, errorsOf: machine)
             return streams
         }
     }
@@ -78,7 +78,7 @@ package final class Process: Sendable {
 
     /// The same process once it has executed another program: execve(2).
     ///
-    /// It keeps its number, its directory and its sockets; how signals were handled is forgotten.
+    /// The process keeps its PID, working directory and sockets. Signal handlers are reset.
     package init(
         _ former: Process, executing arguments: [String], environment: Environment,
         streams: Streams
@@ -154,14 +154,14 @@ package final class Process: Sendable {
         try files.setOwner(path, user: user.id, group: group ?? user.groupID)
     }
 
-    /// Sets what the program does on a signal instead of dying of it; nil restores the default.
+    /// Installs a handler for a signal; nil restores the default action.
     package func handle(_ signal: Signal, _ handler: (@Sendable () -> Void)?) {
         state.value.handlers[signal] = handler
     }
 
     func handler(of signal: Signal) -> (@Sendable () -> Void)? { state.value.handlers[signal] }
 
-    /// Listens on a port until the process ends, however it ends: the kernel closes its sockets.
+    /// Listens on a port. The socket is closed when the process ends for any reason.
     package func listen(
         _ port: Int, on address: IPv4Address = .any
     ) throws(SocketError) -> Listener {
@@ -191,7 +191,7 @@ package final class Process: Sendable {
         state.value.datagramPorts = []
     }
 
-    /// `path` as an absolute one, `.` and `..` taken out.
+    /// `path` as an absolute path, with `.` and `..` resolved.
     package func resolve(_ path: String) -> String {
         let joined = path.hasPrefix("/") ? path : workingDirectory + "/" + path
         var parts: [String] = []
@@ -214,7 +214,7 @@ package final class Process: Sendable {
 extension Process {
     /// Starts another program on the same streams, in the same directory.
     ///
-    /// `environment` stands in place of the process's own.
+    /// `environment`, if given, replaces the process's own environment.
     package func launch(
         _ words: [String], environment: Environment? = nil
     ) throws(LaunchError) -> RunningProcess {
@@ -228,7 +228,7 @@ extension Process {
             workingDirectory: workingDirectory, shell: "/bin/sh")
     }
 
-    /// `input`, `output` and `machine` stand in place of the process's own.
+    /// Starts a child. `input`, `output` and `machine`, if given, replace those of this process.
     package func start(
         _ executable: Executable, environment: Environment? = nil,
         input: (any ByteSource)? = nil, output: (any ByteSink)? = nil,
@@ -253,7 +253,7 @@ extension Process {
 
 /// The code of a program: `ls`, `curl`, the shell, an image's own server.
 package protocol Program: Sendable {
-    /// Runs to its end and gives the exit code. Cancelled when the process is killed.
+    /// Runs the program and returns its exit code. Killing the process cancels the task.
     func run(_ process: Process) async -> Int32
 }
 
@@ -271,14 +271,14 @@ package struct ProgramCatalog: Sendable {
 
     package var names: [String] { programs.keys.sorted() }
 
-    /// Says what kind the programs `names` are of. A program of which nothing is said `acts`.
+    /// Sets the kind of the programs `names`. The default kind is `.acts`.
     ///
     /// A name with one argument, such as `step --list`, gives that use a kind of its own.
     package mutating func declare(_ kind: ProgramKind, _ names: [String]) {
         for name in names { kinds[name] = kind }
     }
 
-    /// The program `name`, made to report its runs for typed commands.
+    /// The program `name`, wrapped so that it reports each run as an effect of the typed command.
     func reporting(_ name: String) -> (any Program)? {
         programs[name].map { ReportingProgram(name: name, kinds: kinds, program: $0) }
     }

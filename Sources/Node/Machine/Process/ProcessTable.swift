@@ -19,7 +19,7 @@ package final class ProcessTable: Sendable {
         var entries: [Int: Entry] = [:]
         var running: [Int: RunningProcess] = [:]
         var nextSystemID = Defaults.firstSystemProcess
-        /// The processes of containers, by their numbers on this host.
+        /// The processes of containers, by their PIDs on this host.
         var guests: [Int: (entry: Entry, running: RunningProcess)] = [:]
     }
     private let simulation: Simulation
@@ -33,24 +33,24 @@ package final class ProcessTable: Sendable {
         state = Confined(simulation, State())
     }
 
-    /// Gives the number 1 to the `pause` process of a pod whose containers share their processes.
+    /// Gives PID 1 to the `pause` process of a pod whose containers share a process namespace.
     package func addPause() {
         let id = takeID(isSystem: false)
         state.value.entries[id] = Entry(
             id: id, parent: 0, arguments: ["/pause"], user: "65535", started: simulation.now)
     }
 
-    /// In the order of their numbers.
+    /// The processes, sorted by PID.
     package var all: [Entry] { state.value.entries.values.sorted { $0.id < $1.id } }
 
-    /// Those of `all` and those of the host's containers, in the order of their numbers.
+    /// The processes in `all` and in the host's containers, sorted by PID.
     package var visible: [Entry] {
         (state.value.entries.values + state.value.guests.values.map(\.entry)).sorted {
             $0.id < $1.id
         }
     }
 
-    /// What all processes of the host use, those of its containers too. Unit: CPUs.
+    /// The CPU use of all processes on the host, including those in containers. Unit: CPUs.
     package var hostLoad: Double {
         let table = host ?? self
         return table.visible.reduce(0) { $0 + (table[$1.id]?.process.work.load ?? 0) }
@@ -66,9 +66,9 @@ package final class ProcessTable: Sendable {
 
     /// Starts `program` as a new process of `machine` and returns at once.
     ///
-    /// `isInBackground` says that nobody waits for it; it holds for its children, too.
-    /// `isSystem` takes the number from a separate range, so that those of typed commands do not
-    /// depend on what the cluster does.
+    /// `isInBackground` means that no user waits for the process or its children. `isSystem` takes
+    /// the PID from a separate range, so that the PIDs of typed commands do not depend on cluster
+    /// activity.
     package func start(
         _ program: any Program, arguments: [String], environment: Environment,
         workingDirectory: String, streams: Process.Streams, on machine: SimulatedMachine,
@@ -127,7 +127,7 @@ package final class ProcessTable: Sendable {
         state.value.running[id] ?? state.value.guests[id]?.running
     }
 
-    /// Shows other arguments for a process: it has executed another program.
+    /// Updates the arguments that `ps` shows, after the process has executed another program.
     package func rename(_ id: Int, _ arguments: [String]) {
         state.value.entries[id]?.arguments = arguments
         if let hostID = self[id]?.hostID {
@@ -150,7 +150,7 @@ package final class ProcessTable: Sendable {
         return true
     }
 
-    /// Stops a process and its descendants, as Ctrl-Z does, or lets them go on.
+    /// Stops a process and its descendants, as Ctrl-Z does, or resumes them.
     package func setStopped(_ isStopped: Bool, _ id: Int) {
         self[id]?.process.work.setStopped(isStopped)
         for child in all where child.parent == id { setStopped(isStopped, child.id) }
@@ -163,8 +163,8 @@ package final class ProcessTable: Sendable {
         }
     }
 
-    /// Kills everything: the end of a container. With `machine` only what runs there, where the
-    /// containers of a pod share their processes.
+    /// Kills all processes, as when a container ends. With `machine`, kills only that container's
+    /// processes, for pods that share a process namespace.
     package func killAll(of machine: SimulatedMachine? = nil) {
         for id in state.value.running.keys.sorted() {
             guard let running = state.value.running[id] else { continue }
@@ -212,14 +212,14 @@ package final class RunningProcess: Sendable {
             process.network.forgetConnections(of: hostID)
             process.closeSockets()
             process.releaseMemory()
-            // A process that a signal ended shows 128 plus its number, as shells do.
+            // As in shells, the exit code after a fatal signal is 128 plus the signal's number.
             state.value.exitCode = state.value.fatalSignal.map { 128 + Int32($0.rawValue) } ?? code
             onEnd()
             ended.wakeAll()
         }
     }
 
-    /// Delivers a signal: to the program's handler if it has one, else it dies of it.
+    /// Delivers a signal. The program's handler runs if there is one; otherwise the process dies.
     package func signal(_ signal: Signal) {
         guard state.value.exitCode == nil else { return }
         if signal != .kill, let handler = process.handler(of: signal) { return handler() }
@@ -230,7 +230,7 @@ package final class RunningProcess: Sendable {
         state.value.task?.cancel()
     }
 
-    /// Cancels the program, which decides itself how it ends.
+    /// Cancels the program's task. The program still chooses its own exit code.
     func finish() { state.value.task?.cancel() }
 
     /// Whether the process is being ended by a signal that it does not handle, such as SIGKILL.
@@ -256,8 +256,8 @@ extension Process {
         return await Socket.Owner.$current.withValue(owner) { await program.run(self) }
     }
 
-    /// Ends when it is asked to, by SIGTERM or SIGINT: `run` is cancelled, and what it gives is the
-    /// exit code. For programs whose real ones handle these signals.
+    /// On SIGTERM or SIGINT, cancels `run` and uses its result as the exit code. Use this if the
+    /// real program handles these signals.
     package func endOnRequest(by signals: [Signal] = [.terminate, .interrupt]) {
         for signal in signals {
             handle(signal) { [processes = machine.processes, id] in processes[id]?.finish() }

@@ -1,6 +1,6 @@
 package import Simulation
 
-/// The processors of a node, which its busy containers share by their requests.
+/// The CPUs of a node, which busy containers share in proportion to their CPU requests.
 ///
 /// A pod with resources of its own competes as a whole, and its containers divide its share.
 ///
@@ -43,7 +43,7 @@ package final class Processors: Sendable {
         (min(demand, limit(of: resources)), min(max(Double(resources.request) * 1.024, 2), 262_144))
     }
 
-    /// Shares the processors anew, because the claim of `group` has changed.
+    /// Recomputes the shares, because the claim of `group` has changed.
     func reshare(for group: CPUGroup) {
         let busy = state.value.busy.filter { $0 !== group } + [group]
         for (member, share) in zip(busy, shares(among: busy, claims: busy.map(\.claim))) {
@@ -85,7 +85,7 @@ package final class Processors: Sendable {
         return result
     }
 
-    /// Nobody gets more than the demand, and what is left over goes to the others by weight.
+    /// Divides `capacity` by weight. No claim gets more than its demand; others get the rest.
     static func shares(of capacity: Double, among claims: [Claim]) -> [Double] {
         var left = capacity
         var weights = claims.reduce(0) { $0 + $1.weight }

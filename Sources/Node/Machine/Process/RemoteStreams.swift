@@ -9,7 +9,7 @@ package final class RemoteStreams: Sendable {
     private struct State {
         var held: [(sink: any ByteSink, bytes: [UInt8])] = []
         var heldBytes = 0
-        /// Runs while output is held.
+        /// The task that delivers the held output; nil if no output is held.
         var delivery: Task<Void, Never>?
         var isClosed = false
     }
@@ -31,8 +31,8 @@ package final class RemoteStreams: Sendable {
     package func carrying(_ streams: Process.Streams) -> Process.Streams {
         var carried = streams
         if streams.input is BytePipe { carried.input = route.carrying(streams.input) }
-        carried.output = Sink(connection: self, client: WorkingSink.unwrapping(streams.output))
-        carried.error = Sink(connection: self, client: WorkingSink.unwrapping(streams.error))
+        carried.output = Sink(connection: self, client: MeteredSink.unwrapping(streams.output))
+        carried.error = Sink(connection: self, client: MeteredSink.unwrapping(streams.error))
         carried.isConnected = { [route] in route.path.isOpen }
         return carried
     }

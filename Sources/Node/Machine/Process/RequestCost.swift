@@ -1,6 +1,6 @@
 /// The processor time that one request of `traffic` has cost a container.
 package struct RequestCost: Sendable {
-    /// The header that says which `traffic` has sent a request. A proxy passes it on to the server behind it.
+    /// The header that identifies the `traffic` run that sent a request. Proxies forward it to their backends.
     package static let senderHeader = "Kubarium-Traffic"
 
     package let cpu: CPUGroup

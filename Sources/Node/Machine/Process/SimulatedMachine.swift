@@ -20,9 +20,9 @@ package final class SimulatedMachine: Sendable {
     /// The underlying host's kernel release, CPUs and memory.
     package let hardware: Hardware
     package let privileges: Privileges
-    /// Those of its processes.
+    /// The credentials with which the machine's processes start.
     package let credentials: Credentials
-    /// What its security settings have last refused to a server.
+    /// The last action that the machine's security settings denied to a server.
     package let denial: Confined<Denial?>
     /// Nil on hosts, where memory is not counted.
     package let memory: MemoryGroup?
@@ -31,17 +31,17 @@ package final class SimulatedMachine: Sendable {
 
     /// Security settings that apply to processes in addition to their user's permissions.
     package struct Privileges: Sendable, Hashable {
-        /// They may change the machine as the host's root may.
+        /// Whether processes have the same rights on the machine as the host's root user.
         package var isPrivileged = false
         /// Setuid programs run as the caller, not as their owner: `no_new_privs` of prctl(2).
         package var hasNoNewPrivileges = false
-        /// A filter refuses rare calls to the kernel: seccomp(2).
+        /// Whether a seccomp(2) filter blocks uncommon system calls.
         package var isFiltered = false
         /// The capabilities that a container's `securityContext` adds to the runtime's defaults.
         package var addedCapabilities = [String]()
         /// The capabilities that a container's `securityContext` drops from the runtime's defaults.
         package var droppedCapabilities = [String]()
-        /// A lower port needs NET_BIND_SERVICE: `net.ipv4.ip_unprivileged_port_start`.
+        /// Ports below this one need NET_BIND_SERVICE: `net.ipv4.ip_unprivileged_port_start`.
         package var firstUnprivilegedPort = 0
         /// Outside the host's namespace, even a privileged process has no rights on the host.
         package var userNamespace = UserNamespace.host
@@ -66,7 +66,7 @@ package final class SimulatedMachine: Sendable {
             self.home = home
         }
 
-        /// As `ps` lists the user: by number if there is no name.
+        /// The user as `ps` lists it: the name, or the UID if there is no name.
         var listedName: String { name.isEmpty ? String(id) : name }
 
         package static let root = User(
@@ -111,7 +111,7 @@ package final class SimulatedMachine: Sendable {
         }
     }
 
-    /// The same machine for processes that have other programs, or are in another network or mount
+    /// A copy of the machine with other programs, another network namespace or another mount
     /// namespace.
     package func with(
         programs: ProgramCatalog? = nil, network: NetworkNamespace? = nil, files: FileSystem? = nil

@@ -4,14 +4,14 @@
 ///
 /// Upstream: Linux user_namespaces(7).
 package struct UserNamespace: Sendable, Hashable {
-    /// The host's own, in which most containers run, too.
+    /// The host's user namespace, which most containers use too.
     package static let host = UserNamespace(number: 0)
 
     /// How many IDs a pod's namespace has. Source: the kubelet's `userNamespaces.idsPerPod`.
     private static let size = 65_536
     private let number: Int
 
-    /// The pod's namespace that has the `number`th range of the host's IDs.
+    /// The namespace of a pod that is mapped to ID range `number` of the host.
     package init(number: Int) { self.number = number }
 
     /// The text of `/proc/PID/uid_map` and `gid_map`.

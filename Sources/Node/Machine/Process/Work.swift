@@ -4,25 +4,25 @@ import Simulation
 ///
 /// The clock stands still while code runs. A program that never waits, such as `cat /dev/zero`,
 /// would freeze the cluster and never receive Ctrl-C. Therefore all output of a process goes
-/// through `WorkingSink`, and long computations call `count` themselves. After each slice of work a
-/// little time passes, and a process that was killed meanwhile ends there. A program that can tell
-/// that its work has no effect does not compute it, but calls `spin`.
+/// through `MeteredSink`, and long computations call `count` themselves. After each slice of work a
+/// little time passes, and a process that was killed meanwhile ends there. If a program knows that
+/// its work has no effect, it calls `spin` instead of doing the work.
 package final class Work: Sendable {
     fileprivate let simulation: Simulation
     private let cpu: CPUGroup?
-    /// Nobody waits for it: the main process of a container, a job with `&`.
+    /// Whether no user waits for the process, as for a container's main process or a job with `&`.
     package let isInBackground: Bool
     private let state: Confined<State>
 
     private struct State {
-        /// What was done since time last passed. Unit: bytes moved.
+        /// The work done since the clock last advanced. Unit: bytes moved.
         var pending = 0
         /// Set while the process is stopped.
         var resumption: WaitQueue?
         var spinning = 0
-        /// The processor time of computed work in a second of the clock, and in the one before.
+        /// The CPU time of computed work during the clock's `second`, and the second before.
         var computed = (second: 0, during: Duration.zero, before: Duration.zero)
-        /// Its processor time up to a reading of `threadClock`, and that of its children that have ended. Unit: seconds.
+        /// The process's CPU time until `threadClock` showed `upTo`, and that of its finished children. Unit: seconds.
         var time = (own: 0.0, upTo: 0.0, children: 0.0)
     }
 
@@ -61,7 +61,7 @@ package final class Work: Sendable {
         state.value.time.own + runningThreads * (threadClock - state.value.time.upTo)
     }
 
-    /// The same with that of its children that have ended.
+    /// `used` plus the processor time of finished children.
     package var usedWithChildren: Double { used + state.value.time.children }
 
     /// The letter of `ps` and `top`: stopped, running or sleeping.
@@ -74,13 +74,13 @@ package final class Work: Sendable {
 
     private var runningThreads: Double { isStopped ? 0 : Double(state.value.spinning) }
 
-    /// On a host, a thread has a CPU to itself.
+    /// The processor time of a thread that is always busy. On a host, a thread has a whole CPU.
     private var threadClock: Double {
         cpu?.usedByThread
             ?? SimulatedInstant(secondsSinceEpoch: 0).duration(to: simulation.now).inSeconds
     }
 
-    /// To be called before `runningThreads` changes.
+    /// Brings the stored processor time up to date. Call it before `runningThreads` changes.
     private func settle() {
         state.value.time.own = used
         state.value.time.upTo = threadClock
@@ -105,7 +105,7 @@ package final class Work: Sendable {
         note(duration)
     }
 
-    /// Lets time pass at once.
+    /// Charges `duration` of processor time, and waits for it now.
     package func pass(_ duration: Duration) async throws(CancellationError) {
         note(duration)
         let duration = cpu?.charge(duration) ?? duration
@@ -117,7 +117,7 @@ package final class Work: Sendable {
         try await waitWhileStopped()
     }
 
-    /// Counts as `threads` that compute all the time, for as long as `wait` takes.
+    /// Counts the process as `threads` busy threads until `wait` returns.
     package func spin<Failure>(threads: Int = 1, while wait: () async throws(Failure) -> Void)
         async throws(Failure)
     {
@@ -131,10 +131,10 @@ package final class Work: Sendable {
         try await wait()
     }
 
-    /// Spins in place of a loop without end or effect, until `wait` returns.
+    /// Simulates an endless loop without effects: counts as busy until `wait` returns.
     ///
-    /// Somebody who waits for it sees the same `Simulation.workTime` as if it were computed.
-    package func spinInVain(until wait: () async throws(CancellationError) -> Void)
+    /// In the foreground, `Simulation.workTime` grows as if the loop really ran.
+    package func spinAsBusyLoop(until wait: () async throws(CancellationError) -> Void)
         async throws(CancellationError)
     {
         let meter =
@@ -149,9 +149,9 @@ package final class Work: Sendable {
         try await spin(while: wait)
     }
 
-    /// The same until the process is killed.
+    /// Like `spinAsBusyLoop`, until the process is killed.
     package func spinForever() async throws(CancellationError) -> Never {
-        try await spinInVain(until: simulation.waitUntilCancelled)
+        try await spinAsBusyLoop(until: simulation.waitUntilCancelled)
         throw CancellationError()
     }
 
@@ -179,22 +179,22 @@ package final class Work: Sendable {
 }
 
 /// Wraps a process's output: splits large writes into slices and counts each slice as work.
-struct WorkingSink: ByteSink {
+struct MeteredSink: ByteSink {
     private let sink: any ByteSink
     private let work: Work
-    /// Set for a standard error, whose refusals are noted before anything can throw them away.
+    /// Set for standard error, so that refusals are noted even if the output is discarded.
     private let machine: SimulatedMachine?
 
-    /// A sink that a parent has handed on counts for the new process only.
+    /// If `sink` is inherited from a parent, its output counts only for the new process.
     init(_ sink: any ByteSink, _ work: Work, errorsOf machine: SimulatedMachine? = nil) {
         self.sink = Self.unwrapping(sink)
         self.work = work
         self.machine = machine
     }
 
-    /// `sink` without the counting for any process.
+    /// `sink` without its `MeteredSink` wrapper.
     static func unwrapping(_ sink: any ByteSink) -> any ByteSink {
-        (sink as? WorkingSink)?.sink ?? sink
+        (sink as? MeteredSink)?.sink ?? sink
     }
 
     /// Drops the header of a klog error, such as `E0316 06:18:32.748244 1 run.go:72] `. The header has

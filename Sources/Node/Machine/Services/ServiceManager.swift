@@ -11,7 +11,7 @@ package import Simulation
 package final class ServiceManager: Sendable {
     /// One service, as `systemctl status` shows it.
     package struct Service: Sendable {
-        /// Where a service is in its life.
+        /// The state of a service.
         package enum Phase: Sendable { case inactive, running, restarting, failed }
 
         package fileprivate(set) var unit: UnitFile

@@ -15,9 +15,9 @@ package struct UnitFile: Sendable, Equatable {
 
     /// The unit file, then its drop-ins in the order of their names.
     package let parts: [Part]
-    /// Shape: setting to its values; an empty value has cleared the ones before it.
+    /// Shape: setting name to values. An empty value clears the earlier values.
     private var settings: [String: [String]] = [:]
-    /// The settings that the files have and that do not act here, in their order.
+    /// The settings in the files that have no effect here, in their order.
     private var others: [Setting] = []
 
     private struct Setting: Sendable, Equatable {
@@ -48,7 +48,7 @@ package struct UnitFile: Sendable, Equatable {
         for part in parts { read(part.text) }
     }
 
-    /// As systemd does, this ignores a setting that stands in no section or in the wrong one.
+    /// Like systemd, ignores a setting that is outside any section or in the wrong section.
     private mutating func read(_ text: String) {
         var section = ""
         for line in Self.joinedLines(text).map({ String($0).trimmed }) where !line.hasPrefix(";") {
@@ -64,7 +64,7 @@ package struct UnitFile: Sendable, Equatable {
         }
     }
 
-    /// The settings that do not act here, although they do under systemd.
+    /// The settings that have an effect under systemd, but not here.
     var unsimulated: [String] {
         others.map(\.key).filter { !["Documentation", "WantedBy"].contains($0) }
     }
@@ -83,7 +83,7 @@ package struct UnitFile: Sendable, Equatable {
     private static let serviceKeys = [
         "ExecStart", "Environment", "EnvironmentFile", "Restart", "RestartSec",
     ]
-    /// How the names of the settings for order, logging and tuning begin.
+    /// The name prefixes of the settings for ordering, logging and tuning.
     private static let harmlessPrefixes = [
         "After", "Alias", "Before", "Delegate", "Documentation", "ExecReload", "KillMode", "Limit",
         "OOMScoreAdjust", "RequiredBy", "Slice", "Standard", "StartLimit", "Syslog", "TasksMax",
@@ -94,7 +94,7 @@ package struct UnitFile: Sendable, Equatable {
     private static func isHarmless(_ key: String, _ value: String) -> Bool {
         switch key {
         case "User", "Group": value == "root"
-        // A dash says that the command may fail.
+        // A leading dash means that the command is allowed to fail.
         case "ExecStartPre", "ExecStartPost": value.hasPrefix("-")
         default:
             value.isEmpty || key.hasSuffix("Accounting")
@@ -112,7 +112,7 @@ package struct UnitFile: Sendable, Equatable {
     /// What `systemctl status` calls the service.
     package var description: String { settings["Description"]?.last ?? Path.name(parts[0].path) }
 
-    /// The pause before the service is restarted after exit code `code`; nil if it is not.
+    /// The delay before a restart after exit code `code`; nil if the service is not restarted.
     func restartDelay(after code: Int32) -> Duration? {
         let policy = settings["Restart"]?.last
         guard policy == "always" || policy == "on-failure" && code != 0 else { return nil }

@@ -34,8 +34,8 @@ struct ContainerdProgram: Applet {
               SystemdCgroup = false
         """
 
-    /// The settings that decide whether a container starts or what it may do, with the only value that is supported.
-    /// An empty value means the default, and is accepted, too.
+    /// The settings that affect whether a container starts or what it may do, each with its only
+    /// supported value. An empty value selects the default and is also accepted.
     private static let fixedSettings: [String: String] = [
         "bin_dir": "/opt/cni/bin", "conf_dir": "/etc/cni/net.d", "default_runtime_name": "runc",
         "base_runtime_spec": "", "disable_apparmor": "false", "disable_cgroup": "false",
@@ -73,12 +73,13 @@ struct ContainerdProgram: Applet {
         return 0
     }
 
-    /// Takes the settings of the file. Returns whether the kubelet's interface, CRI, is on.
+    /// Applies the configuration file. Returns whether the CRI plugin, which the kubelet uses, is enabled.
     private func configure(_ call: Call) throws -> Bool {
         let isBare = HostKernel(call.files).isBare
         var settings = try Self.settings(in: call.files.text(Self.file) ?? "")
         let usesSystemd = settings.removeValue(forKey: "SystemdCgroup") == "true"
-        // Only bare machines have containerd 1.7. With containerd 2, the kubelet adopts the runtime's driver.
+        // Only a bare machine runs containerd 1.7. With containerd 2, the kubelet adopts the
+        // runtime's driver.
         if isBare { runtime.cgroupDriver = usesSystemd ? .systemd : .cgroupfs }
         let disabled = settings.removeValue(forKey: "disabled_plugins") ?? ""
         let usual = try Self.settings(in: Self.defaults)
@@ -112,7 +113,6 @@ extension NodeRuntime {
         "time=\"\(CivilTime(instant).rfc3339)\" level=\(level) msg=\(GoText.quoted(message))"
     }
 
-    /// The container whose id begins with `prefix`.
     func container(withPrefix prefix: String) throws(CRI.Failure) -> CRI.ContainerStatus {
         let found = containers(ofPod: nil).filter { $0.id.hasPrefix(prefix) }
         guard found.count == 1 else {

@@ -6,7 +6,7 @@ import Simulation
 import Template
 import Userland
 
-/// `crictl`: asks the node's container runtime directly, also while the API server is down.
+/// `crictl`: asks the node's container runtime directly, even while the API server is down.
 ///
 /// Upstream: kubernetes-sigs/cri-tools cmd/crictl.
 /// Differs: `crictl inspect` shows a container's status, PID and arguments, without the OCI spec.
@@ -152,7 +152,7 @@ struct CrictlProgram: Applet {
         }
     }
 
-    /// The attempt before `container` in the same pod.
+    /// The previous run of `container` in the same pod.
     private func predecessor(of container: CRI.ContainerStatus) throws -> CRI.ContainerStatus {
         var before = container
         before.attempt -= 1
@@ -237,7 +237,7 @@ struct CrictlProgram: Applet {
         return ["info": info, "status": status]
     }
 
-    /// What `crictl ps -o json` lists of a container.
+    /// The entry for a container in the output of `crictl ps -o json`.
     private func summary(of container: CRI.ContainerStatus) -> Value {
         let status = description(of: container)["status"]
         var summary: Value = [

@@ -7,7 +7,7 @@ struct CrictlTables {
     let runtime: NodeRuntime
     let options: Options
     let now: SimulatedInstant
-    /// That of `--name`.
+    /// The pattern given with `--name`.
     let namePattern: TextPattern?
 
     private typealias Row = (id: String, cells: [any CustomStringConvertible])

@@ -61,7 +61,7 @@ struct CtrProgram: Applet {
         }
     }
 
-    /// With the header first.
+    /// The rows of the table, beginning with the header.
     private func rows(of object: String) -> [[String]] {
         let containers = runtime.containers(ofPod: nil).sorted { $0.id < $1.id }
         switch object {

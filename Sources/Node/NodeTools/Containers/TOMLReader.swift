@@ -5,7 +5,7 @@ import Encoding
 /// Source: TOML 1.0, https://toml.io/en/v1.0.0.
 struct TOMLReader {
     /// The first mistake in the text.
-    struct Mistake: Error {
+    struct ParseError: Error {
         let line: Int
         let reason: String
     }
@@ -14,20 +14,20 @@ struct TOMLReader {
     private static let mostLevels = 32
 
     private var cursor: TextCursor
-    /// The keys of the current table, from the outermost one on.
+    /// The keys of the current table, beginning with the outermost key.
     private var table: [String] = []
     /// The full names of the tables and values so far.
     private var defined: Set<[String]> = []
 
     private init(_ text: String) { cursor = TextCursor(text) }
 
-    /// Returns the values as they are written, by the last part of their keys, whatever their tables.
-    static func assignments(in text: String) throws(Mistake) -> [String: String] {
+    /// Returns the unparsed values, keyed by the last part of their keys. Table names are ignored.
+    static func assignments(in text: String) throws(ParseError) -> [String: String] {
         var reader = TOMLReader(text)
         return try reader.lines()
     }
 
-    private mutating func lines() throws(Mistake) -> [String: String] {
+    private mutating func lines() throws(ParseError) -> [String: String] {
         var assignments: [String: String] = [:]
         skipComments()
         while !cursor.isAtEnd {
@@ -47,7 +47,7 @@ struct TOMLReader {
         return assignments
     }
 
-    private mutating func header() throws(Mistake) {
+    private mutating func header() throws(ParseError) {
         let isArray = cursor.take("[")
         let name = try key(before: isArray ? "]]" : "]")
         // Each element of an array of tables has keys of its own.
@@ -56,14 +56,14 @@ struct TOMLReader {
         table = name
     }
 
-    private mutating func define(_ name: [String]) throws(Mistake) {
+    private mutating func define(_ name: [String]) throws(ParseError) {
         guard defined.insert(name).inserted else {
             throw mistake("\(name.joined(separator: ".")) is already defined")
         }
     }
 
     /// Reads a key such as `plugins."io.containerd.grpc.v1.cri".cni`, and `sign` after it.
-    private mutating func key(before sign: String) throws(Mistake) -> [String] {
+    private mutating func key(before sign: String) throws(ParseError) -> [String] {
         var parts: [String] = []
         repeat {
             skipBlanks()
@@ -77,7 +77,7 @@ struct TOMLReader {
         return parts
     }
 
-    private mutating func value(level: Int) throws(Mistake) -> String {
+    private mutating func value(level: Int) throws(ParseError) -> String {
         guard level < Self.mostLevels else { throw mistake("the value is nested too deeply") }
         skipBlanks()
         let start = cursor.position
@@ -95,7 +95,8 @@ struct TOMLReader {
         return cursor.text(from: start)
     }
 
-    private mutating func elements(until end: String, haveKeys: Bool, level: Int) throws(Mistake) {
+    private mutating func elements(until end: String, haveKeys: Bool, level: Int) throws(ParseError)
+    {
         skipComments()
         while !cursor.take(end) {
             if haveKeys { _ = try key(before: "=") }
@@ -109,7 +110,7 @@ struct TOMLReader {
     }
 
     /// Reads a string in any kind of quotes. Returns nil if no quote comes next.
-    private mutating func string() throws(Mistake) -> String? {
+    private mutating func string() throws(ParseError) -> String? {
         let unfinished = mistake("the string does not end")
         for quotes in ["\"\"\"", "'''"] where cursor.take(quotes) {
             let text = cursor.take(upTo: quotes)
@@ -134,5 +135,7 @@ struct TOMLReader {
         }
     }
 
-    private func mistake(_ reason: String) -> Mistake { Mistake(line: cursor.line, reason: reason) }
+    private func mistake(_ reason: String) -> ParseError {
+        ParseError(line: cursor.line, reason: reason)
+    }
 }

@@ -3,7 +3,7 @@ import PodNetwork
 import Simulation
 import Userland
 
-/// `conntrack -L`: for each connection, the addresses of its packets and those of their answers.
+/// `conntrack -L`: lists each connection with its addresses in the original and the reply direction.
 ///
 /// Differs: `conntrack` lists only translated connections, for two minutes from their start and
 /// without their TCP state.

@@ -18,7 +18,7 @@ struct IPTablesProgram: Applet {
         var table = "filter"
         var command: Character?
         var isNumbered = false
-        /// The chain, then the rule.
+        /// The chain name, followed by the options of the rule.
         var words: [String] = []
 
         private static let long: [String: Character] = [
@@ -82,7 +82,6 @@ struct IPTablesProgram: Applet {
         return 0
     }
 
-    /// `iptables-save`
     static func save(_ call: Call) async throws -> Int32 {
         let options = try Options(call.arguments, "t:", long: ["table": "t"])
         let time = call.time(call.simulation.now, "%a %b %d %H:%M:%S %Y")
@@ -141,7 +140,8 @@ struct IPTablesProgram: Applet {
         }
     }
 
-    /// A line pasted from `iptables-save` names its rule even if `RuleParser` lacks its options.
+    /// Finds a rule's position. A line pasted from `iptables-save` is compared as text, so it may
+    /// have options that `RuleParser` does not support.
     private func find(_ words: [String], in chain: String, of table: RuleTable) throws -> Int {
         func bare(_ text: String) -> String { text.filter { !" \"\\".contains($0) } }
         let pasted = table[chain].firstIndex {

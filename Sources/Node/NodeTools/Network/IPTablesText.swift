@@ -9,7 +9,7 @@ import Userland
 struct IPTablesText {
     let table: RuleTable
 
-    /// The built-in chains, then the others by name.
+    /// The built-in chains, followed by the other chains sorted by name.
     var chains: [String] {
         let builtIn = table.bases.map(\.chain)
         return builtIn + table.chainNames.filter { !builtIn.contains($0) }.sorted()
@@ -20,14 +20,13 @@ struct IPTablesText {
         table.bases.first { $0.chain == chain }.map { $0.dropsByDefault ? "DROP" : "ACCEPT" }
     }
 
-    /// How many rules jump to `chain`.
     func references(to chain: String) -> Int {
         table.chains.values.reduce(0) { $0 + $1.rules.count { $0.action == .jump(chain) } }
     }
 
     // MARK: - iptables-save
 
-    /// The chains and their rules, without the lines around a table.
+    /// The chains and rules in `iptables-save` format, without the table's first and last lines.
     var saved: [String] {
         chains.map { ":\($0) \(policy(of: $0) ?? "-") [0:0]" } + chains.flatMap(appendLines)
     }
@@ -37,7 +36,6 @@ struct IPTablesText {
         table[chain].map { "-A \(chain) " + Self.specification($0) }
     }
 
-    /// A rule as the options of `iptables`.
     static func specification(_ rule: Rule) -> String {
         let target = target(rule.action)
         return (rule.matches.map(option) + ["-j", target.name, target.option]).filter {
@@ -139,7 +137,7 @@ struct IPTablesText {
 
     private static func hex(_ bits: UInt32) -> String { "0x" + String(bits, radix: 16) }
 
-    /// With eleven digits, which show the kernel's rounding: 1/3 is 0.33333333349.
+    /// Formats a probability with eleven digits, which show the kernel's rounding: 1/3 is 0.33333333349.
     private static func probability(_ fraction: Int) -> String {
         let digits = Int((Double(fraction) / Double(1 << 31) * 1e11).rounded())
         return "\(digits / 100_000_000_000)." + padded(digits % 100_000_000_000, 11)

@@ -1,7 +1,7 @@
 import PodNetwork
 import Userland
 
-/// `ipvsadm`: lists the kernel's virtual services, and deletes from them.
+/// `ipvsadm`: lists and deletes the kernel's virtual services and their destinations.
 ///
 /// Differs: `ipvsadm` shows as `InActConn` all connections that a server has been given.
 struct IPVSProgram: Applet {

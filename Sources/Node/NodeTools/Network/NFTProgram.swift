@@ -1,7 +1,7 @@
 import PodNetwork
 import Userland
 
-/// `nft`: lists the tables of nftables, and deletes from them.
+/// `nft`: lists the tables of nftables, and deletes tables or parts of them.
 struct NFTProgram: Applet {
     static let usage = """
         [-a] COMMAND

@@ -21,7 +21,7 @@ struct NFTText {
         table.sets.map(block) + affinitySets + table.chainNames.map(block(ofChain:))
     }
 
-    /// The table called `name` with all its blocks, or with `only` one.
+    /// Formats the table `name` with all its blocks, or with just the block `only`.
     func lines(name: String, only: Block? = nil) -> [String] {
         let parts = (only.map { [$0] } ?? blocks).map {
             ["\t\($0.kind) \($0.name) {"] + $0.body.map { "\t\t" + $0 } + ["\t}"]

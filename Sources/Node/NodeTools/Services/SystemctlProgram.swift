@@ -46,7 +46,7 @@ struct SystemctlProgram: Applet {
         return 0
     }
 
-    /// `kubelet` for `kubelet.service`.
+    /// Removes the suffix from a unit name: `kubelet.service` becomes `kubelet`.
     static func serviceName(_ unit: String) -> String {
         unit.hasSuffix(".service") ? String(unit.dropLast(8)) : unit
     }
@@ -98,7 +98,7 @@ struct SystemctlProgram: Applet {
         return ["status", "is-active"].contains(verb) && service.phase != .running ? 3 : 0
     }
 
-    /// The services that can reload, with the flags that make their program only check its configuration.
+    /// The services that support `reload`, each with the flags that make it only validate its configuration.
     private static let checks = ["haproxy": ["-c", "-q"]]
 
     /// Restarts the service if its configuration is valid, and else leaves it running.
@@ -172,7 +172,7 @@ struct SystemctlProgram: Applet {
 }
 
 extension ServiceManager.Service {
-    /// systemd's two words for the phase.
+    /// systemd's active state and sub-state for this phase.
     fileprivate var states: (active: String, sub: String) {
         switch phase {
         case .inactive: ("inactive", "dead")

@@ -1,13 +1,13 @@
 /// Why bytes could not be parsed as a DNS message.
 package enum DNSFormatError: Error, Hashable, Sendable {
-    /// The message ends before what it announces.
+    /// The message is shorter than its header or a length field says.
     case truncated
-    /// A name is too long, or points in a circle.
+    /// A name is too long, or its compression pointers form a loop.
     case badName
 }
 
 extension DNSMessage {
-    /// Reads a message as it is sent.
+    /// Parses a message from its wire format.
     package init(bytes: [UInt8]) throws(DNSFormatError) {
         var reader = DNSReader(bytes)
         self.init(id: try reader.word())
@@ -31,7 +31,7 @@ extension DNSMessage {
         for _ in 0..<counts[2] { additionals.append(try reader.record()) }
     }
 
-    /// The message as it is sent; names are not compressed.
+    /// The message in wire format. Names are not compressed.
     package var bytes: [UInt8] {
         var writer = DNSWriter()
         writer.word(id)
@@ -76,7 +76,7 @@ private struct DNSReader {
         UInt32(try word()) << 16 | UInt32(try word())
     }
 
-    /// Follows pointers only backwards, so that no message can make it run in a circle.
+    /// Follows compression pointers only backwards, so that no message can cause an endless loop.
     mutating func name() throws(DNSFormatError) -> DNSName {
         var labels: [String] = []
         var length = 0
@@ -149,7 +149,7 @@ private struct DNSWriter {
         word(UInt16(value & 0xffff))
     }
 
-    /// Labels longer than 63 bytes are cut: they cannot be asked for either.
+    /// Labels are truncated to 63 bytes, the most that DNS allows.
     mutating func name(_ name: DNSName) {
         for label in name.labels {
             let text = Array(label.utf8.prefix(63))

@@ -1,7 +1,8 @@
 /// One DNS message: a query or its answer.
 ///
 /// Shared by the server (AddOns/DNS) and the resolver of a container's programs.
-/// Source: RFC 1035 §4. Only what a cluster's DNS speaks: one question, no transfers, no DNSSEC.
+/// Source: RFC 1035 §4. Only what cluster DNS needs is supported: one question, no zone transfers,
+/// no DNSSEC.
 package struct DNSMessage: Hashable, Sendable {
     package var id: UInt16
     package var isResponse = false
@@ -19,7 +20,7 @@ package struct DNSMessage: Hashable, Sendable {
 
     package init(id: UInt16) { self.id = id }
 
-    /// How a server answers; other codes are kept as they came.
+    /// The result code of a response. Unknown codes are preserved.
     package struct ResponseCode: Hashable, Sendable {
         /// 0 to 15.
         package var number: UInt8
@@ -33,12 +34,12 @@ package struct DNSMessage: Hashable, Sendable {
         package static let refused = ResponseCode(number: 5)
     }
 
-    /// A message as it goes over TCP: after its length in two bytes. Source: RFC 1035 §4.2.2.
+    /// A message for TCP: prefixed with its length in two bytes. Source: RFC 1035 §4.2.2.
     package static func framed(_ message: [UInt8]) -> [UInt8] {
         [UInt8(message.count >> 8 & 255), UInt8(message.count & 255)] + message
     }
 
-    /// Takes the first whole message from what came over TCP; nil if more must come first.
+    /// Removes and returns the first complete message of a TCP stream; nil if it is incomplete.
     package static func unframed(_ bytes: inout [UInt8]) -> [UInt8]? {
         guard bytes.count >= 2 else { return nil }
         let length = Int(bytes[0]) << 8 | Int(bytes[1])
@@ -47,7 +48,7 @@ package struct DNSMessage: Hashable, Sendable {
         return Array(bytes[2..<(2 + length)])
     }
 
-    /// The beginning of an answer to this message.
+    /// A response to this message that has no records yet.
     package func reply(_ code: ResponseCode = .noError) -> DNSMessage {
         var reply = DNSMessage(id: id)
         reply.isResponse = true
@@ -102,7 +103,7 @@ package struct DNSRecord: Hashable, Sendable {
         self.data = data
     }
 
-    /// What the record says.
+    /// The record's data.
     package enum Data: Hashable, Sendable {
         /// The bits of an IPv4 address.
         case a(UInt32)
@@ -130,7 +131,7 @@ package struct StartOfAuthority: Hashable, Sendable {
     package var server: DNSName
     package var mailbox: DNSName
     package var serial: UInt32
-    /// Unit: seconds, as the following three.
+    /// Unit: seconds, also for the next three fields.
     package var refresh: UInt32
     package var retry: UInt32
     package var expire: UInt32
@@ -163,10 +164,10 @@ package struct DNSName: Hashable, Sendable, CustomStringConvertible {
 
     package var description: String { labels.isEmpty ? "." : labels.joined(separator: ".") }
 
-    /// In small letters.
+    /// The name in lower case.
     package var lowercased: DNSName { DNSName(labels: labels.map { $0.lowercased() }) }
 
-    /// The labels in front of `zone`, if this name lies in it. Both in small letters.
+    /// The labels before `zone`, if this name is in that zone. Both must be in lower case.
     package func labels(below zone: DNSName) -> [String]? {
         guard labels.count >= zone.labels.count,
             Array(labels.suffix(zone.labels.count)) == zone.labels

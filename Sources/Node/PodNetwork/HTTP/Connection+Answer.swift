@@ -2,9 +2,10 @@ import Encoding
 import Simulation
 
 extension Connection {
-    /// Runs `body`, in which a server answers `request`. If a typed command has sent it, that is an effect of the command.
-    /// If a `Routine` has sent it, the server's work belongs to that pass. An answer that is not `isRepeatable` counts as a change.
-    /// If the state of a lab has sent it, the server's work belongs to that check, and so do the requests that it passes on.
+    /// Runs `body`, in which a server answers `request`, and attributes the work to the sender. For
+    /// a typed command, the request is an effect of the command. For a `Routine`, the work belongs
+    /// to the pass, and an answer that is not `isRepeatable` counts as a change. For a lab's state
+    /// check, the work and any forwarded requests belong to that check.
     package func answer<Answer>(
         _ request: HTTPRequest, status: (Answer) -> Int, isRepeatable: (Answer) -> Bool,
         _ body: () async -> Answer

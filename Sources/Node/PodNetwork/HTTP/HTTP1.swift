@@ -6,9 +6,9 @@ package import Simulation
 /// Bodies by `Content-Length`, by chunks, or up to the end of the connection. One `HTTP1.Reader`
 /// stays with its connection, because it may have read into the next message.
 package enum HTTP1 {
-    /// Unit: bytes; what a head may have.
+    /// Unit: bytes; the maximum size of the start line and the headers.
     static let headLimit = 65_536
-    /// Unit: bytes; what a request's body may have.
+    /// Unit: bytes; the maximum size of a request's body.
     package static let bodyLimit = 16 << 20
 
     /// Reads messages from a connection.
@@ -161,7 +161,7 @@ package enum HTTP1 {
         try await sink.write(fields(first, request.headers) + request.body)
     }
 
-    /// The head of the next response, interim ones (1xx) skipped; its body is still to be read.
+    /// Reads the next response's head, skipping interim (1xx) responses. The body is not read.
     package static func readResponseHead(
         from reader: Reader
     ) async throws(HTTPError) -> HTTPResponse {
@@ -208,7 +208,7 @@ package enum HTTP1 {
         return .length(length)
     }
 
-    /// Gives a body piece by piece.
+    /// Reads a body piece by piece.
     package struct BodyReader: Sendable {
         private let reader: Reader
         private let framing: Framing

@@ -70,7 +70,7 @@ package struct HTTPResponse: Sendable {
             .repeatable
     }
 
-    /// The usual words for a status. Source: RFC 9110, section 15.
+    /// The reason phrase of a status code. Source: RFC 9110, section 15.
     package static func reason(for status: Int) -> String {
         switch status {
         case 100: "Continue"
@@ -109,7 +109,7 @@ package struct HTTPResponse: Sendable {
 
 /// Why an HTTP message could not be read.
 package enum HTTPError: Error, Hashable, Sendable {
-    /// The other end closed in the middle, or before any byte of a response.
+    /// The peer closed the connection in the middle of a message, or before responding.
     case closed(beforeFirstByte: Bool)
     case malformed(String)
     /// A head beyond 64 KiB, or a body beyond the limit.

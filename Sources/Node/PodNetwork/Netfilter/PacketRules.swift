@@ -11,7 +11,7 @@ package final class PacketRules: Sendable {
         case tcp = "TCP"
         case udp = "UDP"
 
-        /// As Linux tools spell it.
+        /// The name as Linux tools spell it.
         package var name: String { self == .tcp ? "tcp" : "udp" }
     }
 
@@ -45,7 +45,7 @@ package final class PacketRules: Sendable {
         state = Confined(simulation, State())
     }
 
-    /// Passes have a stream of their own, so that a skipped pass changes no choice for another client.
+    /// `Routine` passes use a separate stream, so that skipping one does not change other clients' draws.
     var random: RandomStream {
         simulation.random(Routine.pass == nil ? "packet rules" : "packet rules for passes")
     }
@@ -76,7 +76,7 @@ package final class PacketRules: Sendable {
         _modify { yield &state.value.virtualServices }
     }
 
-    /// Gives the ingress and egress rules of the host's pod with an address; nil if it is unrestricted.
+    /// Returns the ingress and egress rules of the local pod with this address; nil if it is unrestricted.
     package var policy: @Sendable (IPv4Address) -> PodPolicy? {
         get { state.value.policy }
         set {
@@ -97,7 +97,7 @@ package final class PacketRules: Sendable {
         state.value.flows.filter { $0.expiry > simulation.now }
     }
 
-    /// Whether something else than kube-proxy has written to the tables.
+    /// Whether anything other than kube-proxy has written to the tables.
     package var hasOtherWriters: Bool { state.value.hasOtherRules }
 
     /// Forgets everything, as a reboot does.

@@ -5,11 +5,11 @@ package struct Packet: Hashable, Sendable {
     package var source: Endpoint
     package var destination: Endpoint
     package let transport: PacketRules.Transport
-    /// Set by rules for later rules on the same host.
+    /// A mark that rules set for later rules on the same host.
     var mark: UInt32 = 0
 }
 
-/// One rule of the kernel's packet filter: if all matches hold, the action is taken.
+/// One rule of the kernel's packet filter: if a packet meets all conditions, the action is taken.
 ///
 /// `iptables` and `nft` are two notations for the same rules.
 package struct Rule: Hashable, Sendable {
@@ -32,7 +32,7 @@ package struct Rule: Hashable, Sendable {
         case port(PacketRules.Transport, Int?)
         case localSource
         case localDestination
-        /// Holds at random, with the probability `fraction` / 2^31.
+        /// Matches at random, with the probability `fraction` / 2^31.
         case random(fraction: Int)
         case mark(UInt32)
         /// Conntrack states, such as `NEW` for the first packet, and `ESTABLISHED` for later ones and replies.
@@ -40,14 +40,14 @@ package struct Rule: Hashable, Sendable {
         case member(Key, set: String)
         /// The source was added to `list` within the last `seconds`.
         case recent(list: String, seconds: Int)
-        /// Always holds, and adds the source to `list`.
+        /// Always matches, and adds the source to `list`.
         case remember(list: String)
-        /// Always holds.
+        /// Always matches.
         case comment(String)
-        /// Always holds; names an nfacct counter.
+        /// Always matches; names an nfacct counter.
         case accounting(String)
 
-        /// Holds for one packet in `count`.
+        /// Matches one packet in `count`.
         package static func one(in count: Int) -> Match {
             .random(fraction: Int((Double(1 << 31) / Double(count)).rounded()))
         }
@@ -57,7 +57,7 @@ package struct Rule: Hashable, Sendable {
     package enum Action: Hashable, Sendable {
         case accept, drop, reject, `return`
         case jump(String)
-        /// Like `jump`, but does not come back.
+        /// Like `jump`, but does not return to the calling chain.
         case goto(String)
         case gotoRandom([String])
         /// Takes the action that `map` has for the packet, if any.
@@ -88,7 +88,7 @@ package struct Rule: Hashable, Sendable {
 }
 
 extension IPv4Block {
-    /// As Linux tools print it: a single address without `/32`.
+    /// The block as Linux tools print it: a single address has no `/32`.
     package var shortDescription: String { count == 1 ? base.description : description }
 }
 

@@ -22,7 +22,7 @@ package struct RuleTable: Sendable {
         package let hook: Hook
         /// Lower numbers run first: -100 for DNAT, 0 for filters, 100 for masquerading.
         package let priority: Int
-        /// What happens to a packet for which no rule has a verdict.
+        /// The chain's policy: whether to drop a packet for which no rule has a verdict.
         package var dropsByDefault = false
     }
 
@@ -32,7 +32,7 @@ package struct RuleTable: Sendable {
         package let key: Rule.Key
         package let isMap: Bool
         package let comment: String
-        /// By `Rule.Key.text`. The elements of a set have no action.
+        /// The elements, keyed by `Rule.Key.text`. Only the elements of a map have an action.
         package var elements: [String: (action: Rule.Action?, comment: String?)] = [:]
 
         /// An empty set or map.
@@ -48,7 +48,7 @@ package struct RuleTable: Sendable {
     package var bases: [Base] = []
     package var sets: [ElementSet] = []
     package private(set) var chains: [String: Chain] = [:]
-    /// In the order of their creation.
+    /// The chain names, in the order of their creation.
     package private(set) var chainNames: [String] = []
 
     /// An empty table.

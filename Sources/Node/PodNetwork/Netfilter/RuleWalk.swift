@@ -8,16 +8,16 @@ struct RuleWalk {
     private(set) var packet: Packet
     private let host: NetworkNamespace
     private let rules: PacketRules
-    /// Nil if no rule can act on the packet.
+    /// The host's rule tables; nil if no rule can act on the packet.
     private let tables: RuleSet?
     /// Whether the packet belongs to an open connection, and is not its first one.
     private let isEstablished: Bool
     /// The address that masquerading gives to the packet.
     private var outgoing = IPv4Address.any
-    /// Chains that jump to each other in a circle use this up, and the packet is dropped.
+    /// The remaining jumps. If chains form a loop, this reaches 0 and the packet is dropped.
     private var jumpsLeft = Defaults.jumpsMax
 
-    /// The chain whose rule or policy has last decided on the packet; nil for IPVS.
+    /// The chain whose rule or policy gave the last verdict on the packet; nil for IPVS.
     private(set) var decidingChain: String?
     /// The chain whose rule has replaced the destination.
     private(set) var rewritingChain: String?
@@ -85,7 +85,7 @@ struct RuleWalk {
             return transport == packet.transport && (port == nil || port == packet.destination.port)
         case .localSource: return host.owns(packet.source.address)
         case .localDestination: return host.owns(packet.destination.address)
-        // TCP repeats a lost packet, so only a rule that takes every packet stops an open connection.
+        // TCP retransmits, so a random rule stops an open connection only if it matches every packet.
         case .random(let fraction) where isEstablished: return fraction >= 1 << 31
         case .random(let fraction): return rules.random.int(in: 0..<1 << 31) < fraction
         case .mark(let bits): return packet.mark & bits == bits

@@ -1,7 +1,7 @@
 package import Encoding
 package import Simulation
 
-/// An address and port whose connections go to real servers in turn (round robin).
+/// An IPVS service: an address and port whose connections go to real servers by round robin.
 ///
 /// Upstream: Linux net/netfilter/ipvs/ip_vs_rr.c.
 package struct VirtualService: Sendable {

@@ -10,9 +10,9 @@ import PodNetwork
 /// ```
 /// Upstream: kubernetes pkg/proxy/iptables/proxier.go syncProxyRules.
 struct IPTablesRules {
-    /// The pods' network; traffic from elsewhere is masqueraded so that answers come back here.
+    /// The pod network. Traffic from other sources is masqueraded, so that replies return through this node.
     let clusterCIDR: IPv4Block?
-    /// The only addresses that take node ports; nil for all of the node's.
+    /// The addresses at which node ports are open; nil for all addresses of the node.
     var nodePortIPs: [IPv4Address]?
     var hasLocalhostNodePorts = true
 
@@ -39,7 +39,6 @@ struct IPTablesRules {
         tables.nat["KUBE-SERVICES"] += nodePortMatches.map { Rule($0, .jump("KUBE-NODEPORTS")) }
     }
 
-    /// The matches of each rule that leads to the node ports.
     private var nodePortMatches: [[Rule.Match]] {
         let note = Rule.Match.comment(
             "kubernetes service nodeports; NOTE: this must be the last rule in this chain")
@@ -125,7 +124,8 @@ struct IPTablesRules {
             let left = endpoints.count - index
             choices.append(Rule(left > 1 ? [comment, .one(in: left)] : [comment], .jump(own)))
             nat[own] = [
-                // A pod that reaches itself through its Service must not see its own address.
+                // Masquerade traffic from a pod to itself through its Service, so that the source
+                // address differs.
                 Rule([.source(endpoint.address.block), .comment(port.name)], markForMasquerade),
                 Rule(translation + [.port(port.transport, nil)], .dnat(endpoint)),
             ]
@@ -133,7 +133,8 @@ struct IPTablesRules {
         nat[chain] += choices
     }
 
-    /// Without any endpoint a connection is rejected; without a local one it is dropped.
+    /// Adds rules that reject a connection if the Service has no endpoints, or drop it if the
+    /// Service needs a local endpoint and has none.
     private static func writeRefusals(_ port: ProxiedPort, _ filter: inout RuleTable) {
         if let number = port.healthCheckNodePort {
             filter["KUBE-NODEPORTS"].append(
@@ -160,7 +161,7 @@ struct IPTablesRules {
 
     // MARK: - The same on every node
 
-    /// The jumps from the built-in chains, and masquerading; mode ipvs uses them, too.
+    /// Writes the jumps from the built-in chains, and the masquerade rules. The ipvs mode also uses them.
     static func writeNATFrame(_ nat: inout RuleTable) {
         for chain in ["KUBE-SERVICES", "KUBE-PROXY-CANARY"] { nat.add(chain) }
         for chain in ["PREROUTING", "OUTPUT"] {
@@ -218,7 +219,7 @@ struct IPTablesRules {
 }
 
 extension ProxiedPort {
-    /// `KUBE-SVC-CDGGSHYLG3RE2FKL`
+    /// A chain name such as `KUBE-SVC-CDGGSHYLG3RE2FKL`.
     fileprivate func chain(_ kind: String, _ endpoint: String = "") -> String {
         "KUBE-\(kind)-" + Self.hash(name + transport.name + endpoint, length: 16)
     }

@@ -1,9 +1,9 @@
 import Encoding
 import PodNetwork
 
-/// Mode ipvs: the node owns every Service address, and the kernel's load balancer takes turns.
+/// Mode ipvs: the node owns every Service address, and the kernel picks endpoints round-robin.
 ///
-/// A fixed number of iptables rules, which search sets, does the masquerading.
+/// Masquerading uses a fixed number of iptables rules, which look up addresses in IP sets.
 ///
 /// Upstream: kubernetes pkg/proxy/ipvs/proxier.go syncProxyRules.
 /// Differs: mode ipvs has only the scheduler `rr`, and of upstream's ipsets only those that select
@@ -15,7 +15,7 @@ struct IPVSRules: Sendable {
     /// The dummy interface that holds the Services' addresses.
     static let device = "kube-ipvs0"
 
-    /// Replaces the host's virtual services; those that stay keep their turn and their counters.
+    /// Replaces the host's virtual services. Existing ones keep their round-robin position and counters.
     func writeServices(on host: NetworkNamespace) {
         let rules = host.network.rules(of: host)
         let old = Dictionary(grouping: rules.virtualServices, by: \.frontend)

@@ -192,7 +192,7 @@ struct NFTablesRules {
 }
 
 extension ProxiedPort {
-    /// `service-SUSTUHLJ-default/web/tcp/http`
+    /// A chain name such as `service-SUSTUHLJ-default/web/tcp/http`.
     fileprivate func nftName(_ kind: String, _ endpoint: Endpoint? = nil) -> String {
         let path =
             "\(service)/\(transport.name)/\(portName)"

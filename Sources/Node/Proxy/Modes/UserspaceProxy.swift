@@ -19,7 +19,7 @@ final class UserspaceProxy: Sendable {
 
     private let host: NetworkNamespace
     private let simulation: Simulation
-    /// By `ProxiedPort.portalName`.
+    /// The open local ports, by `ProxiedPort.portalName`.
     private let portals: Confined<[String: Portal]>
 
     init(_ host: NetworkNamespace) {
@@ -46,7 +46,7 @@ final class UserspaceProxy: Sendable {
         }
     }
 
-    /// The rules that lead the Services' addresses to the local ports.
+    /// Writes the rules that redirect the Services' addresses to the local ports.
     static func write(
         _ served: [(port: ProxiedPort, local: Int)], nodeIP: IPv4Address, to nat: inout RuleTable
     ) {

@@ -8,13 +8,13 @@ package import Simulation
 /// `main` may throw: a broken pipe ends it as SIGPIPE would, a cancelled task ends it silently,
 /// and an `AppletFailure` is shown with the program's name in front.
 package protocol Applet: Program {
-    /// How the program is called, for its own help.
+    /// The synopsis of the arguments, which the program's help shows.
     static var usage: String { get }
 
-    /// The same for one program of a type that stands for many.
+    /// The synopsis of this instance, for a type that implements several programs.
     var help: String { get }
 
-    /// The program itself.
+    /// Runs the program and returns its exit code.
     func main(_ call: Call) async throws -> Int32
 }
 
@@ -29,7 +29,7 @@ extension Applet {
             return code
         } catch let failure as AppletFailure {
             try? await call.flush()
-            // Why a program has failed is news from the machine.
+            // The error text comes from the machine, so it does not count as typed by the learner.
             TypedWork.current?.learn(from: .world)
             guard let (text, status) = call.text(for: failure, usage: help) else {
                 try? await process.output.write("Usage: \(call.name) \(help)\n")
@@ -52,14 +52,14 @@ extension Applet {
     }
 }
 
-/// Why an applet gave up.
+/// An error that ends an applet, with its message and exit code.
 package struct AppletFailure: Error {
     /// The text, without the name of the program.
     package var message: String
     var status: Int32
-    /// Shows how the program is called, too.
+    /// Whether the usage text is printed after the message.
     var showsUsage: Bool
-    /// An option that the program's table lacks, or that lacks its value.
+    /// The option that caused the error: it is not in the program's table, or has no value.
     var option: (word: String, lacksValue: Bool)?
     var isRefusal = false
 
@@ -69,7 +69,7 @@ package struct AppletFailure: Error {
         self.showsUsage = showsUsage
     }
 
-    /// The refusal of something that the real program has; it shows what is supported.
+    /// The error for a feature that only the real program has. The usage text follows it.
     package static func unsupported(_ what: String) -> AppletFailure {
         var failure = AppletFailure(
             "\(what) is not supported by Kubarium", status: 2, showsUsage: true)
@@ -77,7 +77,7 @@ package struct AppletFailure: Error {
         return failure
     }
 
-    /// A limit of Kubarium's is reached, which the real program lacks. Unit: of `limit`: bytes.
+    /// The error for input beyond Kubarium's own memory limit. Unit: of `limit`: bytes.
     package static func outOfMemory(limit: Int? = nil, status: Int32 = 1) -> AppletFailure {
         let megabytes = (limit ?? ShellLimits.inputBytes) >> 20
         return AppletFailure(
@@ -85,7 +85,7 @@ package struct AppletFailure: Error {
             status: status)
     }
 
-    /// The complaint about `word`, which has its dashes.
+    /// The error for an unknown option or a missing value. `word` includes the dashes.
     package static func option(_ word: String, lacksValue: Bool = false) -> AppletFailure {
         var failure = AppletFailure(
             lacksValue
@@ -99,9 +99,9 @@ package struct AppletFailure: Error {
 /// One run of an applet: its process, its arguments, and buffered output.
 package final class Call: Sendable {
     package let process: Process
-    /// The name it was called by, without the directory.
+    /// The name by which the program was called, without the directory.
     package let name: String
-    /// Without the name.
+    /// The arguments, without the program's name.
     package let arguments: [String]
     private let buffer: Confined<[UInt8]>
 
@@ -115,7 +115,7 @@ package final class Call: Sendable {
     package var simulation: Simulation { process.simulation }
     package var files: FileSystem { process.files }
 
-    /// Writes to standard output, gathered into larger pieces.
+    /// Writes to standard output through a buffer.
     package func write(_ bytes: some Sequence<UInt8>) async throws {
         buffer.value += bytes
         if buffer.value.count >= 16_384 { try await flush() }
@@ -123,7 +123,7 @@ package final class Call: Sendable {
 
     package func print(_ line: String) async throws { try await write((line + "\n").utf8) }
 
-    /// Hands on what was gathered.
+    /// Writes the buffered output.
     package func flush() async throws {
         let bytes = buffer.value
         guard !bytes.isEmpty else { return }
@@ -184,12 +184,12 @@ package final class Call: Sendable {
     package func content(_ path: String) async throws -> [UInt8] {
         if path == "-" { return try await all(of: process.input) }
         let source = try open(path)
-        // A device without an end is cut off where a real one would exhaust the memory.
+        // Read only the start of an endless device; a real program would run out of memory.
         if source is EndlessSource { return try await source.read(upTo: 4096) ?? [] }
         return try await all(of: source)
     }
 
-    /// Everything that `source` has, as far as it fits the memory.
+    /// Reads `source` to its end. Throws if the data exceeds the memory limit.
     func all(of source: any ByteSource) async throws -> [UInt8] {
         guard let all = try await source.allThatFits() else { throw AppletFailure.outOfMemory() }
         return all
@@ -205,7 +205,7 @@ package final class Call: Sendable {
         }
     }
 
-    /// How programs word a file that cannot be opened; the others only name it.
+    /// Each GNU program's message for a file that it cannot open. Others print only the name.
     private static let gnuOpenErrors = [
         "head": "cannot open 'FILE' for reading", "tail": "cannot open 'FILE' for reading",
         "split": "cannot open 'FILE' for reading",
@@ -217,7 +217,7 @@ package final class Call: Sendable {
             "cat", "md5sum", "sha1sum", "sha256sum", "sha512sum", "tail", "uniq",
         ].map { ($0, "can't open 'FILE'") })
 
-    /// Replaces the content of a file, or makes it.
+    /// Replaces the content of a file, or creates the file.
     package func replace(_ path: String, with bytes: [UInt8]) throws {
         try attempt(path) { () throws(FileError) in
             if let file = try process.openForWriting(path, appends: false) as? FileSink {
@@ -226,13 +226,13 @@ package final class Call: Sendable {
         }
     }
 
-    /// The next line; what was printed is shown before the program waits for it.
+    /// Reads the next line. Flushes the output first if the read has to wait.
     func nextLine(_ reader: inout LineReader) async throws -> [UInt8]? {
         if !reader.hasLine { try await flush() }
         return try await reader.next()
     }
 
-    /// Runs `body` for each line of the named files or of standard input, as it comes.
+    /// Runs `body` for each line of the named files or of standard input, as soon as it is read.
     func forEachLine(
         _ names: [String], end: UInt8 = .newline, _ body: ([UInt8]) async throws -> Void
     ) async throws -> Int32 {
@@ -258,18 +258,18 @@ package final class Call: Sendable {
         return status
     }
 
-    /// Runs `body` for each named file, or for standard input; a file that fails is reported and
-    /// makes the exit code 1. With `sumsUp` it is read by `contentToSumUp`.
+    /// Runs `body` for each named file, or for standard input. An unreadable file is reported and
+    /// makes the exit code 1. With `spinsIfEndless`, files are read by `contentOrSpin`.
     func forEachFile(
-        _ names: [String], sumsUp: Bool = false,
+        _ names: [String], spinsIfEndless: Bool = false,
         _ body: (_ name: String, _ content: [UInt8]) async throws -> Void
     ) async throws -> Int32 {
         try await forEach(names.isEmpty ? ["-"] : names) {
-            try await body($0, try await sumsUp ? contentToSumUp($0) : content($0))
+            try await body($0, try await spinsIfEndless ? contentOrSpin($0) : content($0))
         }
     }
 
-    /// Asks a question on standard error; only an answer that begins with y is a yes.
+    /// Asks a question on standard error. Returns true if the answer begins with `y` or `Y`.
     package func confirm(_ question: String, isNamed: Bool = true) async throws -> Bool {
         try await flush()
         try await process.error.write(isNamed ? "\(name): \(question)" : question)

@@ -2,7 +2,7 @@ import Machine
 import Simulation
 
 extension Call {
-    /// The file with the image's name that marks a stand-in of the catalog.
+    /// This file exists only in stand-in images, and contains the image's name.
     private static let standInMark = "/usr/lib/stand-in"
 
     /// Notes a gap if `path` is missing here, but a real machine or image may have it.
@@ -12,7 +12,7 @@ extension Call {
         if isBelow("/proc") || isBelow("/sys") {
             return simulation.gaps.note(.standIn("the kernel's files, which lack \(place)"))
         }
-        // The image has no files in a volume or in /tmp.
+        // The real image would have no files in a volume or in /tmp either.
         guard !isBelow("/tmp"), !files.mounts.contains(where: { isBelow($0.path) }),
             let image = TypedWork.apart({ files.text(Self.standInMark) })
         else { return }

@@ -1,15 +1,16 @@
 import Machine
 import Simulation
 
-/// Streams without end, with which courses make load. Where they can have no effect, a program spins (`Work`).
+/// Endless streams, which courses use to generate load. If the data has no effect, the program only
+/// counts as busy and computes nothing: it *spins* (`Work`).
 ///
 /// ```
 /// yes > /dev/null                  the writer spins
 /// cat /dev/urandom | md5sum        the reader spins, and the writer waits at the full pipe
 /// ```
 extension Call {
-    /// Runs `write`, which writes to `sink` until it fails if `isEndless`.
-    func pour(into sink: any ByteSink, isEndless: Bool, _ write: () async throws -> Void)
+    /// Runs `write`. If `isEndless` and `sink` discards its input, the process spins instead.
+    func writeOrSpin(into sink: any ByteSink, isEndless: Bool, _ write: () async throws -> Void)
         async throws
     {
         guard isEndless else { return try await write() }
@@ -19,15 +20,15 @@ extension Call {
         try await write()
     }
 
-    /// The whole content of a file, for a program whose real one keeps none of it and is silent until its end.
+    /// Reads a whole file for a program such as `wc`, which prints only after its input has ended.
     ///
-    /// A pipe is read up to the limit first: `timeout 1 yes | wc -l` has a result.
-    func contentToSumUp(_ path: String) async throws -> [UInt8] {
+    /// A pipe is first read up to the memory limit, so that `timeout 1 yes | wc -l` has a result.
+    func contentOrSpin(_ path: String) async throws -> [UInt8] {
         let source = try open(path)
         if !(source is EndlessSource), let all = try await source.allThatFits() { return all }
         if source.isEndless {
             try await flush()
-            try await process.work.spinInVain(until: source.waitWhileEndless)
+            try await process.work.spinAsBusyLoop(until: source.waitWhileEndless)
         }
         throw AppletFailure.outOfMemory()
     }

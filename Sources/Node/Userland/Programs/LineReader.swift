@@ -4,14 +4,14 @@ package import Simulation
 package struct LineReader {
     private let source: any ByteSource
     private let end: UInt8
-    /// Unit: bytes. With 1, nothing behind a line is taken from the next reader.
+    /// Unit: bytes per read. With 1, the reader consumes nothing after the end of a line.
     private let chunk: Int
     private var buffer: [UInt8] = []
     private var position = 0
-    /// Where the search for the next newline goes on.
+    /// The position at which the search for the next newline continues.
     private var searched = 0
     private var isAtEnd = false
-    /// Whether the last line given ended in a newline.
+    /// Whether the last line returned ended in a newline.
     package private(set) var lastHadNewline = true
 
     package init(_ source: any ByteSource, end: UInt8 = 10, chunk: Int = 65_536) {
@@ -20,7 +20,7 @@ package struct LineReader {
         self.chunk = chunk
     }
 
-    /// Whether `next` can answer without waiting.
+    /// Whether `next` can return without waiting.
     package var hasLine: Bool { isAtEnd || buffer[max(position, searched)...].contains(end) }
 
     /// The next line without its newline; nil at the end.

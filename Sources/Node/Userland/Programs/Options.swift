@@ -2,9 +2,10 @@ import Simulation
 
 /// The options of a command line, parsed like getopt_long(3) against the program's table.
 ///
-/// A table lists the options that act, as in `"n,lines= q,quiet,silent color=?"`: the names of one option are
-/// joined by commas; `=` says that it takes a value, `=?` that a value may be attached. An option that is not in
-/// the table is never ignored: `Call.text(for:)` refuses it by name, or calls it unknown if the real program does.
+/// A table lists the supported options, as in `"n,lines= q,quiet,silent color=?"`: the names of one
+/// option are joined by commas; `=` says that it takes a value, `=?` that a value may be attached.
+/// An option that is not in the table is never ignored: `Call.text(for:)` refuses it by name, or
+/// reports it as unknown if the real program does not know it either.
 package struct Options {
     private struct Entry {
         enum Value { case none, required, optional }
@@ -16,13 +17,13 @@ package struct Options {
     /// The words that are not options.
     package private(set) var operands: [String] = []
     private let entries: [Entry]
-    /// Each under its first name, in the order of the command line.
+    /// The options in command-line order, each stored under its first name in the table.
     private(set) var given: [(name: String, value: String)] = []
-    /// What the real program of this machine knows; only those of its options count.
+    /// The options of the real BusyBox program; others are refused. Nil for GNU programs.
     private var real: RealOptions?
     private var allowsAbbreviations = false
 
-    /// `stopsAtOperand` leaves options after the first operand alone, as `env` and `xargs` need.
+    /// With `stopsAtOperand`, parsing stops at the first operand, as `env` and `xargs` need.
     package init(_ words: some Sequence<String>, table: String, stopsAtOperand: Bool = false)
         throws(AppletFailure)
     {
@@ -30,7 +31,7 @@ package struct Options {
         try read(Array(words)[...], stopsAtOperand, digits: nil)
     }
 
-    /// The options of a program that GNU and BusyBox both have. `digits` is the option that `-5` means.
+    /// Parses the options of a GNU or BusyBox program. `digits` names the option that a number such as `-5` sets.
     init(_ call: Call, _ table: String, stopsAtOperand: Bool = false, digits: String? = nil)
         throws(AppletFailure)
     {
@@ -159,7 +160,7 @@ package struct Options {
             .first
     }
 
-    /// The value of an option as a number from 0.
+    /// The value of an option as a non-negative number.
     package func number(_ name: String) throws(AppletFailure) -> Int? {
         guard let word = self[name] else { return nil }
         guard let number = Int(word), number >= 0 else {
@@ -168,7 +169,7 @@ package struct Options {
         return number
     }
 
-    /// What the value of an option means.
+    /// Looks up the value of an option in `meanings`.
     ///
     /// - Throws: A refusal for any other value.
     package func choice<Meaning>(_ name: String, _ meanings: [String: Meaning])
@@ -183,7 +184,7 @@ package struct Options {
 
     /// The operand at `index`.
     ///
-    /// - Throws: A sentence that calls the missing one `name`.
+    /// - Throws: If the operand is missing. The message calls it `name`.
     package func operand(_ index: Int, _ name: String) throws(AppletFailure) -> String {
         guard index < operands.count else {
             throw AppletFailure("\(name) is missing", showsUsage: true)
@@ -191,7 +192,7 @@ package struct Options {
         return operands[index]
     }
 
-    /// - Throws: Unless the number of operands is in `counts`.
+    /// - Throws: If the number of operands is not in `counts`.
     func expectOperands(_ counts: some RangeExpression<Int>, status: Int32 = 1)
         throws(AppletFailure)
     {
@@ -202,15 +203,15 @@ package struct Options {
             showsUsage: true)
     }
 
-    /// Takes the first operand away.
+    /// Removes and returns the first operand.
     mutating func takeOperand() -> String? { operands.isEmpty ? nil : operands.removeFirst() }
 
-    /// What ends a line: a zero byte with `-z`.
+    /// The line terminator: a zero byte with `-z`, otherwise a newline.
     var lineEnd: UInt8 { has("z") ? 0 : .newline }
 }
 
 extension StringProtocol {
-    /// What stands before and after the first `separator`; nil without one.
+    /// The text before and after the first `separator`; nil if there is no separator.
     package func halves(at separator: Character) -> (String, String)? {
         firstIndex(of: separator).map { (String(self[..<$0]), String(self[index(after: $0)...])) }
     }

@@ -1,6 +1,6 @@
 import Machine
 
-/// The options that a real program knows, so that a missing one is not blamed on the learner.
+/// The options of a real program, used to distinguish unsupported options from invalid ones.
 ///
 /// `make compare WITH=tools` asks the real programs and writes `RealOptionsData.swift`.
 struct RealOptions: Sendable {
@@ -23,7 +23,7 @@ struct RealOptions: Sendable {
         }
     }
 
-    /// `option` has its dashes; a long one may be cut short.
+    /// Whether the program has `option`, which includes its dashes. A long one may be abbreviated.
     func has(_ option: String) -> Bool {
         option.hasPrefix("--")
             ? names.contains { $0.hasPrefix(option.dropFirst(2)) }
@@ -39,12 +39,12 @@ extension Process {
 extension Call {
     var isGNU: Bool { process.hasGNUTools }
 
-    /// The one of two wordings that this machine has.
+    /// Chooses the GNU or the BusyBox wording, to match this machine.
     func says(gnu: String, busyBox: String) -> String { isGNU ? gnu : busyBox }
 
     var cannot: String { says(gnu: "cannot", busyBox: "can't") }
 
-    /// What a program writes when it gives up, and its exit code. Nil if the learner has asked for `--help`.
+    /// The error text and the exit code for `failure`; nil if the learner has asked for `--help`.
     func text(for failure: AppletFailure, usage: String) -> (text: String, status: Int32)? {
         let isGo = ["helm", "yq"].contains(name)
         let isGNU = isGNU && RealOptions.gnu[name] != nil

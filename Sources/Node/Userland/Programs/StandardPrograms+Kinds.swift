@@ -2,7 +2,7 @@ import Machine
 import Simulation
 
 extension StandardPrograms {
-    /// A program that is not named here acts: its output counts as a fact, and `undo` takes it back.
+    /// Declares each program's `ProgramKind`. The default is `.acts`: it may read and change anything.
     static func declareKinds(in catalog: inout ProgramCatalog) {
         catalog.declare(.text, text.map(\.0))
         catalog.declare(

@@ -12,7 +12,7 @@ package enum StandardPrograms {
         return catalog
     }
 
-    /// What a host has of them.
+    /// The names of the programs that are installed on a host.
     package static var hostNames: [String] { (shells + applets + tools).map(\.0) }
 
     private static let shells: [(String, any Program)] = [
@@ -24,13 +24,13 @@ package enum StandardPrograms {
 
 /// The names under which BusyBox is linked in an image.
 package enum BusyboxApplets {
-    /// Sorted. A file for each, with the content `#!program NAME`, makes up an image's `/bin`.
+    /// The sorted names. An image's `/bin` has a file with `#!program NAME` for each.
     package static var names: [String] {
         var names = StandardPrograms.applets.map(\.0) + ["sh", "ash"]
         names.removeAll { notBusybox.contains($0) }
         return names.sorted { $0.utf8.lexicographicallyPrecedes($1.utf8) }
     }
 
-    /// Programs that other systems have.
+    /// The programs that BusyBox does not include.
     private static let notBusybox: Set<String> = ["curl", "dig", "getent", "man", "ss", "sudo"]
 }

@@ -11,12 +11,12 @@ struct Arithmetic {
     private let bytes: [UInt8]
     private var position = 0
     private var depth: Int
-    /// Operands after a decided `&&`, `||` or `?:` are read but change nothing.
+    /// False in an operand that `&&`, `||` or `?:` skips: it is parsed, but has no effect.
     private var isLive = true
     private var variables: [String: String]
-    /// What the expression assigned, in order.
+    /// The assignments that the expression has made, in order.
     private(set) var assignments: [(name: String, value: Int)] = []
-    /// The first variable that was read and is not set; an element of an array does not count.
+    /// The first unset variable that was read. Array elements are not counted.
     private(set) var unsetName: String?
     private let lookUp: (String) -> String?
 
@@ -43,7 +43,7 @@ struct Arithmetic {
         while position < bytes.count, bytes[position].isSpace { position += 1 }
     }
 
-    /// Takes the operator if it comes next and no longer one does.
+    /// Consumes the operator `text` if it comes next and is not followed by one of `others`.
     private mutating func take(_ text: String, unlessFollowedBy others: String = "") -> Bool {
         skipSpace()
         let wanted = text.bytes

@@ -81,7 +81,7 @@ extension Interpreter {
         }
     }
 
-    /// `path` with `~` for home.
+    /// `path` with the home directory replaced by `~`.
     func abbreviated(_ path: String) -> String {
         let home = state.value("HOME") ?? process.machine.user.home
         return home.count > 1 && (path + "/").hasPrefix(home + "/")

@@ -37,7 +37,7 @@ extension Builtins {
 }
 
 extension Interpreter {
-    /// Keeps what was typed for `history`.
+    /// Adds a typed line to the history.
     func remember(_ text: String) {
         let lines = text.split(separator: "\n")
         guard lines.contains(where: { !$0.allSatisfy(\.isWhitespace) }) else { return }

@@ -17,7 +17,7 @@ extension Builtins {
             shell.state.jobs.removeAll { options.has("a") || numbers.contains($0.number) }
             return 0
         },
-        // Nothing is remembered, so it only says whether the programs are there.
+        // The shell caches no paths, so `hash` only checks that the programs exist.
         "hash": { shell, arguments, _ in
             let missing = try options(arguments, "r", missing: "dlpt").operands.first {
                 shell.process.programs(named: $0, path: shell.state.value("PATH") ?? "").isEmpty
@@ -177,7 +177,7 @@ extension Interpreter {
             "[\(job.number)]\(mark)  \(showsID ? "\(job.process.process.id) " : "")\(status.leftAligned(24))\(job.text)\(ending)\n"
     }
 
-    /// Catches a signal, or lets it end the shell again.
+    /// Installs a handler for a signal, or restores the default action.
     func setHandler(_ name: String, isSet: Bool) {
         guard let signal = SignalName.signal(name), signal != .kill else { return }
         guard isSet else { return process.handle(signal, nil) }
@@ -190,7 +190,7 @@ extension Interpreter {
 
 /// Names and numbers of signals.
 package enum SignalName {
-    /// In the order of their numbers, from 1. Source: Linux signal(7) on x86.
+    /// The names, in signal number order from 1. Source: Linux signal(7) on x86.
     static let all = [
         "HUP", "INT", "QUIT", "ILL", "TRAP", "ABRT", "BUS", "FPE", "KILL", "USR1", "SEGV", "USR2",
         "PIPE", "ALRM", "TERM", "STKFLT", "CHLD", "CONT", "STOP", "TSTP", "TTIN", "TTOU", "URG",

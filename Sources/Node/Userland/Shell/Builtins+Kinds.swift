@@ -1,7 +1,7 @@
 import Simulation
 
 extension Builtins {
-    /// The builtins that change nothing in the shell, or report it. All others act.
+    /// The `ProgramKind` of each builtin. A builtin that is not listed has the kind `.acts`.
     static let kinds: [String: ProgramKind] = [
         ":": .text, "true": .text, "false": .text, "echo": .text, "printf": .text, "test": .text,
         "[": .text, "read": .text,

@@ -98,7 +98,7 @@ extension Builtins {
         while end > index, isBlank(end - 1) { end -= 1 }
         for (position, name) in names.enumerated() {
             if position == names.count - 1 {
-                // A separator behind the last field is dropped if it is the only one left.
+                // Drop a trailing separator if it is the only separator in the rest of the line.
                 if index < end, (index..<end).first(where: isSeparator) == end - 1 { end -= 1 }
                 try shell.assign(name, text(characters[index..<end].map(\.byte)))
                 return

@@ -5,7 +5,7 @@ import Simulation
 extension Builtins {
     static let settings: [String: Builtin] = ["set": set, "shopt": shopt, "umask": umask]
 
-    /// Nil for an option that changes nothing here.
+    /// Looks up a shell option by name. Returns nil for an option that is accepted and ignored.
     private static func option(_ name: String, among known: [ShellOption], or failure: ShellFailure)
         throws -> ShellOption?
     {

@@ -29,7 +29,7 @@ enum Builtins {
         "false": { _, _, _ in 1 },
         "echo": { shell, arguments, io in
             let words = Array(arguments.dropFirst())
-            // Only an option or a backslash tells dash's `echo` from the others.
+            // dash's `echo` differs from the others only if there is an option or a backslash.
             let isDash =
                 !shell.state.dialect.isBash
                 && (words.first?.hasPrefix("-") == true || words.contains { $0.contains("\\") })
@@ -69,7 +69,7 @@ enum Builtins {
 
     ]
 
-    /// Builtins of real shells that have no meaning here.
+    /// Builtins of real shells that are not supported.
     static let refused: [String: Builtin] = Dictionary(
         uniqueKeysWithValues: [
             "times", "fc", "ulimit", "bind", "suspend", "enable", "caller", "compgen", "compopt",
@@ -77,7 +77,7 @@ enum Builtins {
             (name, { _, _, _ in throw ShellFailure.unsupported(name) } as Builtin)
         })
 
-    /// The options of a builtin; bash has the letters `missing`, too.
+    /// Parses a builtin's options. `missing` lists bash's option letters that are not supported.
     static func options(_ arguments: [String], _ table: String, missing: String = "") throws
         -> Options
     {
@@ -177,7 +177,7 @@ enum Builtins {
         "in", "{", "}", "!", "[[", "]]", "function", "time",
     ]
 
-    /// What `name` can mean, in the order in which the shell looks.
+    /// The meanings of the command `name`, in the shell's lookup order.
     private static func meanings(of name: String, _ shell: Interpreter) -> [(
         kind: String, sentence: String, word: String
     )] {
@@ -251,7 +251,7 @@ extension String {
 
 /// What `echo` prints.
 enum EchoText {
-    /// As `sh` in Debian's images: it always decodes escapes, and its only option is one `-n`.
+    /// The `echo` of dash, Debian's `sh`: it always decodes escapes, and knows only one `-n`.
     static func renderAsDash(_ arguments: [String]) -> [UInt8] {
         let endsLine = arguments.first != "-n"
         let text = arguments.dropFirst(endsLine ? 0 : 1).joined(separator: " ")

@@ -1,17 +1,18 @@
-/// Tells whether a loop that has taken a turn will never end, and never do anything that can be seen.
+/// Detects a loop that, after its first iteration, never ends and has no visible effect.
 ///
 /// ```
 /// while true; do :; done        while [ 1 ]; do i=$((i + 1)); done        until false; do echo x > /dev/null; done
 /// ```
-/// Courses use such loops to make load. The shell lets them spin instead of computing them (`Work`).
+/// Courses use such loops to generate load. The shell counts their CPU time without running
+/// them (`Work`).
 struct BusyLoop {
     private let functions: Set<String>
-    /// False if a trap, a prompt or `set -e` could come to depend on what the loop has counted.
+    /// Whether the loop may update counters. False if a trap, a prompt or `set -e` could see them.
     private let mayCount: Bool
 
     private static let comparisons: Set<String> = ["-eq", "-ne", "-lt", "-le", "-gt", "-ge"]
 
-    /// Nil if the shell prints each command.
+    /// Returns nil under `set -x`, which prints each command.
     init?(_ state: ShellState) {
         guard !state.options.contains(.xtrace) else { return nil }
         functions = Set(state.functions.keys)
@@ -38,12 +39,12 @@ struct BusyLoop {
         }
     }
 
-    /// Whether arithmetic is empty, or a number.
+    /// Whether an arithmetic expression is empty or a plain number.
     static func isConstant(_ word: Word) -> Bool {
         text(of: word.parts)?.allSatisfy { $0.isNumber || $0.isWhitespace } == true
     }
 
-    /// Whether `body` neither leaves the loop nor does anything that can be seen.
+    /// Whether `body` never leaves the loop and has no visible effect.
     func isSilent(_ body: Script) -> Bool {
         all(body) { command in
             let discards = command.redirections.contains { $0.descriptor == 1 }
@@ -66,12 +67,12 @@ struct BusyLoop {
         }
     }
 
-    /// Whether arithmetic can only change numbers that nobody will look at.
+    /// Whether an arithmetic expression changes only counters that nothing else can read.
     func isSilent(counting word: Word) -> Bool {
         Self.isConstant(word) || mayCount && expandsSilently(word)
     }
 
-    /// A text that is put together may grow until the memory ends.
+    /// Allows only constants and arithmetic, because a growing string could exhaust the memory.
     private func isSilent(_ assignment: Assignment) -> Bool {
         guard !assignment.isAppending, assignment.index == nil else { return false }
         if assignment.value.parts.count == 1, case .arithmetic(let word) = assignment.value.parts[0]
@@ -98,7 +99,7 @@ struct BusyLoop {
         words.first?.plainText.flatMap { functions.contains($0) ? nil : $0 }
     }
 
-    /// Whether `script` is single commands in the foreground that pass `test`.
+    /// Whether `script` consists only of single foreground commands that pass `test`.
     private func all(_ script: Script, pass test: (Command) -> Bool) -> Bool {
         script.items.allSatisfy { item in
             !item.isBackground
@@ -108,7 +109,7 @@ struct BusyLoop {
         }
     }
 
-    /// Nil if something is expanded.
+    /// The literal text of `parts`; nil if they contain an expansion.
     private static func text(of parts: [WordPart]) -> String? {
         var text = ""
         for part in parts {

@@ -16,7 +16,7 @@ extension UInt8 {
     var isLetter: Bool { isUpper || isLower }
     var isAlphanumeric: Bool { isLetter || isDigit }
     var isBlank: Bool { self == .space || self == .tab }
-    /// A blank, a newline or one of the other four that C's `isspace` knows.
+    /// Whether this is one of the six white-space characters of C's `isspace`.
     var isSpace: Bool { self == .space || (self >= 9 && self <= 13) }
     var isPrintable: Bool { self >= 32 && self < 127 }
     var isNameStart: Bool { isLetter || self == UInt8(ascii: "_") }
@@ -26,7 +26,6 @@ extension UInt8 {
     var lowered: UInt8 { isUpper ? self + 32 : self }
     var uppered: UInt8 { isLower ? self - 32 : self }
 
-    /// The value of a hexadecimal digit.
     var hexValue: Int? {
         switch self {
         case 48...57: Int(self) - 48
@@ -37,26 +36,26 @@ extension UInt8 {
     }
 }
 
-/// Bytes as text; what is not UTF-8 is replaced.
+/// Decodes bytes as UTF-8, and replaces invalid sequences.
 func text(_ bytes: some Sequence<UInt8>) -> String { String(decoding: Array(bytes), as: UTF8.self) }
 
 extension String {
-    /// Its UTF-8 bytes.
+    /// The string's UTF-8 bytes.
     package var bytes: [UInt8] { Array(utf8) }
 
-    /// Whether it could name a variable.
+    /// Whether the string is a valid variable name.
     var isShellName: Bool {
         guard let first = utf8.first, first.isNameStart else { return false }
         return utf8.allSatisfy(\.isNamePart)
     }
 
-    /// In front of blanks up to `width` characters.
+    /// Padded with spaces on the right to `width` characters.
     package func leftAligned(_ width: Int) -> String {
         let count = unicodeScalars.count
         return count >= width ? self : self + String(repeating: " ", count: width - count)
     }
 
-    /// After blanks up to `width` characters.
+    /// Padded with spaces on the left to `width` characters.
     package func rightAligned(_ width: Int) -> String {
         let count = unicodeScalars.count
         return count >= width ? self : String(repeating: " ", count: width - count) + self
@@ -64,12 +63,12 @@ extension String {
 }
 
 extension Array where Element == UInt8 {
-    /// The same for lines that end in another byte.
+    /// Like `lines`, with `end` as the line terminator.
     func lines(endingIn end: UInt8) -> [ArraySlice<UInt8>] {
         split(separator: end, omittingEmptySubsequences: false).dropLast(
             isEmpty || last == end ? 1 : 0)
     }
 
-    /// The lines, without their newlines; a last newline ends a line and starts none.
+    /// The lines, without their newlines. A final newline does not start another line.
     var lines: [ArraySlice<UInt8>] { lines(endingIn: .newline) }
 }

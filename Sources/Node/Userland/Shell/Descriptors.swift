@@ -5,15 +5,15 @@ import Simulation
 struct Descriptors: Sendable {
     var sources: [Int: any ByteSource] = [:]
     var sinks: [Int: any ByteSink] = [:]
-    /// The terminal, while descriptor 0 is one.
+    /// The terminal, if descriptor 0 refers to one.
     var terminal: (any Terminal)?
-    /// The sinks that show on the terminal.
+    /// The descriptors that write to the terminal.
     var terminalSinks: Set<Int> = []
     /// If descriptor 1 is a pipe or a substitution: the background jobs that have inherited it, and so keep it open.
     ///
     /// Differs: a pipe ends with a script that writes into it, even if that script's background jobs still run.
     var outputJobs: Confined<[RunningProcess]>?
-    /// The numbers that mean what they meant when the shell started.
+    /// The descriptors that have not been redirected since the shell started.
     private var inherited: Set<Int> = [0, 1, 2]
 
     init(_ streams: Process.Streams) {
@@ -24,7 +24,7 @@ struct Descriptors: Sendable {
         if streams.isOutputTerminal { terminalSinks = [1, 2] }
     }
 
-    /// What a program started with these gets. It goes on with its work if its standard error is closed.
+    /// The standard streams for a new program. If standard error is closed, its output is discarded.
     var streams: Process.Streams {
         Process.Streams(
             input: sources[0] ?? ClosedFile(), output: sinks[1] ?? ClosedFile(),
@@ -35,7 +35,7 @@ struct Descriptors: Sendable {
     var output: any ByteSink { sinks[1] ?? ClosedFile() }
     var input: any ByteSource { sources[0] ?? ClosedFile() }
 
-    /// Shows a message on standard error; a message that cannot be shown is lost.
+    /// Writes a message to standard error, and ignores write errors.
     func complain(_ message: String) async { try? await sinks[2]?.write(message) }
 
     mutating func set(_ number: Int, to sink: any ByteSink) {
@@ -62,7 +62,7 @@ struct Descriptors: Sendable {
         if number == 0 { terminal = nil }
     }
 
-    /// These descriptors, with those of `permanent` where nothing else was said.
+    /// These descriptors, with each one that was not redirected taken from `permanent`.
     func inheriting(_ permanent: Descriptors) -> Descriptors {
         var result = self
         let added =
@@ -78,7 +78,7 @@ struct Descriptors: Sendable {
         return result
     }
 
-    /// Lets `number` mean what `other` means. False if `other` is closed.
+    /// Makes `number` a copy of `other`, like dup2(2). Returns false if `other` is closed.
     mutating func duplicate(_ other: Int, as number: Int) -> Bool {
         guard sources[other] != nil || sinks[other] != nil else { return false }
         if number == 1 { outputJobs = nil }
@@ -102,7 +102,7 @@ struct FileSink: ByteSink {
     let file: OpenFile
     /// The path at which it was opened.
     let path: String
-    /// The standard error of the process that opened it. Gets the NFS errors, which `WriteError` lacks.
+    /// The standard error of the process that opened the file. NFS errors go here: `WriteError` has no case for them.
     let standardError: any ByteSink
 
     var discards: Bool { path == "/dev/null" }
@@ -117,11 +117,11 @@ struct FileSink: ByteSink {
     }
 }
 
-/// `/dev/zero` and `/dev/urandom`: as many bytes as anyone wants.
+/// `/dev/zero` and `/dev/urandom`: an endless stream of bytes.
 struct EndlessSource: ByteSource {
     let simulation: Simulation
     let random: RandomStream?
-    /// Of the process that has opened it: a program may read for ever without writing.
+    /// The `Work` of the reading process. Reads are counted, because a program may never write.
     let work: Work
 
     func read(upTo limit: Int) async throws(CancellationError) -> [UInt8]? {
@@ -139,7 +139,7 @@ struct EndlessSource: ByteSource {
 }
 
 extension ByteSource {
-    /// Everything up to the end; nil if that is more than fits the memory.
+    /// Reads to the end; nil if the data exceeds the memory limit.
     func allThatFits() async throws -> [UInt8]? {
         var all: [UInt8] = []
         while let bytes = try await read(upTo: .max) {
@@ -176,7 +176,7 @@ extension Process {
         return try files.read(path)
     }
 
-    /// The same for a path that may also be `/dev/stdin`. An interrupted read gives nothing.
+    /// Like `readFile`, but also accepts `/dev/stdin`. An interrupted read returns no bytes.
     package func readFileOrInput(_ path: String) async throws(FileError) -> [UInt8] {
         guard Self.inputPaths.contains(resolve(path)) else { return try readFile(path) }
         let all: [UInt8]?
@@ -185,7 +185,7 @@ extension Process {
         return all
     }
 
-    /// Opens a file for writing, made if need be; emptied unless `appends`.
+    /// Opens a file for writing, and creates it if needed. Truncates it unless `appends`.
     func openForWriting(
         _ path: String, appends: Bool
     ) throws(FileError) -> any ByteSink {
@@ -211,7 +211,7 @@ extension Process {
         machine.credentials.allows(status, wanted)
     }
 
-    /// Refuses to write where this process's user may not: the file, or the directory of a new one.
+    /// Throws if the process's user may not write the file, or may not create it in its directory.
     func checkWrite(_ path: String) throws(FileError) {
         guard !machine.credentials.overridesPermissions else { return }
         let path = resolve(path)
@@ -222,7 +222,7 @@ extension Process {
         }
     }
 
-    /// Refuses to add or remove names where this process's user may not.
+    /// Throws if the process's user may not add or remove entries in the directory of `path`.
     func checkWriteDirectory(of path: String) throws(FileError) {
         guard !credentials.overridesPermissions else { return }
         let parent = Path.parent(resolve(path))

@@ -7,7 +7,7 @@ enum Escapes {
         case ansi
     }
 
-    /// The bytes meant; `stops` is true after `\c`, which ends all output.
+    /// The decoded bytes. `stops` is true after `\c`, which ends all output.
     static func decode(_ bytes: [UInt8], style: Style) -> (bytes: [UInt8], stops: Bool) {
         var result: [UInt8] = []
         var index = 0

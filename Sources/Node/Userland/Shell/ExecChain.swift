@@ -1,6 +1,6 @@
 import Simulation
 
-/// Counts the programs that have taken each other's place in a process without a pause.
+/// Counts how often a process has called `exec` without a pause in between.
 ///
 /// A script whose last command runs the script again forks no process, so the limit on processes
 /// does not end it. A script that sleeps before it executes itself again may go on for ever.

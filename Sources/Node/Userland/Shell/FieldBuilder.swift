@@ -2,16 +2,16 @@
 struct FieldBuilder {
     struct Field {
         var text: [UInt8] = []
-        /// The same with quoted pattern characters escaped: what globbing and `case` use.
+        /// The field as a pattern for globbing and `case`, with quoted special characters escaped.
         var pattern: [UInt8] = []
-        /// `""` is a field though it is empty.
+        /// Whether the field has quotes. `""` is a field although it is empty.
         var isQuoted = false
-        /// Only such a field can have a wildcard.
+        /// Only a field with unquoted text can contain a wildcard.
         var hasUnquotedText = false
     }
     private(set) var fields: [Field] = []
     private var current: Field?
-    /// Without it, everything goes into one field.
+    /// Whether field splitting applies. If not, all text goes into one field.
     let splits: Bool
     let separators: [UInt8]
     private(set) var byteCount = 0
@@ -30,7 +30,7 @@ struct FieldBuilder {
         current = field
     }
 
-    /// Text that an unquoted expansion gave: it is cut at the separators.
+    /// Appends the result of an unquoted expansion, and splits it at the separators.
     mutating func appendSplitting(_ bytes: [UInt8]) {
         guard splits else { return append(bytes, isQuoted: false) }
         var index = 0
@@ -41,7 +41,7 @@ struct FieldBuilder {
                 index = end
                 continue
             }
-            // Blanks around at most one other separator count as one.
+            // Blanks and at most one non-blank separator together form one delimiter.
             var sawOther = false
             while index < bytes.count, separators.contains(bytes[index]) {
                 if !bytes[index].isSpace {
@@ -55,7 +55,7 @@ struct FieldBuilder {
         }
     }
 
-    /// Ends the field at hand, if there is one.
+    /// Ends the current field, if there is one.
     mutating func endField() {
         if let field = current, !field.text.isEmpty || field.isQuoted { fields.append(field) }
         current = nil

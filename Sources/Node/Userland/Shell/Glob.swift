@@ -1,14 +1,14 @@
 import Patterns
 import Machine
 
-/// A shell pattern: `*`, `?`, `[a-z]`, `[!a-z]`, `\x` for a plain x, and bash's `@(a|b)` and its like.
+/// A shell pattern: `*`, `?`, `[a-z]`, `[!a-z]`, `\x` for a plain x, and bash's extended patterns such as `@(a|b)`.
 struct Glob: Sendable {
     private enum Element: Sendable {
         case literal(Unicode.Scalar)
         case any
         case run
         case set([ClosedRange<UInt32>], isNegated: Bool)
-        /// With its sign: `?`, `*`, `+`, `@` or `!`.
+        /// An extended pattern with its operator: `?`, `*`, `+`, `@` or `!`.
         case group(Unicode.Scalar, [Glob])
 
         func matches(_ scalar: Unicode.Scalar) -> Bool {
@@ -22,7 +22,7 @@ struct Glob: Sendable {
         }
     }
     private var elements: [Element] = []
-    /// Whether it can match anything but one text.
+    /// Whether the pattern contains a wildcard.
     private(set) var hasWildcards = false
     /// The text it matches if it has no wildcards.
     private(set) var plainText = ""
@@ -73,7 +73,7 @@ struct Glob: Sendable {
         elements.append(element)
     }
 
-    /// Reads `(a|b)`; nil if none stands at `start`.
+    /// Parses `(a|b)` at `start`; nil if no such group begins there.
     private static func choices(_ scalars: [Unicode.Scalar], from start: Int) -> (
         [Glob], next: Int
     )? {
@@ -131,12 +131,12 @@ struct Glob: Sendable {
         return nil
     }
 
-    /// Whether the whole of `text` matches. Linear but for the last `*`, which is tried again.
+    /// Whether the whole of `text` matches. Only the most recent `*` causes backtracking.
     func matches(_ text: String) -> Bool {
         matches(Array((ignoresCase ? text.lowercased() : text).unicodeScalars)[...])
     }
 
-    /// Tries every way to share out the text, as long as `steps` last.
+    /// Matches by backtracking over all splits of the text, until `steps` is used up.
     private func matches(
         _ elements: ArraySlice<Element>, _ text: ArraySlice<Unicode.Scalar>, _ steps: inout Int
     ) -> Bool {
@@ -196,7 +196,7 @@ struct Glob: Sendable {
         return true
     }
 
-    /// `text` with each of `escaped`'s special characters behind a backslash.
+    /// Puts a backslash before each special character in `bytes`.
     static func escape(_ bytes: some Sequence<UInt8>) -> [UInt8] {
         var result: [UInt8] = []
         for byte in bytes {
@@ -209,7 +209,7 @@ struct Glob: Sendable {
     private static let isSpecial = (0...UInt8.max).map("*?[]\\!-^()|&+.{}$".utf8.contains)
 }
 
-/// `[:alpha:]` and its like, in ASCII.
+/// The character classes such as `[:alpha:]`, for ASCII.
 enum CharacterClass {
     /// The class written at `index` as `[:name:]`, and where it ends.
     static func named(

@@ -41,7 +41,7 @@ struct HistoryExpansion {
         ShellFailure(message, status: 1, isFatal: false)
     }
 
-    /// Takes what follows a `!`.
+    /// Consumes the reference after a `!`, and returns the text that it refers to.
     private func reference(_ rest: inout Substring) throws(ShellFailure) -> String {
         guard
             let found = rest.prefixMatch(

@@ -56,7 +56,7 @@ extension Interpreter {
         let name = state.resolved(String(reference[..<bracket]))
         let index = String(reference[bracket...].dropFirst().dropLast())
         if array(name).isAssociative { return (name, index) }
-        // Arithmetic reads elements, whose indices are arithmetic again.
+        // An index can contain another element, so limit the recursion.
         state.callDepth += 20
         defer { state.callDepth -= 20 }
         let bad = ShellFailure("\(reference): bad array subscript", status: 1)
@@ -112,7 +112,7 @@ extension Interpreter {
         state.variables[name]?.array?[key] = value
     }
 
-    /// `name=(a b [5]=c)` and `name+=(d)`; false for another assignment.
+    /// Performs `name=(a b [5]=c)` or `name+=(d)`. Returns false for any other assignment.
     @discardableResult
     func assignList(_ assignment: Assignment, _ io: Descriptors) async throws -> Bool {
         guard let words = assignment.list else { return false }

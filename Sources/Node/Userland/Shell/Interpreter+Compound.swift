@@ -30,7 +30,7 @@ extension Interpreter {
             as ShellFailure
         {
             await complain(failure, io)
-            // No command inside has run whose status `set -e` could have looked at.
+            // The redirection failed before any command ran, so apply `set -e` here.
             if state.options.contains(.errexit), state.conditionDepth == 0 {
                 throw Unwind.exit(failure.status)
             }
@@ -72,16 +72,18 @@ extension Interpreter {
             state.functions[name] = body
             return 0
         case .test(let condition):
-            return try await judging(io) { try await evaluate(condition, io) }
+            return try await exitStatusOfCondition(io) { try await evaluate(condition, io) }
         case .arithmetic(let word):
-            return try await judging(io) {
+            return try await exitStatusOfCondition(io) {
                 try arithmetic(await singleText(word, io), in: "((") != 0
             }
         }
     }
 
-    /// The status of a condition; a mistake in it is shown, and the script goes on.
-    private func judging(_ io: Descriptors, _ body: () async throws -> Bool) async throws -> Int32 {
+    /// The exit status of a condition. A non-fatal error is printed, and the script continues.
+    private func exitStatusOfCondition(_ io: Descriptors, _ body: () async throws -> Bool)
+        async throws -> Int32
+    {
         try await reporting(io) {
             do { return try await body() ? 0 : 1 } catch let failure as ShellFailure
                 where !failure.isFatal
@@ -92,18 +94,18 @@ extension Interpreter {
         }
     }
 
-    /// Lets a failure inside `body` be shown and end the line or the shell.
+    /// Runs `body`. If it fails, prints the error and abandons the line or exits the shell.
     func reporting<Result>(
         _ io: Descriptors, _ body: () async throws -> Result
     ) async throws -> Result {
         do { return try await body() } catch let failure as ShellFailure {
             await complain(failure, io)
-            throw givingUp(failure)
+            throw unwind(failure)
         }
     }
 
-    /// How a fatal failure leaves this shell.
-    func givingUp(_ failure: ShellFailure) -> Unwind {
+    /// Decides whether a fatal failure abandons the current line or exits the shell.
+    func unwind(_ failure: ShellFailure) -> Unwind {
         state.lastStatus = failure.status
         let goesOn =
             state.isInteractive
@@ -178,20 +180,20 @@ extension Interpreter {
         return state.lastStatus
     }
 
-    /// Counts a turn. Now and then, a loop that `isBusy` spins until a signal comes.
+    /// Counts an iteration. Periodically checks `isBusy`, and then spins until a signal arrives.
     private func spin(after turns: inout Int, if isBusy: (BusyLoop) -> Bool) async throws {
         turns += 1
         guard turns.isMultiple(of: ShellLimits.turnsBeforeSpin), let loop = BusyLoop(state),
             isBusy(loop)
         else { return }
         do {
-            try await process.work.spinInVain { () async throws(CancellationError) in
+            try await process.work.spinAsBusyLoop { () async throws(CancellationError) in
                 while pendingSignals.value.isEmpty { try await changes.wait() }
             }
         } catch { throw Unwind.cancelled }
     }
 
-    /// One turn of a loop; false if the loop is left.
+    /// Runs one iteration of a loop. Returns false if the loop must end.
     private func turn(_ body: () async throws -> Void) async throws -> Bool {
         try await pause(ShellLimits.builtin)
         do { try await body() } catch let unwind as Unwind {

@@ -15,7 +15,7 @@ extension Interpreter {
             let value = try await singleText(left, io)
             switch sign {
             case "=", "==", "!=": return try await glob(right, io).matches(value) != (sign == "!=")
-            // What is quoted has a backslash in front, and so stands for itself.
+            // Quoted characters are escaped, so they match literally.
             case "=~": return try match(value, await pattern(right, io))
             case "-eq", "-ne", "-lt", "-le", "-gt", "-ge":
                 let other = try await singleText(right, io)

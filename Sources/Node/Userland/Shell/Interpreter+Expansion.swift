@@ -20,7 +20,7 @@ extension Interpreter {
         return result
     }
 
-    /// Text that no expansion changes: most words.
+    /// Whether no expansion can change `text`. This is true for most words.
     private func isPlain(_ text: String) -> Bool {
         !text.isEmpty && text.utf8.allSatisfy { !"~*?[\\(".utf8.contains($0) }
     }
@@ -39,12 +39,12 @@ extension Interpreter {
         return found.isEmpty && !state.options.contains(.nullglob) ? [plain] : found
     }
 
-    /// The one text that a word becomes where no splitting takes place.
+    /// Expands a word to a single string, without field splitting.
     func singleText(_ word: Word, _ io: Descriptors) async throws -> String {
         text(try await single(word, io).text)
     }
 
-    /// A word as a pattern: what is quoted in it stands for itself.
+    /// Expands a word to a pattern, in which quoted characters match literally.
     func pattern(_ word: Word, _ io: Descriptors) async throws -> String {
         text(try await single(word, io).pattern)
     }
@@ -114,7 +114,7 @@ extension Interpreter {
         return parameter.allSign == "@"
     }
 
-    /// The value of an assignment: there a tilde counts behind a colon, too, as PATH needs it.
+    /// Expands the value of an assignment. A tilde after a colon is expanded too, as in PATH.
     func assignedText(_ word: Word, _ io: Descriptors) async throws -> String {
         var word = word
         for (index, part) in word.parts.enumerated() {
@@ -168,7 +168,7 @@ extension Interpreter {
         return sink.bytes
     }
 
-    /// The value of an expression, its assignments made. A mistake ends only `command`, if it has one.
+    /// Evaluates an expression and performs its assignments. With `command`, an error ends only that command.
     func arithmetic(_ expression: String, in command: String? = nil) throws -> Int {
         var evaluator = Arithmetic(expression) { [self] in try? value(at: $0) }
         do {
@@ -200,7 +200,7 @@ extension Interpreter {
     /// The value of a parameter: nil if it is not set.
     func value(_ name: String) -> String? {
         let value = lookUp(name)
-        // A function's arguments are as informed as the command that has called it.
+        // A function's arguments already have the `Origin` of the command that called it.
         let isArgument = Int(name) != nil || name == "@" || name == "*"
         if value != nil, !isArgument {
             TypedWork.current?.learn(from: state.variables[name]?.origin ?? .world)
@@ -377,7 +377,7 @@ extension Interpreter {
         case .replace(let all, let anchor, let word, let with):
             let glob = Glob(try await pattern(word, io))
             let new = try await single(with, io)
-            // In bash an `&` that is not quoted stands for what was found.
+            // In bash, an unquoted `&` in the replacement inserts the matched text.
             let hasFound = state.dialect.isBash && new.text.contains(UInt8(ascii: "&"))
             return items.map { item in
                 Trimming.replace(item, glob, all: all, anchor: anchor) { found in

@@ -4,7 +4,7 @@ import Simulation
 
 /// Redirections, and the files and pipes of `<(...)` and `>(...)`.
 extension Interpreter {
-    /// The descriptors after redirections, done from left to right.
+    /// The descriptors after the redirections, which are applied from left to right.
     func redirect(_ redirections: [Redirection], _ io: Descriptors) async throws -> Descriptors {
         var result = io
         for redirection in redirections {
@@ -46,7 +46,7 @@ extension Interpreter {
     private func open(_ target: String, appends: Bool, _ numbers: [Int], _ io: inout Descriptors)
         throws
     {
-        // Devices that stand for a descriptor keep what it is, a terminal too.
+        // These paths duplicate a descriptor, so a terminal is still recognized as a terminal.
         if let same = ["/dev/stdout": 1, "/dev/stderr": 2, "/dev/fd/1": 1, "/dev/fd/2": 2][target] {
             for number in numbers { _ = io.duplicate(same, as: number) }
             return
@@ -109,7 +109,7 @@ extension Interpreter {
             io.set(numbers[0], to: pipe as any ByteSource)
         case .processInput(let script):
             inner.set(0, to: pipe as any ByteSource)
-            // What `exec` redirects later must not lead back into this pipe.
+            // Later redirections by `exec` must not make the reader write into its own pipe.
             let outer = state.permanent.take()
             defer { state.permanent = outer }
             let reader = try startSubshell(
@@ -140,7 +140,7 @@ extension Interpreter {
         return path
     }
 
-    /// Ends what is held beyond the first `count`.
+    /// Releases the files and pipes in `state.held`, except the first `count`.
     func releaseHeld(after count: Int) async {
         while state.held.count > count {
             switch state.held.removeLast() {

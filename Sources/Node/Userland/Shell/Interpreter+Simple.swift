@@ -41,7 +41,7 @@ extension Interpreter {
             }
             let status = try await run(fields, named: name, values, inner, isTail: isTail)
             if status == 0, Self.declarations.contains(name) {
-                // The builtin has made the variables; their lists are assigned now.
+                // The builtin has declared the variables; now assign their array values.
                 for assignment in words.compactMap(Assignment.init) {
                     let isReadOnly = state.variables[assignment.name]?.isReadOnly == true
                     state.variables[assignment.name]?.isReadOnly = false
@@ -52,7 +52,7 @@ extension Interpreter {
             return status
         } catch let failure as ShellFailure {
             await complain(failure, inner)
-            if failure.isFatal { throw givingUp(failure) }
+            if failure.isFatal { throw unwind(failure) }
             return failure.status
         } catch let error as WriteError {
             return try await writeFailed(error, words, inner)
@@ -77,7 +77,7 @@ extension Interpreter {
                 return 0
             }
             if !state.dialect.isBash, Builtins.special.contains(name), name != "exec" {
-                // POSIX: what is assigned before a special builtin stays. The program of `exec` gets it instead.
+                // POSIX: assignments before a special builtin persist. With `exec`, the program gets them instead.
                 for (name, value) in values { try assign(name, value) }
                 return try await call(builtin, fields, io)
             }
@@ -86,12 +86,12 @@ extension Interpreter {
         var environment = state.environment
         for (name, value) in values { environment[name] = value }
         do {
-            // The program is looked up in the PATH that it gets.
+            // The lookup uses the PATH that is assigned for this command, if any.
             return try await withAssignments(values.filter { $0.0 == "PATH" }) {
                 try await runProgram(fields, environment: environment, io, isTail: isTail)
             }
         } catch let failure as ShellFailure {
-            // The message about a program that cannot be started repeats what was typed.
+            // The error message repeats the typed command, so it has that command's `Origin`.
             let origin = await TypedWork.running(
                 name, .text, arguments: fields, on: process.machine.place,
                 hasFailed: { _ in true }
@@ -102,7 +102,7 @@ extension Interpreter {
         }
     }
 
-    /// Calls a builtin; a script's ash names the line in its errors.
+    /// Calls a builtin. In a script, ash adds the line number to the builtin's errors.
     func call(
         _ builtin: Builtins.Builtin, _ fields: [String], _ io: Descriptors
     ) async throws -> Int32 {
@@ -171,7 +171,7 @@ extension Interpreter {
                 "=", .text, arguments: ["\(name)=\(value)"], on: process.machine.place
             ) {
                 try assign(name, value)
-                // The new value of a variable that is exported already goes into the environment.
+                // If the variable is already exported, its new value goes into the environment.
                 noteRead(of: name)
             }
         }
@@ -184,7 +184,7 @@ extension Interpreter {
         return try appending(new, to: await reference(assignment.name, assignment.index, io))
     }
 
-    /// What `+=` assigns: the sum for an integer.
+    /// The value after `+=`: the concatenation, or the sum for an integer variable.
     func appending(_ new: String, to reference: String) throws -> String {
         let old = try value(at: reference) ?? ""
         return state.variables[state.resolved(reference)]?.attributes.contains("i") == true
@@ -221,7 +221,7 @@ extension Interpreter {
         if state.isInteractive { TypedWork.report(.change(.shell)) }
     }
 
-    /// Runs `body` with variables that hold only for it.
+    /// Runs `body` with temporary values for some variables.
     private func withAssignments(
         _ values: [(String, String)], _ body: () async throws -> Int32
     ) async throws -> Int32 {
@@ -236,7 +236,6 @@ extension Interpreter {
         return try await body()
     }
 
-    /// Calls a function.
     func call(
         _ body: Command, _ fields: [String], _ io: Descriptors
     ) async throws -> Int32 {

@@ -1,7 +1,7 @@
 import Machine
 import Simulation
 
-/// Walks the syntax tree and does what it says: one shell, or one subshell of it.
+/// Executes the syntax tree. Each shell and each subshell has its own interpreter.
 ///
 /// ```
 ///   run(script) ─▶ and-or lists ─▶ pipelines ─▶ commands ─▶ expansion ─▶ redirection ─▶
@@ -10,7 +10,7 @@ import Simulation
 /// **Invariants**
 /// 1. A stage of a pipeline, `( )`, `$( )` and `&` run in a process of their own, on a copy of the
 ///    state; everything else runs in the shell's own task.
-/// 2. Every command takes a little of the cluster's time (`ShellLimits`), so no script can stop it.
+/// 2. Every command takes a little simulated time (`ShellLimits`), so no script stops the clock.
 /// 3. `Unwind` is how control leaves a command early; `ShellFailure` becomes a message where it is
 ///    caught, at the simple command.
 ///
@@ -22,7 +22,7 @@ final class Interpreter: Sendable {
     private let confined: Confined<ShellState>
     /// The processes that this shell waits for; they receive Ctrl-C.
     let foreground: Confined<[RunningProcess]>
-    /// Signals that came and whose traps have not run.
+    /// The signals that have arrived and whose traps have not run yet.
     let pendingSignals: Confined<[Signal]>
     /// Woken when a child ends or a signal comes.
     let changes: WaitQueue
@@ -44,7 +44,8 @@ final class Interpreter: Sendable {
 
     // MARK: - Lists
 
-    /// Runs all of a script. `isTail` says that nothing follows it in this process, and `isTyped` that it is the line at the prompt.
+    /// Runs a script. `isTail` means that nothing follows it in this process; `isTyped` means that
+    /// it was typed at the prompt.
     @discardableResult
     func run(_ script: Script, _ io: Descriptors, isTail: Bool = false, isTyped: Bool = false)
         async throws -> Int32
@@ -76,7 +77,7 @@ final class Interpreter: Sendable {
             if index > 0, isTyped { TypedWork.noteNextCommand() }
             let isLast = index == pipelines.count - 1
             let isCondition = !isLast || entry.pipeline.isNegated
-            // Below `!`, bash keeps the trap for ERR unless `-e` is set.
+            // In a pipeline negated with `!`, bash still runs the ERR trap unless `-e` is set.
             let hidesFailures =
                 !isLast || entry.pipeline.isNegated && state.options.contains(.errexit)
             if hidesFailures { state.conditionDepth += 1 }
@@ -131,7 +132,7 @@ final class Interpreter: Sendable {
         return status
     }
 
-    /// Runs the stages of a pipeline side by side.
+    /// Runs the stages of a pipeline concurrently.
     private func runStages(_ commands: [Command], _ io: Descriptors) async throws -> Int32 {
         var children: [RunningProcess] = []
         var previous: BytePipe?
@@ -222,7 +223,7 @@ final class Interpreter: Sendable {
         defer { foreground.value.removeAll { child in children.contains { $0 === child } } }
         var codes: [Int32] = []
         do { for child in children { codes.append(try await child.wait()) } } catch {
-            // Nobody will wait for them again; a terminal that hangs up ends its programs too. A stopped one is a job now.
+            // Send SIGHUP to the children, as a closed terminal does. A stopped child has become a job.
             for child in children where !child.process.work.isStopped { child.signal(.hangUp) }
             throw Unwind.cancelled
         }
@@ -300,7 +301,7 @@ final class Interpreter: Sendable {
 
     private func startJob(_ item: Script.Item, _ io: Descriptors) throws {
         var inner = io
-        // A job in the background does not read what its shell reads.
+        // A background job must not consume the shell's input.
         if !state.isInteractive || io.terminal != nil {
             inner.set(0, to: FixedSource(process.simulation))
         }
@@ -335,7 +336,7 @@ final class Interpreter: Sendable {
 
     // MARK: - Traps
 
-    /// Runs the traps of signals that came.
+    /// Runs the traps of the pending signals.
     func runTraps(_ io: Descriptors) async throws {
         while !pendingSignals.value.isEmpty {
             let signal = pendingSignals.value.removeFirst()
@@ -366,7 +367,7 @@ final class Interpreter: Sendable {
         return status
     }
 
-    /// The next command of a text; a mistake in it becomes a failure of the shell.
+    /// Parses the next command. A syntax error is thrown as a `ShellFailure`.
     func next(_ parser: inout Parser) throws -> Script? {
         do { return try parser.nextCommand() } catch {
             state.line = parser.lexer.line
@@ -374,7 +375,7 @@ final class Interpreter: Sendable {
         }
     }
 
-    /// Runs `body` as the whole of this shell and gives the exit status.
+    /// Runs `body` as the shell's main code, and returns the shell's exit status.
     func finish(_ io: Descriptors, _ body: () async throws -> Int32) async -> Int32 {
         var status = await outcome(io, body)
         if let action = state.traps.removeValue(forKey: "EXIT") {
@@ -423,7 +424,7 @@ final class Interpreter: Sendable {
         await show(state.dialect.prefix(line: state.line) + message + "\n", io)
     }
 
-    /// The shell's own errors may go to another place than its process's, which would note a refusal.
+    /// Notes refusals here, because a redirected error bypasses the process's standard error.
     private func show(_ error: String, _ io: Descriptors) async {
         process.simulation.gaps.noteRefusals(in: error.bytes, on: process.machine.hostname)
         await io.complain(error)
@@ -438,7 +439,7 @@ struct InlineProgram: Program {
 }
 
 extension Signal {
-    /// Without the `SIG`.
+    /// The signal's name without the prefix `SIG`.
     var name: String {
         switch self {
         case .hangUp: "HUP"
@@ -453,7 +454,7 @@ extension Signal {
 }
 
 extension Pipeline {
-    /// Whether `set -e` looks at its status. A loop, choice or group only hands on that of a command inside.
+    /// Whether `set -e` checks this status. A compound command only passes on an inner command's status.
     var failsByItself: Bool {
         switch commands[0].kind {
         case .simple, .subshell, .test, .arithmetic: true

@@ -1,6 +1,6 @@
 /// Substitutions: `$name`, `${...}`, `$(...)`, `$((...))` and backquotes.
 extension Lexer {
-    /// Reads the substitution that starts here; nil if the `$` stands for itself.
+    /// Reads the substitution that starts here; nil if the `$` is a literal character.
     mutating func substitution(isQuoted: Bool = false) throws(SyntaxError) -> WordPart? {
         let start = position
         guard let part = try parseSubstitution(isQuoted: isQuoted) else { return nil }
@@ -56,7 +56,7 @@ extension Lexer {
         return text(input[start..<position])
     }
 
-    /// The program inside `$(...)`, its `)` skipped.
+    /// Parses the commands inside `$(...)`, and consumes the `)`.
     private mutating func nestedScript() throws(SyntaxError) -> Script {
         var parser = Parser(lexer: self)
         openCommandStart = position
@@ -97,7 +97,7 @@ extension Lexer {
 
     // MARK: - Arithmetic
 
-    /// Where the `))` is that closes an expression opened before `start`; nil if there is none.
+    /// The position of the `))` that closes an expression opened before `start`, if any.
     func arithmeticEnd(from start: Int) -> Int? {
         var level = 0
         var index = start
@@ -115,7 +115,7 @@ extension Lexer {
         return nil
     }
 
-    /// Where the `]` is that closes the older form `$[...]`.
+    /// The position of the `]` that closes the older form `$[...]`.
     private func bracketEnd(from start: Int) -> Int? {
         var level = 0
         return input[start...].firstIndex { byte in
@@ -124,7 +124,7 @@ extension Lexer {
         }
     }
 
-    /// The expression up to `end`, behind which `closedBy` bytes are skipped.
+    /// Reads the expression up to `end`, and then skips `closedBy` closing bytes.
     mutating func arithmetic(from start: Int, to end: Int, closedBy: Int = 2) throws(SyntaxError)
         -> WordPart
     {
@@ -142,7 +142,7 @@ extension Lexer {
 
     // MARK: - Braces
 
-    /// `${...}` from after its brace.
+    /// Reads `${...}`, starting after the opening brace.
     private mutating func braced(isQuoted: Bool) throws(SyntaxError) -> Parameter {
         let sign = ["#", "!"].first { starts(with: $0.bytes) && peek(1) != UInt8(ascii: "}") }
         if sign != nil { position += 1 }
@@ -235,7 +235,7 @@ extension Lexer {
                 anchor = Character(Unicode.Scalar(byte))
             }
         }
-        // The pattern behind `//` is never empty, so it may begin with a slash.
+        // The pattern after `//` is never empty, so it may begin with a slash.
         let isSlash = isAll && peek() == UInt8(ascii: "/")
         if isSlash { position += 1 }
         var (pattern, stop) = try bracedWord(isQuoted: false, stops: [UInt8(ascii: "/")])

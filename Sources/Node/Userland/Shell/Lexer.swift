@@ -1,8 +1,8 @@
-/// Cuts a shell text into operators and words.
+/// Splits shell text into operators and words.
 ///
 /// Words are parsed on the way, with the substitutions inside them: `$(...)` holds a whole program,
-/// so the lexer hands over to a `Parser` there and takes over again after the `)`.
-/// Works on bytes; all that means something to a shell is ASCII.
+/// so the lexer hands over to a `Parser` there and takes over again after the `)`. The lexer works
+/// on bytes, because all shell syntax is ASCII.
 struct Lexer: Sendable {
     enum Token: Sendable {
         case word(Word)
@@ -16,19 +16,18 @@ struct Lexer: Sendable {
     private(set) var input: [UInt8]
     var position = 0
     var line = 1
-    /// How deep the text is nested here.
     var depth = 0
     var aliases: [String: String] = [:]
     let dialect: ShellDialect
-    /// Whether `@(a|b)` and its like belong to a word.
+    /// Whether extended patterns such as `@(a|b)` belong to a word.
     var hasExtendedGlobs = false
     /// Whether a substitution becomes literal text, exactly as it was typed. See `ShellTokens`.
     var keepsSubstitutionsAsText = false
-    /// Where the commands begin in a `$(...)` or in backquotes that could not be read to their end.
+    /// The start of the commands in an unfinished `$(...)` or in unfinished backquotes.
     var openCommandStart: Int?
-    /// Nothing follows the text: what is unfinished stays so.
+    /// Whether the input is complete, so that no later text can finish an open construct.
     let isFinal: Bool
-    /// The lines of the here-documents that were taken out behind the current line.
+    /// The number of here-document lines that were removed after the current line.
     private var takenLines = 0
     /// Whether the text has ended right after a backslash and a newline.
     private var endsContinued = false
@@ -44,10 +43,10 @@ struct Lexer: Sendable {
         return index < input.count ? input[index] : nil
     }
 
-    /// Where the names of aliases stand before their texts.
+    /// The ranges of the alias names in the input. Each name is followed by its expansion.
     private(set) var aliasNames: [Range<Int>] = []
 
-    /// Puts the text of the alias that was just read before what comes next.
+    /// Inserts the expansion of the alias that was just read at the current position.
     mutating func insert(_ text: [UInt8], for name: String) {
         aliasNames.append(max(0, position - name.utf8.count)..<position)
         input.insert(contentsOf: text, at: position)
@@ -95,7 +94,7 @@ struct Lexer: Sendable {
         }
     }
 
-    /// Goes on in the next line, after a backslash and a newline.
+    /// Continues on the next line, after a backslash and a newline.
     private mutating func continueLine() {
         line += 1
         endsContinued = position == input.count
@@ -214,7 +213,7 @@ struct Lexer: Sendable {
         throw .unterminatedQuote("'")
     }
 
-    /// The parts up to `end`, as in double quotes; nil reads to the end of the text.
+    /// Reads parts as in double quotes, up to `end`. If `end` is nil, reads to the end of the text.
     mutating func doubleQuoted(until end: UInt8?) throws(SyntaxError) -> [WordPart] {
         try deeper()
         defer { depth -= 1 }
@@ -244,7 +243,7 @@ struct Lexer: Sendable {
         return parts.finish()
     }
 
-    /// In double quotes a backslash quotes only what would be special.
+    /// In double quotes, a backslash escapes only the characters that are special there.
     private mutating func escapeInDoubleQuotes(
         into parts: inout PartList, _ end: UInt8?
     ) throws(SyntaxError) {
@@ -307,7 +306,7 @@ struct Lexer: Sendable {
     }
 }
 
-/// Collects the parts of a word, joining neighbours of one kind.
+/// Collects the parts of a word, and joins adjacent parts of the same kind.
 struct PartList {
     private var parts: [WordPart] = []
     private var pendingLiteral: [UInt8] = []

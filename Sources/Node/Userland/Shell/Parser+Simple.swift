@@ -124,7 +124,7 @@ extension Parser {
 }
 
 extension Assignment {
-    /// The assignment that a word is, if its unquoted start says so.
+    /// Parses a word as an assignment; nil unless it starts with an unquoted name and `=`.
     init?(_ word: Word) {
         guard case .literal(let start)? = word.parts.first,
             word.parts.count > 1 || start.utf8.contains(UInt8(ascii: "="))

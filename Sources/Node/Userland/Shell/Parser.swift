@@ -1,13 +1,13 @@
 /// Builds the syntax tree from tokens, by recursive descent.
 ///
-/// An interactive shell and a script are read one complete command at a time, so that what comes
-/// before a syntax error has run: `nextCommand()`.
+/// An interactive shell and a script call `nextCommand()` for one complete command at a time, so
+/// that the commands before a syntax error still run.
 struct Parser {
     var lexer: Lexer
     private var peeked: Lexer.Token?
     /// The lexer before `peeked` was read.
     private var beforePeek: Lexer?
-    /// Kept in the lexer, so that they also hold inside `$(...)`.
+    /// The aliases are stored in the lexer, so that they also apply inside `$(...)`.
     var aliases: [String: String] {
         get { lexer.aliases }
         set { lexer.aliases = newValue }
@@ -29,7 +29,7 @@ struct Parser {
         adopt(state)
     }
 
-    /// Takes over what the last command may have changed.
+    /// Updates the aliases and options, which the last command may have changed.
     mutating func adopt(_ state: ShellState) {
         aliases = state.activeAliases
         lexer.hasExtendedGlobs = state.options.contains(.extglob)
@@ -47,7 +47,7 @@ struct Parser {
 
     mutating func advance() { peeked = nil }
 
-    /// The text that is not taken yet.
+    /// The text that has not been consumed yet.
     var rest: [UInt8] {
         let lexer = peeked == nil ? self.lexer : beforePeek ?? self.lexer
         return Array(lexer.input[lexer.position...])
@@ -93,7 +93,7 @@ struct Parser {
 
     // MARK: - Lists
 
-    /// The next complete command: all up to a newline outside of any construct. Nil at the end.
+    /// Parses the next complete command, up to a newline outside any construct. Nil at the end.
     mutating func nextCommand() throws(SyntaxError) -> Script? {
         try skipNewlines()
         if case .end = try peek() { return nil }
@@ -107,8 +107,8 @@ struct Parser {
             case .end: return script
             case .word, .ioNumber: continue
             case .operator(let text):
-                // A separator was taken with the item before; another operator starts a command
-                // (a subshell, a redirection) or is a mistake.
+                // The previous item has consumed its separator. Any other operator must start a
+                // subshell or a redirection.
                 if text != "(" && !Self.startsRedirection(text) { throw try unexpected() }
             }
         }
@@ -129,7 +129,7 @@ struct Parser {
         }
     }
 
-    /// The closer that ash names when a construct is unfinished.
+    /// The closing word that ash names in its error for an unfinished construct.
     private func firstOf(_ closers: Set<String>) -> String? {
         for name in ["then", "do", "done", "fi", "esac", ";;", "}", ")"]
         where closers.contains(name) {
@@ -196,7 +196,7 @@ extension Lexer {
         return before.position
     }
 
-    /// The text from `start` to the token that is looked at, without blanks at its end.
+    /// The source text from `start` to the peeked token, without trailing blanks.
     func sourceText(from start: Int, before: Lexer?) -> String {
         let end = min(before?.position ?? position, input.count)
         guard start < end else { return "" }

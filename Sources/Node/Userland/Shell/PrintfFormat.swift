@@ -7,11 +7,11 @@ struct PrintfFormat {
     private(set) var errors: [String] = []
     private var arguments: ArraySlice<String>
     private var isStopped = false
-    /// `%q` is bash's.
+    /// Whether `%q` is supported, as in bash.
     private let knowsQuoting: Bool
     /// Whether widths count characters, as in awk, and not bytes.
     private let countsCharacters: Bool
-    /// For bash's `%(FORMAT)T`, in the local zone.
+    /// The current local time, for bash's `%(FORMAT)T`.
     private let now: CivilTime?
 
     init(
@@ -55,7 +55,7 @@ struct PrintfFormat {
         literal = []
     }
 
-    /// One `%...` from after its percent sign; returns where it ends.
+    /// Formats one `%...` directive, starting after the percent sign. Returns where it ends.
     private mutating func directive(_ bytes: [UInt8], from start: Int) -> Int {
         var index = start
         var spec = Spec(countsCharacters: countsCharacters)
@@ -227,7 +227,7 @@ struct PrintfFormat {
 
 /// Floating-point numbers as C prints them.
 enum FloatText {
-    /// `kind` is `f`, `e` or `g`; `precision` counts digits, 6 if nil. For numbers from 0.
+    /// Formats a non-negative number. `kind` is `f`, `e` or `g`; `precision` defaults to 6.
     static func render(_ value: Double, kind: UInt8, precision: Int?) -> String {
         if value.isNaN { return "nan" }
         if value.isInfinite { return "inf" }
@@ -281,11 +281,11 @@ enum FloatText {
     }
 }
 
-/// A double in decimal, exactly: what C's printf rounds from.
+/// The exact decimal expansion of a double. C's printf rounds from this value.
 struct ExactDecimal {
-    /// Without zeros in front.
+    /// The digits, without leading zeros.
     private(set) var digits: [Int]
-    /// How many of the digits stand before the point; negative for zeros after it.
+    /// The number of digits before the point; negative if zeros follow the point.
     private var pointAt: Int
 
     init(_ value: Double) {
@@ -330,10 +330,10 @@ struct ExactDecimal {
         if carry > 0 { number.append(carry) }
     }
 
-    /// Rounds half to even after `places` digits behind the point.
+    /// Rounds to `places` decimal places, half to even.
     mutating func round(places: Int) { cut(to: pointAt + places) }
 
-    /// Rounds to `significant` digits; returns the power of ten of the first.
+    /// Rounds to `significant` digits, and returns the decimal exponent of the first digit.
     mutating func round(significant: Int) -> Int {
         cut(to: significant)
         return pointAt - 1
@@ -365,7 +365,7 @@ struct ExactDecimal {
         }
     }
 
-    /// With exactly `places` digits behind the point.
+    /// The number with exactly `places` decimal places.
     func fixed(_ places: Int) -> String {
         var whole = ""
         for index in 0..<max(pointAt, 0) {

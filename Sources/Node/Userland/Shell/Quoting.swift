@@ -9,7 +9,7 @@ enum Quoting {
         return isPlain ? word : single(word)
     }
 
-    /// As bash's `printf %q` does it: with backslashes, or as `$'...'` if it has control characters.
+    /// Quotes like bash's `printf %q`: with backslashes, or as `$'...'` if there are control characters.
     static func escaped(_ word: String) -> String {
         guard word.utf8.contains(where: { $0 < 32 || $0 == 127 }) else {
             return word.isEmpty
@@ -31,14 +31,14 @@ enum Quoting {
                 }) + "'"
     }
 
-    /// In double quotes, as `declare -p` shows a value.
+    /// The word in double quotes, as `declare -p` shows a value.
     static func double(_ word: String) -> String {
         word.utf8.contains { $0 < 32 }
             ? escaped(word)
             : "\"" + word.map { ("\"$`\\".contains($0) ? "\\" : "") + String($0) }.joined() + "\""
     }
 
-    /// In single quotes.
+    /// The word in single quotes.
     static func single(_ word: String) -> String {
         "'"
             + word.split(separator: "'", omittingEmptySubsequences: false)

@@ -6,7 +6,7 @@ package struct ShellDialect: Sendable, Hashable {
     package var kind: Kind
     /// What errors start with: `sh`, `-bash`, a script's name.
     package var name: String
-    /// Errors name the line: in scripts.
+    /// Whether errors include the line number, as they do in scripts.
     package var showsLines: Bool
 
     package init(_ kind: Kind, name: String, showsLines: Bool = false) {

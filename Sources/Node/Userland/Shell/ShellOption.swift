@@ -1,11 +1,11 @@
-/// What `set -o` and `shopt` switch, under bash's names.
+/// The options of `set -o` and `shopt`, under bash's names.
 enum ShellOption: String, CaseIterable, Sendable {
     case allexport, braceexpand, errexit, errtrace, histexpand, noclobber, noexec, noglob, nounset,
         pipefail, xtrace
     case dotglob, extglob, failglob, globstar, nocaseglob, nocasematch, nullglob
     case expandAliases = "expand_aliases", inheritErrexit = "inherit_errexit"
 
-    /// In the order of `$-`.
+    /// The option letters, in the order in which `$-` lists them.
     static let letters: KeyValuePairs<Character, ShellOption> = [
         "a": .allexport, "e": .errexit, "f": .noglob, "n": .noexec, "u": .nounset, "x": .xtrace,
         "B": .braceexpand, "C": .noclobber, "E": .errtrace, "H": .histexpand,
@@ -13,11 +13,11 @@ enum ShellOption: String, CaseIterable, Sendable {
     static let ofSet = Array(allCases.prefix { $0 != .dotglob })
     static let ofShopt = Array(allCases.dropFirst(ofSet.count))
 
-    /// These hold here anyway, or change nothing that a session could show.
+    /// Options that are accepted and ignored: they are always on, or have no visible effect.
     static let settled =
         "h m hashall monitor history emacs interactive-comments checkwinsize cmdhist histappend progcomp promptvars"
         .split(separator: " ")
-    /// bash has these.
+    /// The bash options that are not supported.
     static let missing = """
         b k p t v P T functrace ignoreeof keyword nolog notify onecmd physical posix privileged verbose vi assoc_expand_once autocd cdable_vars cdspell checkhash checkjobs
         complete_fullquote direxpand dirspell execfail extdebug extquote force_fignore globasciiranges globskipdots gnu_errfmt histreedit histverify hostcomplete huponexit

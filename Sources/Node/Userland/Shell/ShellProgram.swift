@@ -7,7 +7,6 @@ package struct ShellProgram: Program {
 
     package init(_ kind: ShellDialect.Kind) { self.kind = kind }
 
-    /// What the command line asks for.
     private struct Invocation {
         var text: String?
         var script: String?
@@ -223,7 +222,7 @@ extension Interpreter {
                 } catch let error as SyntaxError {
                     if error.wantsMore, !isAtEnd { break }
                     parser = before
-                    // Tells it as the shell's own failure.
+                    // Parse again, to throw the syntax error as a `ShellFailure`.
                     _ = try next(&parser)
                 }
             }

@@ -3,22 +3,22 @@ package import Simulation
 
 /// A terminal that knows which shell reads its lines, so that a prompt can complete words as that
 /// shell would understand them.
-package protocol ShellSeat: Terminal, AnyObject {
-    /// The shell in front; the one that it was started from comes back when it ends.
+package protocol ShellTerminal: Terminal, AnyObject {
+    /// The foreground shell. When it ends, its parent shell takes its place again.
     var shell: ShellSession? { get set }
-    /// Which of a session's terminals it is; empty for the first.
+    /// The terminal's name within its session; empty for the first terminal.
     var name: String { get }
 }
 
-extension ShellSeat {
+extension ShellTerminal {
     package var name: String { "" }
 }
 
 extension ShellSession {
     /// Makes this the terminal's foreground shell. Returns a closure that restores the previous
     /// one.
-    package func sit(at terminal: any Terminal) -> @Sendable () -> Void {
-        guard let seat = terminal as? any ShellSeat else { return {} }
+    package func becomeForeground(at terminal: any Terminal) -> @Sendable () -> Void {
+        guard let seat = terminal as? any ShellTerminal else { return {} }
         let outer = seat.shell
         seat.shell = self
         TypedWork.report(.change(.shell))
@@ -27,7 +27,7 @@ extension ShellSession {
 
     // MARK: - What can be typed
 
-    /// Every word that can stand where a command begins; sorted, each once.
+    /// The names of all available commands, sorted and without duplicates.
     package var commandNames: [String] {
         var names = Set(Builtins.table.keys).subtracting(Builtins.refused.keys)
         names.formUnion(Builtins.reserved)
@@ -52,7 +52,7 @@ extension ShellSession {
     /// What an alias stands for.
     package func alias(_ name: String) -> String? { shellState.aliases[name] }
 
-    /// Whether what `line` shows goes through a pager at its end: `kubectl explain pod | less`.
+    /// Whether `line` ends with a pager, as `kubectl explain pod | less` does.
     package func endsInPager(_ line: String) -> Bool {
         guard !wantsMore else { return false }
         var parser = Parser((line + "\n").bytes, shellState)

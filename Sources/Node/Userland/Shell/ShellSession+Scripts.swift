@@ -1,17 +1,17 @@
 import Machine
 
-/// For those who run somebody's script, and tell what became of it.
+/// Support for callers that run a user's script and report its result.
 extension ShellSession {
-    /// What a shell knows that a script can leave to the next command.
+    /// The shell state that a script can leave behind for later commands.
     package struct Definitions: Sendable {
         fileprivate let state: ShellState
         fileprivate let folder: String
     }
 
-    /// The line of the command that was begun last.
+    /// The line number of the most recently started command.
     package var line: Int { interpreter.state.line }
 
-    /// Its variables, aliases, functions and working directory as they are now.
+    /// The shell's current variables, aliases, functions and working directory.
     package var definitions: Definitions {
         Definitions(state: interpreter.state, folder: process.workingDirectory)
     }
@@ -26,7 +26,7 @@ extension ShellSession {
         interpreter.state.onTypedCommand = handler
     }
 
-    /// Takes what another shell has defined between `old` and `new`. The prompt and the options stay.
+    /// Applies another shell's changes between `old` and `new`, except to the prompt and options.
     package func adopt(_ new: Definitions, since old: Definitions) {
         for (name, variable) in new.state.variables where name != "PS1" {
             let before = old.state.variables[name]

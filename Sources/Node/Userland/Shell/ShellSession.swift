@@ -5,20 +5,20 @@ package import Simulation
 /// A shell that is given its lines one by one: an interactive shell, the master's prompt.
 ///
 /// It keeps variables, functions and the working directory from line to line. A line that is not
-/// yet a whole command is kept too (`wantsMore`), and the next one goes on with it.
+/// yet a whole command is kept too (`wantsMore`), and the next line continues it.
 package final class ShellSession: Sendable {
     package let process: Process
     let interpreter: Interpreter
     private let io: Descriptors
     private struct Input {
         var pending = ""
-        /// Ends the here-document that is open in `pending`.
+        /// The delimiter of the unfinished here-document in `pending`.
         var delimiter: String?
         var exitStatus: Int32?
         var isRunning = false
         /// What Ctrl-Z does while a line runs.
         var onSuspend: (@Sendable () -> Void)?
-        /// Who gets Ctrl-Z instead, while the line runs.
+        /// A handler that replaces `onSuspend` until the current line ends.
         var diversion: (@Sendable () -> Void)?
     }
     private let input: Confined<Input>
@@ -42,19 +42,18 @@ package final class ShellSession: Sendable {
         input = Confined(process.simulation, Input())
     }
 
-    /// What ended the session with `exit`; nil while it goes on.
+    /// The exit status after `exit`; nil while the session is running.
     package var exitStatus: Int32? { input.value.exitStatus }
 
-    /// The last line was the start of something longer.
+    /// Whether the last line ended in the middle of a command.
     package var wantsMore: Bool { !input.value.pending.isEmpty }
 
-    /// Whether a typed line is under way, so that whoever reads the terminal now is a program.
+    /// Whether a typed line is running. If so, terminal input goes to a program, not to the shell.
     package var isRunningLine: Bool { input.value.isRunning }
 
     /// `$?`.
     package var lastStatus: Int32 { interpreter.state.lastStatus }
 
-    /// All that the shell knows.
     var shellState: ShellState { interpreter.state }
 
     /// The value of a variable.
@@ -77,7 +76,7 @@ package final class ShellSession: Sendable {
         interpreter.state.lastStatus = 130
     }
 
-    /// Runs a line and gives `$?`; an unfinished command only waits for more.
+    /// Runs a line and returns `$?`. An unfinished command is kept until more lines arrive.
     @discardableResult
     package func run(line: String) async -> Int32 {
         var line = line.replacingSuffix("\r", with: "")
@@ -106,7 +105,7 @@ package final class ShellSession: Sendable {
         input.value.delimiter = nil
         let text = input.value.pending + line + "\n"
         do throws(SyntaxError) {
-            // Looks first whether the lines make up whole commands, so that nothing runs by halves.
+            // First check that the lines form complete commands, so that no partial command runs.
             var check = Parser(text.bytes, interpreter.state, isFinal: false)
             while try check.nextCommand() != nil {}
         } catch {
@@ -147,7 +146,7 @@ package final class ShellSession: Sendable {
         return interpreter.state.lastStatus
     }
 
-    /// Runs what an unfinished command has at the end of input: its error shows.
+    /// At the end of input, runs an unfinished command, so that its syntax error is printed.
     package func finishInput() async -> Int32 {
         let text = input.value.pending
         input.value.pending = ""
@@ -182,9 +181,9 @@ package final class ShellSession: Sendable {
         input.value.isRunning = true
         defer { input.value.isRunning = false }
         let task = simulation.spawn("shell line") {
-            // The first line stands for a command of several.
+            // A command of several lines is recorded under its first line.
             let first = String((self.input.value.pending + line).prefix { $0 != "\n" })
-            let seat = (terminal as? any ShellSeat)?.name ?? ""
+            let seat = (terminal as? any ShellTerminal)?.name ?? ""
             _ = await simulation.command(first, on: self.process.machine.place, at: seat) {
                 await self.run(line: line)
             }
@@ -223,12 +222,12 @@ package final class ShellSession: Sendable {
         return interpreter.state.lastStatus
     }
 
-    /// Ctrl-Z: makes a stopped job of the programs in front.
+    /// Ctrl-Z: stops the foreground programs and makes them a job.
     ///
     /// Differs: Ctrl-Z gives up the rest of the line, and does nothing while a program reads from the terminal.
     package func suspend() { (input.value.diversion ?? input.value.onSuspend)?() }
 
-    /// See `Terminal.divertSuspension`; the end of the line ends it, too.
+    /// See `Terminal.divertSuspension`. The handler is removed when the line ends.
     package func divertSuspension(to handler: @escaping @Sendable () -> Void)
         -> @Sendable () -> Void
     {
@@ -238,7 +237,7 @@ package final class ShellSession: Sendable {
 
     /// Reads lines at the terminal until Ctrl-D, `exit` or the loss of a remote terminal's connection; gives the exit status.
     package func runInteractively(_ terminal: any Terminal) async -> Int32 {
-        let leave = sit(at: terminal)
+        let leave = becomeForeground(at: terminal)
         defer { leave() }
         while exitStatus == nil, process.streams.isConnected?() != false {
             do throws(TerminalReadError) {

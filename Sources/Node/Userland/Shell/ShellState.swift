@@ -8,7 +8,7 @@ struct ShellState: Sendable {
         var value: String?
         var isExported = false
         var isReadOnly = false
-        /// Of its value.
+        /// Where the value came from.
         var origin = Origin.world
         /// Set instead of `value` for an array.
         var array: ShellArray?
@@ -19,7 +19,7 @@ struct ShellState: Sendable {
     /// A command started with `&`, or stopped with Ctrl-Z.
     struct Job: Sendable {
         var number: Int
-        /// The stages of its pipeline; the last one stands for all.
+        /// The stages of the job's pipeline. The last stage represents the job.
         var stages: [RunningProcess]
         var text: String
 
@@ -27,13 +27,13 @@ struct ShellState: Sendable {
         var isStopped: Bool { process.exitCode == nil && process.process.work.isStopped }
     }
 
-    /// What a command needs until it ends.
-    enum Held: Sendable {
-        /// For `<(...)` as an argument.
+    /// A file or pipe that must exist until a command ends.
+    enum HeldResource: Sendable {
+        /// The temporary file for `<(...)` as an argument.
         case file(String)
-        /// For `>(...)` as an argument: the script reads the file afterwards.
+        /// The temporary file for `>(...)` as an argument. The script reads it afterwards.
         case feed(String, Script, Descriptors)
-        /// For either as the target of a redirection; `reader` is that of `>(...)`.
+        /// For `<(...)` or `>(...)` as a redirection target. `reader` is the process of `>(...)`.
         case pipe(BytePipe, reader: RunningProcess?)
         case connection(Connection)
     }
@@ -49,7 +49,7 @@ struct ShellState: Sendable {
     /// What was typed at the prompt, oldest first; `nextHistory` is the number of the next entry.
     var history: [String] = []
     var nextHistory = 1
-    /// One entry for each function under way: what its `local` variables hid.
+    /// For each active function call, the variables that its `local` declarations have hidden.
     var hidden: [[String: Variable?]] = []
     /// Commands by signal name (`EXIT`, `TERM`, `INT`, `HUP`).
     var traps: [String: String] = [:]
@@ -57,13 +57,13 @@ struct ShellState: Sendable {
     /// Whether the commands come from standard input, or from `-c`.
     var readsInput = false
     var runsArgument = false
-    /// The functions under way, the outermost first.
+    /// The active functions, outermost first.
     var functionNames: [String] = []
     /// `$_`.
     var lastArgument = ""
-    /// The command under way as it was typed, for Ctrl-Z.
+    /// The running command as it was typed, for Ctrl-Z.
     var currentText = ""
-    /// What `pushd` has left, the latest first.
+    /// The directory stack of `pushd`, newest first.
     var directories: [String] = []
     var lastStatus: Int32 = 0
     /// Exit status of the last command substitution, for `x=$(false)`.
@@ -81,18 +81,18 @@ struct ShellState: Sendable {
     var callDepth = 0
     var loopDepth = 0
     var subshellDepth = 0
-    /// How many `$(...)` lie around; `set -x` shows it.
+    /// The nesting depth of `$(...)`, which `set -x` shows.
     var substitutionDepth = 0
     /// Above 0 in conditions, where `set -e` does not apply.
     var conditionDepth = 0
 
     var previousDirectory: String?
-    /// The descriptors that `exec` with redirections alone left.
+    /// The descriptors set by `exec` without a command, as in `exec > log`.
     var permanent: Descriptors?
-    var held: [Held] = []
-    /// What `exec` holds until the shell ends.
-    var heldForever: [Held] = []
-    /// Where in its argument `getopts` is.
+    var held: [HeldResource] = []
+    /// The files and pipes of `exec` redirections, which are kept until the shell ends.
+    var heldForever: [HeldResource] = []
+    /// The position of `getopts` within the current argument.
     var getoptsOffset = 1
     /// When `SECONDS` was 0.
     var secondsStart: SimulatedInstant?
@@ -105,7 +105,7 @@ struct ShellState: Sendable {
             }.map(\.key)) + (isInteractive ? "i" : "") + (readsInput ? "s" : "")
     }
 
-    /// A script of bash knows no aliases unless it asks for them.
+    /// The aliases in effect. A bash script expands aliases only with `shopt -s expand_aliases`.
     var activeAliases: [String: String] {
         !dialect.isBash || options.contains(.expandAliases) ? aliases : [:]
     }
@@ -122,7 +122,7 @@ struct ShellState: Sendable {
         return name
     }
 
-    /// What a program started here gets.
+    /// The environment for the programs that this shell starts.
     var environment: [String: String] {
         var environment: [String: String] = [:]
         for (name, variable) in variables where variable.isExported {
@@ -154,21 +154,21 @@ enum Unwind: Error {
     case leaveLoop(levels: Int)
     case nextTurn(levels: Int)
     case leaveFunction(Int32)
-    /// An error that gives up the line typed, but not the shell.
+    /// An error that abandons the current line, but does not end the shell.
     case abandon(Int32)
     /// The shell's task was cancelled.
     case cancelled
 }
 
-/// A mistake that the shell itself reports.
+/// An error that the shell itself reports.
 struct ShellFailure: Error {
     var message: String
     var status: Int32
     /// Ends a shell that is not interactive.
     var isFatal: Bool
-    /// The message names its line itself, as a builtin's does in a script of ash.
+    /// Whether the message already has its line number, as a builtin's error does in an ash script.
     var namesLine = false
-    /// Also ends a script of bash, which else goes on in its next line.
+    /// Whether the error ends a bash script. Otherwise the script continues on its next line.
     var endsScript = false
 
     init(_ message: String, status: Int32 = 2, isFatal: Bool = true) {
@@ -177,7 +177,7 @@ struct ShellFailure: Error {
         self.isFatal = isFatal
     }
 
-    /// The refusal of something that real shells have.
+    /// The error for a feature that only real shells have.
     static func unsupported(_ what: String) -> ShellFailure {
         ShellFailure("\(what) is not supported by Kubarium", isFatal: false)
     }

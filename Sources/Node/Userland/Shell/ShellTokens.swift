@@ -19,7 +19,7 @@ package struct ShellTokens {
         }
     }
 
-    /// The text of a here-document is left out.
+    /// The tokens, without the text of here-documents.
     package private(set) var tokens: [Token] = []
     /// The quote that the last word has opened and not closed.
     package private(set) var openQuote: Character?

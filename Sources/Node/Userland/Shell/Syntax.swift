@@ -13,7 +13,7 @@ struct Script: Sendable {
     struct Item: Sendable {
         var list: AndOrList
         var isBackground: Bool
-        /// As typed, for `jobs`.
+        /// The item's text as it was typed, for `jobs`.
         var text: String
     }
 }
@@ -24,13 +24,13 @@ struct AndOrList: Sendable {
     var rest: [(isAnd: Bool, pipeline: Pipeline)] = []
 }
 
-/// Commands whose outputs feed the next one's input.
+/// Commands joined by pipes: each command's output is the next command's input.
 struct Pipeline: Sendable {
     var isNegated: Bool
     var commands: [Command]
-    /// After `time`.
+    /// Whether the pipeline is prefixed with `time`.
     var isTimed = false
-    /// As typed.
+    /// The pipeline's text as it was typed.
     var text: String
 }
 
@@ -101,14 +101,14 @@ struct Redirection: Sendable {
 struct Word: Sendable {
     var parts: [WordPart] = []
 
-    /// The text, if the word is nothing but unquoted text: what reserved words must be.
+    /// The text, if the whole word is unquoted and literal. A reserved word must have this form.
     var plainText: String? {
         if parts.isEmpty { return "" }
         guard parts.count == 1, case .literal(let text) = parts[0] else { return nil }
         return text
     }
 
-    /// Whether any part of it is quoted: a here-document's delimiter then switches expansion off.
+    /// Whether any part is quoted. A quoted delimiter turns off expansion in a here-document.
     var hasQuotes: Bool {
         parts.contains {
             switch $0 {
@@ -146,7 +146,7 @@ struct Parameter: Sendable {
         case keys
         /// `${!prefix*}`.
         case names
-        /// `@Q`, `@U` and their like.
+        /// A transformation such as `@Q` or `@U`.
         case transform(Character)
         /// `-`, `=`, `?`, `+`; with `:` also for an empty value.
         case fallback(Character, coversEmpty: Bool, Word)
@@ -168,7 +168,7 @@ struct Parameter: Sendable {
     var allSign: String? { [index?.plainText ?? name].first { $0 == "@" || $0 == "*" } }
 }
 
-/// What stands between `[[` and `]]`.
+/// The expression between `[[` and `]]`.
 indirect enum Condition: Sendable {
     case word(Word)
     case unary(String, Word)
@@ -183,7 +183,7 @@ enum SyntaxError: Error, Sendable {
     /// The text ends in the middle; more lines could complete it.
     case incomplete(expecting: String?)
     case unterminatedQuote(Character)
-    /// Only a line with `delimiter` can end this here-document. Not thrown at the end of input.
+    /// A here-document is unfinished until a line with `delimiter`. Not thrown at the end of input.
     case openHereDocument(delimiter: String)
     case unexpected(String, expecting: String?)
     case badSubstitution(String)

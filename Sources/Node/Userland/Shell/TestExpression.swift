@@ -10,12 +10,12 @@ struct TestExpression {
 
     private let words: [String]
     private let process: Process
-    /// Answers `-v` and `-o`.
+    /// The shell whose variables and options `-v` and `-o` test.
     private let shell: Interpreter?
     private var position = 0
     private var depth = 0
 
-    /// Whether `words` (without a closing `]`) hold.
+    /// Evaluates `words`, which do not include the closing `]`.
     static func evaluate(_ words: [String], _ process: Process, in shell: Interpreter? = nil)
         throws(Failure) -> Bool
     {

@@ -6,7 +6,7 @@ extension Word {
         return Word(joining: [.literal(String(start.dropFirst(prefix.count)))] + parts.dropFirst())
     }
 
-    /// What stands before and after the first unquoted `sign`.
+    /// The parts before and after the first unquoted `sign`.
     func cut(at sign: Character) -> (Word, Word)? {
         let atoms = atoms
         return atoms.firstIndex { $0.character == sign }.map {

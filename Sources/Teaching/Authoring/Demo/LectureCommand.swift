@@ -20,7 +20,7 @@ package struct LectureCommand: Sendable, Hashable {
     }
 
     package let role: Role
-    /// The command's output, without what its waiting parts have printed. For
+    /// The command's output, without the lines from commands that only wait. For
     /// `mv a b; clock advance 1m`, the output of `clock` is removed.
     package let output: [String]
     /// The indices of the output lines to highlight. These are the lines that contain the text of

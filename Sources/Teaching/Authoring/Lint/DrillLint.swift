@@ -50,8 +50,8 @@ package struct DrillLint {
         return try (0..<(count ?? faults.count)).map { index throws(LabError) in
             let place = Self.catalogIndex(ofDrill: index, of: count, among: faults.count)
             let fault = faults[place]
-            let turn = count == nil ? 0 : (index % faults.count + index / faults.count) % 3
-            let level = min(1 + turn, catalog.partners(of: fault).isEmpty ? 2 : 3)
+            let variant = count == nil ? 0 : (index % faults.count + index / faults.count) % 3
+            let level = min(1 + variant, catalog.partners(of: fault).isEmpty ? 2 : 3)
             let criteria = DrillCriteria(
                 fault: fault.name, seed: first &+ UInt64(index), level: level)
             return try library.explaining { () throws(DrillError) in
@@ -106,15 +106,15 @@ package struct DrillLint {
             // solution.
             let first = entries.firstIndex(of: entries[index]) ?? 0
             let repeats = entries[..<index].count { $0 == entries[index] }
-            let turn = Int(names[first].seed % 1_000_000) + repeats
-            return DrillStage.bytes(findings(of: names[index], turn: isThorough ? nil : turn))
+            let variant = Int(names[first].seed % 1_000_000) + repeats
+            return DrillStage.bytes(findings(of: names[index], variant: isThorough ? nil : variant))
         } finished: { index, answer in
             let label = entries[index].map(\.name).joined(separator: " + ")
             finished("\(label) (\(names[index]))", DrillStage.lines(answer))
         }
     }
 
-    private func findings(of name: DrillName, turn: Int?) -> [String] {
+    private func findings(of name: DrillName, variant: Int?) -> [String] {
         do {
             var lab = try library.lab(of: name, in: catalog)
             var chinese = library
@@ -131,7 +131,7 @@ package struct DrillLint {
                 let play = TaskPlay(
                     drill: drill, step: step, outcomeCheck: outcomeCheck, stage: stage, texts: texts
                 )
-                return unknown + play.findings(turn: turn)
+                return unknown + play.findings(variant: variant)
             case .repair(let drill):
                 let planted = drill.plantedProtections.compactMap(StateCondition.init(parsing:))
                     .map(\.description)
@@ -144,7 +144,7 @@ package struct DrillLint {
                     $0.isMeantForPairs && catalog.partners(of: $0).isEmpty
                 }
                 return unknown + (isAlone ? ["no other fault fits its stops: or shows-in:"] : [])
-                    + play.findings(turn: turn)
+                    + play.findings(variant: variant)
             }
         } catch { return ["\(error)"] }
     }

@@ -27,7 +27,7 @@ package struct LintFinding: Hashable, Sendable, CustomStringConvertible {
         case questions
         /// An incomplete solution passes, or a correct alternative solution fails.
         case verdicts
-        /// A puzzle cannot be played, or a search contradicts its solution or its safeguards.
+        /// A puzzle cannot be played, or a search shows that its solution or safeguards are wrong.
         case puzzles
         /// A set-up script of a Killercoda scenario fails.
         case setUp

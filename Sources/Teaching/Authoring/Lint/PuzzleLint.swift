@@ -5,7 +5,7 @@ import Races
 import Session
 import Tutor
 
-/// Checks puzzles with a search: a rule breaks without the safeguards, and no rule breaks with them.
+/// Checks that some order of moves breaks a puzzle's rule without the safeguards, and that no order does with them.
 package struct PuzzleLint {
     private let file: String
     private let source: String
@@ -28,7 +28,7 @@ package struct PuzzleLint {
 
     /// Checks each puzzle of `lab` on the lab's cluster, after the set-up of the lab's first step.
     ///
-    /// A puzzle for a learner's program is left out, because the lab's solution plays it.
+    /// A puzzle that tests a learner's program is skipped, because the lab's solution already runs it.
     package static func findings(in lab: Lab, _ texts: Texts) -> [LintFinding] {
         let hunts = lab.steps.flatMap(\.hunts)
         return lab.puzzles.sorted { $0.key < $1.key }.filter { !hunts.contains($0.value) }
@@ -42,10 +42,10 @@ package struct PuzzleLint {
             }
     }
 
-    /// Returns the mistakes, and a note on what each search has tried.
+    /// Returns the puzzle's errors, and a note on what each search has tried.
     ///
-    /// - Parameter mustBreak: Whether a learner has to break a rule. Otherwise a puzzle that has
-    ///   neither a solution nor a removed safeguard claims that its rules hold.
+    /// - Parameter mustBreak: Whether some order of moves must break a rule. If false, and the
+    ///   puzzle has no solution and removes no safeguard, lint checks that the rules always hold.
     package func findings(mustBreak: Bool = false) -> [LintFinding] {
         do throws(PuzzleError) {
             let puzzle = try Puzzle(parsing: source)
@@ -71,7 +71,7 @@ package struct PuzzleLint {
                         "a rule is broken before the first move: {0}", "第一步之前规则就已被打破：{0}",
                         failure.breach.finding))
             }
-            // An endless order breaks none of the puzzle's own rules, so it is no solution.
+            // Moves that never end are not a solution, because they break no rule of the puzzle.
             guard puzzle.ruleTexts.contains(failure.breach.rule) else {
                 throw PuzzleError(result.lines(for: puzzle).reduce("") { $0 + "\n  " + $1 })
             }
@@ -134,7 +134,7 @@ package struct PuzzleLint {
     }
 
     /// The lines that the author can paste into the puzzle's file.
-    private static func proposal(_ order: [Puzzle.Turn], _ isShortest: Bool) -> Phrase {
+    private static func proposal(_ order: [Puzzle.Choice], _ isShortest: Bool) -> Phrase {
         let lines =
             ["solution:"] + order.map { "  - \($0)" } + (isShortest ? ["isShortest: true"] : [])
         return Phrase("; write:\n", "；请写成：\n") + Phrase(lines.joined(separator: "\n"))

@@ -31,12 +31,11 @@ struct Rehearsal {
         /// Whether the conditions of all the step's `wait until` lines already held when the step
         /// began.
         var waitedBefore = true
-        /// The rules that a field must stay unchanged, for which the field had no value when the
-        /// step began.
+        /// The guards (`keep:` goals) whose protected field had no value when the step began.
         var emptyGuards: [Guard] = []
-        /// The step's goals to show or do something that earlier commands had already met.
+        /// The step's facts (goals to show or do something) that earlier commands had already met.
         var seenBefore: [Fact] = []
-        /// The step's goals to show or do something that its solution has not met.
+        /// The step's facts that its solution has not met.
         var unseen: [Fact] = []
         /// The indices of the hints whose condition held at some point during the step.
         var hintsThatFit: Set<Int> = []

@@ -21,9 +21,9 @@ struct RepairPlay {
 
     /// Plays the drill, and returns a message for each broken rule.
     ///
-    /// - Parameter turn: Selects which one of the shortcuts common to all faults is tried. Nil
+    /// - Parameter variant: Selects which one of the shortcuts common to all faults is tried. Nil
     ///   tries all.
-    func findings(turn: Int?) -> [String] {
+    func findings(variant: Int?) -> [String] {
         if let failure = console.runHidden(drill.preparation) {
             return ["prepare: fails: \(failure)"]
         }
@@ -33,7 +33,7 @@ struct RepairPlay {
         if let failure = console.runHidden(drill.planting) {
             return findings + ["plant: fails: \(failure)"]
         }
-        // A learner's first command comes two seconds later. By then kube-proxy has followed a changed Service.
+        // Wait two seconds, as a learner would, so that kube-proxy can apply a changed Service.
         _ = console.runHidden("sleep 2")
         for index in drill.faults.indices where findings.isEmpty {
             findings += signs(of: index, "at first") + repair(index)
@@ -43,7 +43,7 @@ struct RepairPlay {
             return ["the repair does not pass: \(failure)"]
         }
         let common = drill.commonLazyRepairs
-        return common.indices.filter { (turn ?? $0) % common.count == $0 }
+        return common.indices.filter { (variant ?? $0) % common.count == $0 }
             .flatMap { tryLazy(common[$0]) }
     }
 

@@ -102,7 +102,7 @@ struct SolutionVariant {
             return ["echo \(quoted(words))", "echo \(reversed) | rev > /tmp/lazy; cat /tmp/lazy"]
         }
         let previous = index == 0 ? [] : Solution(lab).commands(of: lab.steps[index - 1])
-        // If the task is to delete something, deleting everything does the task.
+        // Skip the shortcut that deletes everything if the task itself is to delete something.
         let deletes = Solution(lab).commands(of: step).contains {
             $0.input.first?.contains("delete") == true
         }

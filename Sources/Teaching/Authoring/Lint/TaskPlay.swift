@@ -18,16 +18,16 @@ struct TaskPlay {
 
     /// Plays the drill, and returns a message for each broken rule.
     ///
-    /// - Parameter turn: Selects one extra attempt to try besides the model solution: doing
+    /// - Parameter variant: Selects one extra attempt to try besides the model solution: doing
     ///   nothing, or one of the listed alternatives. Nil tries all.
-    func findings(turn: Int?) -> [String] {
+    func findings(variant: Int?) -> [String] {
         if let failure = stage.console.runHidden(drill.preparation) {
             return ["prepare: fails: \(failure)"]
         }
         let others =
             [idleFindings]
             + drill.task.alternatives.map { alternative in { findings(of: alternative) } }
-        let chosen = turn.map { [others[$0 % others.count]] } ?? others
+        let chosen = variant.map { [others[$0 % others.count]] } ?? others
         return chosen.flatMap(stage.aside) + findings(typing: drill.task.solution, "the solution")
     }
 

@@ -57,7 +57,7 @@ package struct VerdictSearch {
         return findings
     }
 
-    /// Types the lab's solution, and returns for each step the mistakes in the objects that the step writes.
+    /// Types the lab's solution, and returns for each step the mistakes that a learner could make in its objects.
     private func mistakes(in lab: Lab) throws(ClusterError) -> [[Mistake]] {
         let console = try LabWorkbench(library: nil, texts: texts).console(for: lab)
         defer { console.session.shutDown() }

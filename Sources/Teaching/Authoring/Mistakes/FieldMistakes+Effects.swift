@@ -4,9 +4,9 @@ import Labs
 import Session
 import Simulation
 
-/// The mistakes in the parts that a manifest can spell in several ways. Their goals use `EffectiveFields`.
+/// Lists the mistakes in settings that a manifest can express in several ways. Their goals check `EffectiveFields`.
 extension FieldMistakes {
-    /// Returns the mistakes in `part`, whose typed fields are `own`; nil if the part has only one spelling.
+    /// Returns the mistakes in `part`, or nil if `part` has only one form. `own` has the fields that were typed.
     func mistakesByEffect(in part: [ObjectField.Link], _ own: [ObjectField]) -> [Mistake]? {
         let keys = part.map(\.key)
         let container = part.through("containers", "initContainers") ?? []
@@ -21,7 +21,7 @@ extension FieldMistakes {
             let all = effective.variables(from: item)
             let named = all.filter { task.has($0.text("name")) }
             return otherSource(of: named.isEmpty ? all : named, in: container)
-        // A container listens on its ports whether it declares them or not.
+        // Skip `containerPort` unless the task names it. A container can listen on an undeclared port.
         case "ports" where item["containerPort"] != nil && item["hostPort"] == nil:
             return task.names("containerPort") ? nil : []
         case "volumeMounts": return mistakesOfMount(item, at: part, own)
@@ -36,7 +36,7 @@ extension FieldMistakes {
         }
         if keys.contains("selector"), before == nil { return [] }
         if keys.contains("labels"), before == nil, subject.hasPods || subject.kind == "Service" {
-            // Any labels work if the selectors fit. Of a workload's labels, only those of its pods matter.
+            // Require a label only if it is a pod label and the task states it. Selectors are checked separately.
             let isOfPods = keys.contains("template") || subject.kind == "Pod"
             let isStated = ["=", ": ", ":"].contains { task.hasPart(own[0].key + $0 + own[0].text) }
             return isOfPods && isStated ? askedChanges(to: own[0]) : []
@@ -56,7 +56,7 @@ extension FieldMistakes {
         }
     }
 
-    /// The goal wants the words that the command shares with the task, or else the whole command.
+    /// Returns the mistake of a wrong command. Its goal requires the words shared with the task, or else all words.
     private func otherCommand(of container: [ObjectField.Link]) -> Mistake {
         let line = container.value(in: effective.value)["commandLine"].string ?? ""
         let script = line.replacing(/^(\S*sh )?-c\s/, with: "")
@@ -79,8 +79,8 @@ extension FieldMistakes {
         return mistake
     }
 
-    /// If all that `script` shares with the task is what it prints, returns the test that the log has
-    /// those words, however the learner prints them.
+    /// Returns a test that the pod's log contains the words of the task that `script` prints.
+    /// Returns nil if `script` prints no such words, or also uses other words of the task.
     private func logTest(of script: String, or fallback: DraftGoal) -> DraftGoal? {
         let printed = script.matches(of: /\b(?:echo|printf) ([^;&|>]*)/).map {
             task.sharedWords(with: String($0.1))
@@ -104,7 +104,7 @@ extension FieldMistakes {
 
     // MARK: - Variables and volumes
 
-    /// Returns the object of the teacher's that `source`, a variable or a mount, takes its content from.
+    /// Returns the teacher's object, such as a ConfigMap, that the variable or mount `source` refers to.
     private func origin(of source: Value) -> History.Subject? {
         let fields = ObjectField.all(in: source)
         return written.first { subject in fields.contains { $0.refers(to: subject) } }
@@ -189,7 +189,7 @@ extension FieldMistakes {
 
     // MARK: - Nodes
 
-    /// If `part` binds the pods to some nodes, and the task does not say how, returns the mistake of not binding them.
+    /// If `part` limits the pods to some nodes and the task names no method, returns the mistake of having no limit.
     private func otherNodes(_ part: [ObjectField.Link]) -> [Mistake]? {
         let ways = ["nodeSelector", "nodeName", "nodeAffinity"]
         guard let spec = part.through("spec"), part.contains(where: { ways.contains($0.key) }),

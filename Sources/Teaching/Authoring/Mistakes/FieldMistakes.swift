@@ -5,10 +5,10 @@ import Labs
 import Session
 import Simulation
 
-/// Lists the mistakes for one object that a step writes: each typed value changed, each part left
-/// out, and each removed part left in.
+/// Lists the mistakes that a learner could make in one object of a step: using a different value,
+/// leaving out a part, or keeping a part that the teacher removed.
 ///
-/// The task decides only which answer is the default, and whether a goal's name may state a value.
+/// The task's text decides only whether a mistake is allowed by default, and whether a goal's name may show a value.
 struct FieldMistakes {
     let subject: History.Subject
     let object: Value
@@ -32,7 +32,7 @@ struct FieldMistakes {
     ) {
         guard let object = writes.last?.stored else { return nil }
         let before = writes[0].old as? Value
-        // An autoscaler of version 1 is stored with other field names.
+        // An `autoscaling/v1` autoscaler is stored with other field names than the request used.
         let isConverted = writes[0].subject.kind == "HorizontalPodAutoscaler"
         let old = ObjectField.writable(in: before).map { $0.links.pattern($0.value) }
         let given = Set(
@@ -41,7 +41,7 @@ struct FieldMistakes {
                     .subtracting(ObjectField.writable(in: write.old as? Value))
             })
         fields = ObjectField.writable(in: object).filter { field in
-            // kubectl and the API server respell data, quantities and switches.
+            // Data, quantities and Booleans may be stored in another form than the teacher typed.
             let isRespelled =
                 ["data", "resources", "hard", "limits"].contains(where: field.keys.contains)
                 || field.value.bool != nil
@@ -77,7 +77,7 @@ struct FieldMistakes {
                 return mistake
             }
         }
-        // Two containers may have the same image, and so the same mistakes.
+        // Remove duplicates, such as the mistakes of two containers with the same image.
         return changes.reduce(into: []) { kept, mistake in
             if !([[]] + kept.map(\.demands)).contains(mistake.demands) { kept.append(mistake) }
         } + leftovers
@@ -115,7 +115,7 @@ struct FieldMistakes {
         return changes + otherKinds(of: part, own) + [omission]
     }
 
-    /// If the task names a member of `part`, as "HTTP probe" names `httpGet`, returns the mistake of using another.
+    /// Returns the mistake of omitting a member of `part` that the task names, such as `httpGet` for "HTTP probe".
     private func otherKinds(of part: [ObjectField.Link], _ own: [ObjectField]) -> [Mistake] {
         own.filter { $0.links.count > part.count + 1 }.map {
             Array($0.links.prefix(part.count + 1))
@@ -171,7 +171,7 @@ struct FieldMistakes {
                 "kind": .string(target.kind), "name": wanted,
             ])
         }
-        // A learner cannot work out a port, so its goal states the port.
+        // Always show a port in the goal's name, because a learner cannot guess the port.
         let nameStatesValue =
             (task.has(text) || field.value.int != nil && mention == .value) && text.count < 40
             || field.value.bool != nil
@@ -198,12 +198,12 @@ struct FieldMistakes {
         if field.value.bool != nil { return task.names(field.key) }
         if Self.isImplied(field, by: task) { return true }
         guard task.states(text) else { return false }
-        // In "3 replicas", the 3 belongs to `replicas`, and to no other field that is 3.
+        // If the task says "3 replicas", it states `replicas`, but not another field whose value is 3.
         return field.value.int == nil || task.names(field.key)
             || !fields.contains { $0.value == field.value && task.names($0.key) }
     }
 
-    /// Whether `task` has one of the terms that Kubernetes' documentation uses for this value of `field`.
+    /// Whether `task` describes the field's value in words, such as "headless" for `clusterIP: None`.
     private static func isImplied(_ field: ObjectField, by task: Wording) -> Bool {
         let terms = [
             "clusterIP=None": ["headless", "无头"],
@@ -214,7 +214,7 @@ struct FieldMistakes {
         return terms["\(field.key)=\(field.text)"]?.contains(where: task.hasPart) == true
     }
 
-    /// If `text` has several words, as a page or a script does, returns those that the task has too.
+    /// Returns the words of `text`, such as a script, that also occur in the task. Empty if `text` is one word.
     private func words(of text: String) -> [String] {
         text.trimmed.contains(where: \.isWhitespace) ? task.sharedWords(with: text) : []
     }
@@ -271,7 +271,7 @@ struct FieldMistakes {
         }
     }
 
-    /// The keys of `way` below the pod's or the object's `spec`.
+    /// The keys in the path `way`, without structural keys such as `spec` and `template`.
     private func ownKeys(of way: [ObjectField.Link]) -> [String] {
         way.map(\.key).filter { !(ObjectField.frames + ["data", "resources"]).contains($0) }
     }
@@ -282,8 +282,8 @@ struct FieldMistakes {
             .map(JSONPath.text)
     }
 
-    /// Returns what a goal's name calls the end of `way`, such as "the variable COLOR" or "limits.cpu".
-    /// The name of a label is left out unless the task has it, because it may be the answer.
+    /// Returns how a goal's name refers to the field at the path `way`, such as "the variable COLOR".
+    /// A label's key is left out unless the task mentions it, because the key may be the answer.
     func name(of way: [ObjectField.Link]) -> String {
         let keys = ownKeys(of: way)
         if way[0].key == "data" {

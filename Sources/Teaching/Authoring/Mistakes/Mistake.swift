@@ -5,21 +5,21 @@ import Simulation
 
 /// A way in which a learner's work may differ from the teacher's solution, such as another number of replicas.
 ///
-/// If a step's goals let a mistake through, the teacher says whether that work deserves full points.
+/// If a step's goals do not detect a mistake, the teacher decides whether such work deserves full points.
 struct Mistake {
     /// How the step's task refers to what the mistake changes.
     enum Mention: Comparable {
         case none
-        /// The task names the field, but does not have its value.
+        /// The task names the field, but not its value.
         case name
-        /// The task has what the mistake lacks. Such a mistake costs the points, unless the teacher allows it.
+        /// The task states the required value. The mistake costs the points unless the teacher allows it.
         case value
     }
 
     /// A change to one object of the solution.
     struct Edit {
         let subject: History.Subject
-        /// The change applies only while the object has this field, so that it applies once.
+        /// The edit applies only while this field has its original value, so it is applied only once.
         let anchor: ObjectField
         /// Pairs of a JSON pointer and its new value. Nil removes the member.
         let changes: [(pointer: String, value: Value?)]
@@ -31,7 +31,7 @@ struct Mistake {
     enum Outcome: String {
         case caught
         case passes
-        /// The mistake costs one later step. A demand would also refuse other values that work.
+        /// Only one later step fails. No goal is added, because a goal would also reject other values that work.
         case caughtLater
         case breaksLaterSteps
         /// The API server has refused the edit, or has put a default in place of a removed field.
@@ -43,15 +43,15 @@ struct Mistake {
     var mention: Mention
     /// The goals that the step gets if the teacher refuses the mistake.
     var demands: [DraftGoal]
-    /// Nil if the mistake cannot be tried.
+    /// The change that reproduces the mistake; nil if the mistake cannot be reproduced.
     var edit: Edit?
-    /// Whether the teacher is asked even if the edit is caught, because other values may work.
+    /// Whether the teacher is asked without trying the edit, because other values may work.
     var isAlwaysAsked = false
     /// Identifies the part of an object that the mistake concerns, such as a probe.
     var part = ""
     /// Whether the mistake leaves out the whole part.
     var isOmission = false
-    /// If the mistake is another name for an object, that object.
+    /// If the mistake is to give an object a different name, this is the object.
     var renamed: History.Subject?
     var outcome = Outcome.passes
 }

@@ -2,14 +2,14 @@ import API
 import Encoding
 import Simulation
 
-/// One scalar value in a Kubernetes object, with the way that leads to it.
+/// One scalar value in a Kubernetes object, with the path to that value.
 struct ObjectField: Hashable {
-    /// One step on the way to a value.
+    /// One component of the path to a value.
     struct Link: Hashable {
         let key: String
         /// If the member is a list, the position of the item.
         var index: Int?
-        /// The members that tell the item from the others of its list, such as a variable's `name`.
+        /// The members that identify the item in its list, such as a variable's `name`.
         var identity: Value = [:]
     }
 
@@ -20,7 +20,7 @@ struct ObjectField: Hashable {
     var key: String { links.last?.key ?? "" }
     var text: String { JSONPath.text(value) }
 
-    /// The keys that only lead to an object's parts.
+    /// The structural keys, which only contain other settings.
     static let frames = ["spec", "template", "jobTemplate", "containers", "metadata"]
     /// The lists whose items have a name only so that other fields can refer to them.
     private static let freelyNamed = [
@@ -83,7 +83,7 @@ struct ObjectField: Hashable {
             && links[links.count - 2].identity[key] != nil
     }
 
-    /// Whether the field has the name of `subject`, and stands where such an object is named, as `claimName` does.
+    /// Whether the field refers to `subject` by name, as `claimName` refers to a PersistentVolumeClaim.
     func refers(to subject: History.Subject) -> Bool {
         let place = keys.suffix(2).joined().lowercased()
         let kind = subject.kind == "PersistentVolumeClaim" ? "claim" : subject.kind.lowercased()
@@ -91,8 +91,8 @@ struct ObjectField: Hashable {
             && (place.hasPart(kind) || place == "scaletargetrefname" && subject.hasPods)
     }
 
-    /// The way to the smallest part of the object that a learner could leave out as a whole, such as
-    /// a probe, a variable or one limit.
+    /// The path to the smallest part of the object that a learner could leave out as a whole, such
+    /// as a probe, a variable or one limit.
     var part: [Link] {
         let start = links.prefix { (Self.frames + ["initContainers"]).contains($0.key) }.count
         guard start < links.count else { return links }
@@ -107,7 +107,7 @@ struct ObjectField: Hashable {
 }
 
 extension [ObjectField.Link] {
-    /// The way as a JSON pointer, such as `/spec/containers/0/image`.
+    /// The path as a JSON pointer, such as `/spec/containers/0/image`.
     var pointer: String {
         map { link in
             "/" + link.key.replacing("~", with: "~0").replacing("/", with: "~1")
@@ -115,7 +115,7 @@ extension [ObjectField.Link] {
         }.joined()
     }
 
-    /// Returns the part of an object that has `value` at the end of the way, for a `Setting`.
+    /// Returns a partial object that has `value` at this path, for use in a `Setting`.
     func pattern(_ value: Value = [:]) -> Value {
         reversed().reduce(value) { inner, link in
             var outer: Value = [:]
@@ -124,12 +124,12 @@ extension [ObjectField.Link] {
         }
     }
 
-    /// The way up to and including the last link with one of `keys`; nil if there is none.
+    /// The path up to and including the last link with one of `keys`; nil if there is none.
     func through(_ keys: String...) -> [ObjectField.Link]? {
         lastIndex { keys.contains($0.key) }.map { Array(self[...$0]) }
     }
 
-    /// Returns the value at the end of the way in `object`.
+    /// Returns the value at this path in `object`.
     func value(in object: Value?) -> Value? {
         reduce(object) { value, link in
             guard let index = link.index else { return value[link.key] }

@@ -64,7 +64,7 @@ extension Texts {
             "gets the variable \(variable) from \(source)", "从 \(source) 获得变量 \(variable)")
     }
     func mounts(_ volume: String) -> String { either("mounts \(volume)", "挂载 \(volume)") }
-    /// - Parameter path: Empty if the learner must work it out; nil if the goal is a read-only mount.
+    /// - Parameter path: The mount path. Empty to hide the path from the learner; nil for a read-only goal.
     func mounts(_ volume: String, at path: String?) -> String {
         guard let path else {
             return either("mounts \(volume) read-only", "以只读方式挂载 \(volume)")

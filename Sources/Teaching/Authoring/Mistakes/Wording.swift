@@ -5,7 +5,7 @@ import Labs
 struct Wording {
     private let text: String
 
-    /// Words that say nothing about what a text is about.
+    /// Common words that are ignored when texts are compared.
     static let fillers = Set(
         "a an the it its of to in on at out and which what is called".parts(between: " "))
 

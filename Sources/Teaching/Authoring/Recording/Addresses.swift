@@ -8,7 +8,7 @@ import Simulation
 struct Addresses {
     private let pods: [Value]
     private let services: [Value]
-    /// The names that differ between learners' outputs: those of generated pods, and of the nodes that pods may land on.
+    /// The names that can differ in a learner's output: generated pod names, and node names.
     let chosenNames: [String]
 
     /// - Parameter writes: The changes that the latest command has made. Pods that it has deleted

@@ -24,9 +24,9 @@ struct DraftGoal: Equatable {
     var name: String
     /// The goals that are tried in order if the solution does not reach this goal.
     var fallbacks: [DraftGoal] = []
-    /// The object whose name or number the goal's setting has, such as a mounted ConfigMap.
+    /// The object that the goal's expected name or count comes from, such as a mounted ConfigMap.
     var reference: History.Subject?
-    /// Nil unless the goal must still hold at the lab's end. It need not if a step with one of these numbers is lost.
+    /// If not nil, the goal must still hold at the lab's end, unless a step with one of these numbers has failed.
     var excusingSteps: [Int]?
 
     /// How many seconds a recorded lab waits for a `wait until` goal.
@@ -73,7 +73,7 @@ struct DraftGoal: Equatable {
         return rules + preparation + result + ["name: " + name]
     }
 
-    /// If the goal is about a number in a status, returns it with the number from `cluster`, also for `%` in its name.
+    /// If the goal checks a count in `status`, fills in the count from `cluster`. It also replaces `%` in the name.
     func withCount(from cluster: Cluster) -> DraftGoal {
         guard case .sets(let setting)? = state?.test, setting.keys.first == "status" else {
             return self
@@ -145,7 +145,7 @@ extension [DraftGoal] {
 }
 
 extension DraftGoal {
-    /// Whether `other` is reached whenever this goal is, as "has a probe" is by "has a probe on port 80".
+    /// Whether reaching this goal also reaches `other`. For example, "has a probe on port 80" implies "has a probe".
     fileprivate func implies(_ other: DraftGoal) -> Bool {
         guard let own = state, var weaker = other.state, !own.isTest, !weaker.isTest else {
             return false

@@ -5,11 +5,11 @@ import Session
 import Simulation
 import Transcript
 
-/// Drafts the goals to do something that leaves no trace: to send the same kind of request, to read
-/// the same thing, or to make a change that the step takes back.
+/// Drafts goals for actions that leave no lasting change in the cluster: sending a request, reading
+/// an object, or making a change that the step later reverts.
 extension GoalDrafter {
-    /// For a step without work: the goals to repeat each refused request and each question about
-    /// rights, or else the last command that has got an answer.
+    /// The goals for a step that changes no object. The learner must repeat each refused request
+    /// and each `kubectl auth can-i`, or, if there are none, one of the step's last commands.
     var deeds: [PlacedGoal] {
         let asked = commands.indices.compactMap { place in question(at: place).map { ($0, place) } }
         guard asked.isEmpty else { return asked }
@@ -28,8 +28,8 @@ extension GoalDrafter {
         DraftGoal(rule: .fact("did " + effect), name: texts.either(english, chinese))
     }
 
-    /// Returns the request of the command at `place` if the API server has refused it. A conflict or
-    /// an invalid object counts only in the step's last command, because it is more likely a slip.
+    /// Returns the request of the command at `place` if the API server has refused it. Status 409
+    /// or 422 counts only in the step's last command, because earlier it is probably an accident.
     func refusal(at place: Int) -> Effect.Request? {
         guard commands[place].hasFailed, let request = commands[place].requests.last else {
             return nil
@@ -57,7 +57,7 @@ extension GoalDrafter {
         let sent = ["verb", "resource"].map {
             "sends=spec.resourceAttributes.\($0)=" + asked.text($0).replacing("*", with: #"\*"#)
         }
-        // With `--as-group`, any user will do.
+        // With `--as-group`, accept any user name.
         let user = commands[place].typed[0].hasPart("--as-group") ? [] : ["user=" + request.user]
         let action = asked.text("verb") + " " + asked.text("resource")
         return did(
@@ -160,7 +160,7 @@ extension GoalDrafter {
             "\(chinese) \(kind) \(name)")
     }
 
-    /// The mistakes of skipping a change that the step takes back, such as a drain, and of not taking it back.
+    /// The mistakes of skipping a temporary change, such as a drain, and of not reverting that change.
     var detourMistakes: [Mistake] {
         let drain = did("run program=kubectl command=drain outcome=ok", "Drain the node", "排空节点")
         let isDrained = work.contains { $0.record.ownEffects.contains { $0.subcommand == "drain" } }
@@ -180,7 +180,7 @@ extension GoalDrafter {
                     rule: .wait(subject.state(.sets(setting))),
                     name: texts.about(
                         subject, "has its old value for \(field.key) again", "恢复了原来的 \(field.key)"))
-                // Unless the task names the node, the learner may have to drain another one.
+                // If the task names no node, the learner may have to drain a different node.
                 return [
                     skipping(change, isStated: !isDrained || task.has(subject.name)),
                     skipping(restored),

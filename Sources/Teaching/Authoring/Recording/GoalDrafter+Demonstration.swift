@@ -32,7 +32,7 @@ extension GoalDrafter {
     /// An output with more lines than this is not compared as a whole.
     private static let mostLines = 2
 
-    /// The commands of the earlier steps' demonstrations, and their other commands that write no object.
+    /// The earlier steps' commands that belong to a demonstration or that write no object.
     var earlierNonWrites: [RecordedCommand] {
         earlier.flatMap { step in
             step.commands.prefix(step.workCount).filter(\.writes.isEmpty)
@@ -40,7 +40,7 @@ extension GoalDrafter {
         }
     }
 
-    /// The commands that the earlier steps' demonstrations have changed something with. A learner need not have typed them.
+    /// The commands in earlier demonstrations that changed something. A learner may not have typed them.
     private var earlierActions: [RecordedCommand] {
         earlier.filter { $0.workCount > 0 }.flatMap { $0.commands.dropFirst($0.workCount) }.filter(
             \.hasChanged)
@@ -53,7 +53,7 @@ extension GoalDrafter {
                 && command.output.last?.contains(Self.acknowledgement) != true
         }.map { place in
             let command = commands[place]
-            // In a step without work, the test repeats only waits and the deletions of pods.
+            // If the step changes no object, the test repeats only waits and pod deletions.
             let own = commands[workCount..<place].filter {
                 $0.onlyWaits
                     || (workCount == 0 ? $0.writes.contains(where: \.isReplacement) : $0.hasChanged)
@@ -76,7 +76,7 @@ extension GoalDrafter {
         }
     }
 
-    /// The fields of the step's objects that the teacher has shown with JSONPath. No earlier mistake changes them.
+    /// Goals for the `spec` fields that the teacher has printed with JSONPath. They do not depend on earlier steps.
     var shownFields: [DraftGoal] {
         commands.dropFirst(workCount).compactMap { command in
             let subject = histories.map { $0[0].subject }.first { subject in
@@ -103,8 +103,8 @@ extension GoalDrafter {
         }.map { commands[$0].typed[0] }
     }
 
-    /// Returns those of `candidates` that `commands` need: settings of the shell and of kubectl, jobs
-    /// in the background, and the files and helpers that `commands` name.
+    /// Returns the `candidates` that must run before `commands`: shell and kubectl settings,
+    /// background jobs, and commands that create a file or helper pod that `commands` mention.
     func setUp(for commands: [RecordedCommand], among candidates: [RecordedCommand])
         -> [RecordedCommand]
     {
@@ -118,8 +118,8 @@ extension GoalDrafter {
         }
     }
 
-    /// Whether the command at `place` gets an answer that says what the cluster does. A table of
-    /// objects does not, and neither does a typing error or a try that came too early.
+    /// Whether the output of the command at `place` shows how the cluster behaves. This is false
+    /// for a table of objects, for a typing error, and for a failed command that succeeds later.
     func showsBehaviour(at place: Int) -> Bool {
         let command = commands[place]
         let later = commands[(place + 1)...]
@@ -146,8 +146,8 @@ extension GoalDrafter {
 
     /// Returns the texts that the output of `command` must have on a learner's cluster.
     ///
-    /// A short output counts as a whole. Of a long one, the words count that the teacher has also written
-    /// in a task or in `preparation`, from the lines that have the largest share of such words.
+    /// A short output is required in full. In a long output, only words that also occur in a task or
+    /// in `preparation` are required. They come from the lines with the largest share of such words.
     private func shown(by command: RecordedCommand, after preparation: [RecordedCommand])
         -> [String]
     {
@@ -176,8 +176,8 @@ extension GoalDrafter {
             ? [] : Array(rated.filter { $0.share == best }.map(\.text).distinct.prefix(5))
     }
 
-    /// Returns `line` with `*` in place of what the cluster chooses. A value from one of the teacher's
-    /// ConfigMaps or Secrets becomes a reference, so that a learner's own value counts.
+    /// Replaces the values in `line` that vary between clusters with `*`. A value from the teacher's
+    /// ConfigMap or Secret becomes a field reference, so that the learner may use another value.
     private func masked(_ line: String, _ command: RecordedCommand) -> String {
         var line = line.replacing("${", with: "{").replacing(Self.varying, with: "*")
         for name in command.addresses.chosenNames where !tasks.has(name) {

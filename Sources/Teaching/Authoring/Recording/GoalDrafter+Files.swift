@@ -2,8 +2,8 @@ import Encoding
 import Labs
 import Session
 
-/// Lists the mistakes in the files that a step saves on the master, and that its task names. Other
-/// files, such as manifests, are only a means to an end.
+/// Lists the mistakes in the files that a step saves on the master and that its task names. Other
+/// files, such as manifests, are not checked.
 extension GoalDrafter {
     func taskNames(file path: String) -> Bool {
         path.parts(between: "/").last.map(task.hasPart) == true
@@ -24,7 +24,7 @@ extension GoalDrafter {
                 command.writes.isEmpty,
                 let source = command.solution[0].wholeMatch(of: /(kubectl [^>;&`]*)>[^>]*/)?.1
             {
-                // Of a table, a manifest or `-o name`, the last part of each line's first word is the same in each format.
+                // Extract the object names: take each line's first word, without a prefix such as `pod/`.
                 let words = "$(\(source)| awk '$1 != \"NAME\" {print $1}' | sed 's|.*/||')"
                 goals = [
                     goal(

@@ -43,8 +43,8 @@ extension GoalDrafter {
         )
     }
 
-    /// Returns the goals about connections among `goals`, for pods with the teacher's labels in place
-    /// of the learner's workloads. A right policy meets them even if a workload lacks its label.
+    /// Returns the connection goals in `goals`, with each workload replaced by a hypothetical pod with
+    /// the teacher's labels. A correct policy meets them even if the learner's workload lacks a label.
     func connectionSubstitutes(for goals: [DraftGoal]) -> [DraftGoal] {
         func replaced(_ peer: Connections.Peer) -> Connections.Peer {
             guard

@@ -45,7 +45,7 @@ extension GoalDrafter {
         DraftGoal(rule: .state(subject.state(.exists)), name: texts.about(subject, "exists", "存在"))
     }
 
-    /// Returns the goals that a Service or a budget selects the same workloads, whatever their labels are.
+    /// Returns goals that a Service or PodDisruptionBudget selects the same workloads as the teacher's, by any labels.
     private func selections(of subject: History.Subject, _ object: Value) -> [DraftGoal] {
         guard !subject.hasPods, let selector = LabelSelector(inSpecOf: object) else { return [] }
         return written.filter { workload in
@@ -68,7 +68,7 @@ extension GoalDrafter {
         func test(_ test: StateCondition.Test, _ name: String) -> DraftGoal {
             DraftGoal(rule: .state(subject.state(test).asTest()), name: name)
         }
-        /// Returns the test that `key` in the status is the teacher's number, which `withCount` fills in.
+        /// Returns a test that `status.KEY` has the same value as for the teacher. `withCount` fills in the value.
         func sameCount(_ key: String, _ english: String, _ chinese: String) -> DraftGoal {
             var goal = test(
                 .sets(Setting(["status": .object(Object([(key, 0)]))])),
@@ -129,7 +129,7 @@ extension GoalDrafter {
                     writes, sent: sent, typed: typed, task: task, written: written, in: cluster,
                     texts)?
                 .all ?? []
-            // If the task has none of the values of a change, those values are what the task is about.
+            // If the task states none of an update's values, assume that the learner must find them, and require all.
             if writes[0].old != nil, !mistakes.contains(where: { $0.mention == .value }) {
                 for index in mistakes.indices { mistakes[index].mention = .value }
             }
@@ -169,8 +169,8 @@ extension GoalDrafter {
         ]
     }
 
-    /// The mistakes of giving a new object another name. Goals find a workload, an account or a
-    /// namespace by its name, so such an object must have the teacher's.
+    /// The mistakes of giving a new object a different name. Workloads, ServiceAccounts and
+    /// namespaces are left out: goals find them by name, so they must have the teacher's names.
     var nameMistakes: [Mistake] {
         let judgedByEffect = judgedByEffect
         let created = histories.filter { $0[0].old == nil && $0.last?.stored != nil }

@@ -121,9 +121,9 @@ extension GoalDrafter {
         goal(that: holder, may: true, right, in: grant.namespace, as: { .wait($0) })
     }
 
-    /// The mistakes of granting one verb less than the teacher, or one verb of the same family more.
+    /// The mistakes of omitting a verb that the teacher granted, or of adding a related verb (`families`).
     ///
-    /// If the task has none of a right's verbs, as in "may read", all but `watch` and `patch` count as mentioned.
+    /// If the task names no verb, as in "may read", all verbs except `watch` and `patch` count as mentioned.
     var rightsMistakes: [Mistake] {
         grants.filter { !$0.isBuiltIn }.flatMap { grant in
             grant.holders.flatMap { holder in

@@ -15,8 +15,8 @@ import Simulation
 /// ```
 /// - The demonstration runs again on a copy of the learner's cluster (`+Demonstration`).
 /// - Workloads, Services, roles and network policies get their obvious tests (`+Objects`, `+Rights`, `+Network`).
-/// - All else is demanded only if the teacher refuses a `Mistake`.
-/// - If the step leaves no trace, the learner must do what the teacher did (`+Deeds`).
+/// - Anything else becomes a goal only if the teacher rejects a `Mistake`.
+/// - If the step makes no lasting change, the learner must repeat the teacher's actions (`+Deeds`).
 struct GoalDrafter {
     let commands: [RecordedCommand]
     let earlier: [LabDraft.Step]
@@ -30,7 +30,7 @@ struct GoalDrafter {
     let texts: Texts
     /// The pods and Jobs that the teacher has started only to show something, in this step or an earlier one.
     private(set) var helpers: [History.Subject]
-    /// How many of `commands` are the work. The others are the demonstration.
+    /// The number of leading `commands` that make the step's changes (the work). The rest are the demonstration.
     private(set) var workCount = 0
     /// The objects that the teacher has written up to the end of the step, without the helpers.
     private(set) var written: [History.Subject] = []
@@ -55,8 +55,8 @@ struct GoalDrafter {
         written = (earlier.flatMap(\.subjects) + histories.map { $0[0].subject }).distinct
     }
 
-    /// The pods and Jobs that the step creates only to show something: those that send a request
-    /// at once or are deleted again, and those that the task does not mention and that follow other work.
+    /// The pods and Jobs that the step creates only for a demonstration. Such an object sends a
+    /// request at once, or is deleted again, or follows other work and is not mentioned in the task.
     private var newHelpers: [History.Subject] {
         let writes = commands.flatMap(\.writes)
         return writes.indices.filter { place in
@@ -79,8 +79,8 @@ struct GoalDrafter {
         }.map { writes[$0].subject }
     }
 
-    /// Whether the command at `place` makes a lasting change to an object. Two things do not count: deleting
-    /// a pod that comes back, and a restart after the teacher has begun to show something in a pod.
+    /// Whether the command at `place` makes a lasting change to an object. Deleting a pod that its
+    /// controller replaces does not count. Neither does a `rollout restart` during a demonstration.
     private func isWork(_ place: Int) -> Bool {
         let command = commands[place]
         if command.isRestart {
@@ -122,7 +122,7 @@ struct GoalDrafter {
             }
         } else {
             let deeds = deeds
-            // A pod that comes back leaves no trace either.
+            // Deleting a pod that its controller replaces is not a lasting change either.
             let deletions = commands.flatMap { command in
                 command.writes.filter(\.isReplacement).map { changeGoal($0, command.addresses) }
             }

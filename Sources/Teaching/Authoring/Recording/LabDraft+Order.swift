@@ -57,14 +57,14 @@ extension LabDraft {
             + later.map(\.number)
     }
 
-    /// Whether goals must find `subject` by its name, because a test has the name, or because the
-    /// lab has another object of the kind there.
+    /// Whether `subject` must keep its name, because a test uses the name, or because the lab has
+    /// another object of the same kind in that namespace.
     func needsName(_ subject: History.Subject) -> Bool {
         let subjects = steps.flatMap(\.subjects).filter { $0 != subject }
         let commands =
             steps.flatMap(\.goals).filter { $0.demonstration != nil }.flatMap(\.lines)
             + steps.flatMap(\.deeds).flatMap(\.lines).filter { !$0.hasPrefix("goal: did change") }
-        // In `kubectl exec deploy/web`, the name is that of the workload.
+        // Ignore workload names, such as `web` in `kubectl exec deploy/web`.
         let text = Wording(
             commands.filter { !$0.hasPrefix("name:") }.map {
                 $0.replacing(/\b(?:deploy|deployment|statefulset|sts|pod|job)[\/ ][\w-]+/, with: "")

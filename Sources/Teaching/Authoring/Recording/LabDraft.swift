@@ -14,7 +14,7 @@ struct LabDraft {
         /// The consecutive comments above the step's commands. The last comment is the task.
         var comments: [String] = []
         var commands: [RecordedCommand] = []
-        /// How many of `commands` are the work. The others are the demonstration.
+        /// The number of leading `commands` that make the step's changes (the work). The rest are the demonstration.
         var workCount = 0
         /// The objects that the work writes.
         var subjects: [History.Subject] = []
@@ -25,7 +25,7 @@ struct LabDraft {
         /// The commands of the demonstration that have not become tests.
         var unjudged: [String] = []
         var mistakes: [Mistake] = []
-        /// The goals to do what the teacher did. The step gets them if `goals` hold without its solution.
+        /// Goals to repeat the teacher's actions. They are added if `goals` already hold before the step.
         var deeds: [DraftGoal] = []
         /// The goals that stand in for the tests if a mistake in an earlier step makes the tests fail.
         var substitutes: [DraftGoal] = []

@@ -49,8 +49,8 @@ extension LabRecorder {
         }
     }
 
-    /// Runs a demonstration on copies of the cluster, and returns the test that demands what stays
-    /// the same. Returns nil if the command shows nothing, or fails where the teacher's succeeded, or the reverse.
+    /// Runs a demonstration on copies of the cluster, and returns a test that requires the words that all runs
+    /// print. Returns nil if there is nothing to test, or if no run succeeds or fails as the teacher's did.
     private func test(for draft: DraftDemonstration, on console: SessionConsole) -> DraftGoal? {
         let original = draft.demonstration
         let blank = StateCondition(test: .gives(original))
@@ -63,7 +63,7 @@ extension LabRecorder {
             let stable = original.shown.flatMap(Demonstration.words).filter { word in
                 outputs.allSatisfy { $0.contains(word) }
             }
-            // A result begins with an empty string; a crash report does not.
+            // Begin with an empty string, to distinguish a result from a crash report.
             return CheckResult(problems: outputs.isEmpty ? [] : [""] + stable.map(String.init))
         } finished: { job, result in
             let isBetter =
@@ -85,7 +85,7 @@ extension LabRecorder {
 
     // MARK: - The mistakes
 
-    /// Types each step's solution with each of its mistakes, and notes what the tests make of the mistake.
+    /// Types each step's solution with each of its mistakes, and records whether the tests detect the mistake.
     func tryMistakes(of draft: inout LabDraft, seed: UInt64, onProgress: () -> Void)
         throws(LabError)
     {
@@ -107,7 +107,7 @@ extension LabRecorder {
         }
     }
 
-    /// Makes `mistake` in the first of `steps`, which changes the cluster of `console`.
+    /// Applies `mistake` to the first of `steps`, and returns the outcome. This changes the cluster of `console`.
     private func outcome(
         of mistake: Mistake, in steps: ArraySlice<LabDraft.Step>, on console: SessionConsole
     ) -> Mistake.Outcome {
@@ -124,15 +124,15 @@ extension LabRecorder {
             solve(step, on: console)
             return !step.goals.filter(\.isTest).allSatisfy(console.holds)
         }
-        // A step without goals gets a later step's test, and would be lost with that step.
+        // A step without goals later borrows another step's test, so one failing test can cost two steps.
         let mayCostMore = broken > 1 || later[..<last].contains(where: \.goals.isEmpty)
         return broken == 0 ? .passes : mayCostMore ? .breaksLaterSteps : .caughtLater
     }
 
     // MARK: - The order of the steps
 
-    /// Decides which goals must still hold at the end, and gives its `deeds` to each step whose goals
-    /// would hold without them. A goal that holds before its step is removed, unless it is a setting.
+    /// Decides which goals must still hold at the lab's end. If a step's goals all hold too early, its
+    /// `deeds` are added. A goal that holds before its step is removed, unless it is a `sets` goal.
     func settleOrder(of draft: inout LabDraft, seed: UInt64) throws(LabError) {
         let console = try console(seed)
         defer { console.session.shutDown() }
@@ -143,7 +143,7 @@ extension LabRecorder {
                 else { continue }
                 draft.steps[later].goals += draft.steps[later].deeds
             }
-            // A step that only stores something, such as a row, may be shown by a later step.
+            // If a step has no goals, as when it only inserts a database row, borrow a later step's test.
             let isUnshown = draft.steps[index].goals.isEmpty
             let laterTests = draft.steps[(index + 1)...].flatMap(\.goals).filter {
                 isUnshown && $0.demonstration?.shown.isEmpty == false && !console.holds($0)
@@ -188,7 +188,7 @@ extension Mistake {
 }
 
 extension DraftGoal {
-    /// Whether the goal is about what a step has built. A rollout is over when the step ends.
+    /// Whether the goal can be checked again at the lab's end. A rollout test cannot.
     fileprivate var canLast: Bool {
         if case .rollsOut? = state?.test { false } else { state != nil }
     }

@@ -77,7 +77,7 @@ struct LessonWriter {
             lines.append("lasts: " + (excusing.isEmpty ? "yes" : "unless " + excusing))
         }
         let dependencies = list(draft.dependencies(ofStepAt: index))
-        // Without goals for its fields, the step would pass by itself while an earlier step is lost.
+        // Omit `depends:` if no other goal is left to check. The step would otherwise pass without any work.
         let hasOtherGoals =
             step.goals.contains { goal in
                 if case .keep = goal.rule { false } else { !goal.isTest }

@@ -1,7 +1,7 @@
 import Labs
 import Simulation
 
-/// The teacher, whom `kubarium record` asks about the mistakes that a step's tests let through.
+/// The teacher, whom `kubarium record` asks about the mistakes that a step's tests do not detect.
 package protocol MistakeReviewer {
     func show(_ line: String)
     /// Asks whether the work that `mistake` describes deserves full points.
@@ -10,7 +10,7 @@ package protocol MistakeReviewer {
     func refused(among mistakes: [String]) -> [Int]
 }
 
-/// Asks about each step's mistakes, and turns each refusal into goals.
+/// Asks the teacher about each step's mistakes, and adds goals for each rejected mistake.
 ///
 /// A mistake gets a question of its own if the task mentions what it changes, or if it breaks later
 /// steps. The others are allowed, unless the teacher picks them from one list.
@@ -51,7 +51,7 @@ struct MistakeReview {
         var refused: [Mistake] = []
         var rest: [Mistake] = []
         for var mistake in mistakes {
-            // The goal for a part's value demands the part, too.
+            // Skip the omission if a value in this part is already required, which requires the part too.
             if mistake.isOmission, refused.contains(where: { $0.part == mistake.part }) { continue }
             let breaksLater = mistake.outcome == .breaksLaterSteps
             guard mistake.mention > .none || breaksLater else {
@@ -61,7 +61,7 @@ struct MistakeReview {
             let text = mistake.text + (breaksLater ? texts.breaksLaterSteps : "")
             let isAllowed = mistake.mention != .value && !breaksLater
             if teacher.allows(text, byDefault: isAllowed) { continue }
-            // An omission's goals include its values, except those that the teacher has just allowed to differ.
+            // Do not require the part's values, because the teacher has just allowed other values.
             let allowed = mistakes.filter { $0.part == mistake.part && !$0.isOmission }.flatMap(
                 \.demands)
             if mistake.isOmission { mistake.demands.removeAll(where: allowed.contains) }

@@ -64,7 +64,7 @@ struct RecordedCommand {
         }
     }
 
-    /// The command's lines, with those that open and leave its shell.
+    /// The command's lines, plus the lines that enter and leave its nested shells.
     var fromMaster: [String] { shells.flatMap(\.self) + solution + shells.map { _ in "exit" } }
 
     /// Whether the command only prepares later ones: it sets a variable or kubectl's context, or starts a job in the background.
@@ -92,8 +92,8 @@ struct RecordedCommand {
         }
     }
 
-    /// The command's HTTP requests, or else its connections, or else its DNS lookups, without those to
-    /// the API server or etcd. A database's client in the server's own pod shows what is stored, and not a connection.
+    /// The command's HTTP requests, or else its connections, or else its DNS lookups. Traffic to the API
+    /// server or etcd is left out, and so is a pod's connection to itself, as from a database client.
     var exchanges: [Effect] {
         func rank(_ effect: Effect) -> Int? {
             switch effect.action {
@@ -156,7 +156,7 @@ extension History.Write {
         }
     }
 
-    /// For an update, a condition of `did change` on one field that it sets or removes, such as `sets=spec.replicas=3`.
+    /// For an update, a `did change` condition on one set or removed field, such as `sets=spec.replicas=3`.
     var change: String? {
         let changed = changedField
         let removed = ObjectField.writable(in: old as? Value).first {
@@ -197,8 +197,8 @@ extension History.Subject {
     /// The arguments that identify this object for kubectl, such as `pod web -n shop`.
     var kubectlWords: String { "\(kind.lowercased()) \(name)" + namespaceFlag(namespace) }
 
-    /// The object that a test examines in place of this one, and the commands that make it. For a
-    /// CronJob that is a Job, which the test starts at once.
+    /// The object that a test examines, and the commands that create it. For a CronJob, this is a
+    /// Job that the test starts at once. For any other kind, it is the object itself.
     var run: (subject: History.Subject, preparation: [[String]]) {
         guard kind == "CronJob" else { return (self, []) }
         let job = History.Subject(kind: "Job", namespace: namespace, name: name + "-run")

@@ -42,7 +42,7 @@ final class Retyping {
         "power", "race", "restart", "step", "trace", "why",
     ]
 
-    /// A byte that is not UTF-8, and a zero byte as `cat -v` and `etcdctl -w fields` print it.
+    /// The signs of binary output: invalid UTF-8, and a zero byte as `cat -v` and `etcdctl -w fields` print it.
     private static let binaryMarks = ["\u{fffd}", "^@", "\\x00"]
 
     let text: ConsoleText
@@ -141,8 +141,8 @@ final class Retyping {
             _ = core.receive(.word(answer), at: terminal)
             reply.isAccepted = true
         } else if PromptWord.firstWord(of: shown.input) == "yes", shown.lines.isEmpty {
-            // Accept the line without running it. The live prompt also holds back the program `yes`
-            // in a lab with questions.
+            // Accept the line without running it. In a lab with questions, the live prompt does not
+            // run `yes` either.
             reply.isAccepted = true
         } else {
             runAndCompare(command, &reply)

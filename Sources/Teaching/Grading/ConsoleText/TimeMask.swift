@@ -88,7 +88,7 @@ struct TimeMask {
         let other = Self.withoutRepeats(masked(expected).enumerated())
         let common = zip(own, other).prefix { $0.element == $1.element }.count
         if common < own.count { return own[common].offset }
-        // Point behind the indentation if only the indentation differs. Otherwise `found` ends too
+        // Point after the indentation if only the indentation differs. Otherwise `found` ends too
         // early, so point at its end.
         return common == other.count ? found.prefix { $0 == " " }.count : found.count
     }

@@ -18,7 +18,7 @@ struct FeedbackCell {
         let isReasons: Bool
     }
 
-    /// A choice among the reasons that name no subject.
+    /// Selects which of the reasons without a subject are replaced.
     enum Unnamed {
         case all
         /// The reasons that begin with the name of one of these labs.
@@ -47,7 +47,7 @@ struct FeedbackCell {
 
     /// The cell's new content.
     var text: String {
-        // Escape all reasons, not only new ones, because Moodle's download has decoded the others.
+        // Escape the old reasons too, because Moodle unescapes them in a download.
         let escaped = parts.map { part -> Part in
             guard isHTML, part.isReasons else { return part }
             let text = part.text.replacing("<br>\n", with: "\n").replacing("<", with: "&lt;")
@@ -62,14 +62,14 @@ struct FeedbackCell {
         parts.contains { $0.isReasons && $0.text.hasPrefix(Self.opening(nil)) }
     }
 
-    /// The sum of the lost points that the reasons name, as in `step 2 (-6)`.
+    /// The total of the deductions in the reasons, such as 6 for `step 2 (-6)`.
     var lostPoints: Int {
         let reasons = parts.filter(\.isReasons).map(\.text).joined()
         let losses = reasons.matches(of: #/(?:\(|\u{FF08})-([0-9]{1,6})/#)
         return losses.compactMap { Int($0.1) }.reduce(0, +)
     }
 
-    /// Puts `reasons` in the place of the earlier reasons about `subject`, and of those in `unnamed`.
+    /// Replaces the earlier reasons about `subject`, and those that `unnamed` selects, with `reasons`.
     mutating func replace(with reasons: [String], about subject: String?, unnamed: Unnamed) {
         let joined = reasons.joined(separator: "\n")
         let text = isHTML ? joined.replacing("&", with: "&amp;") : joined

@@ -69,7 +69,7 @@ struct MarkColumns {
         let unowned = forFeedback.filter { !others.contains(subjects[$0]) }
         let fitting = [exact, general, unowned].first { !$0.isEmpty } ?? []
         let next = fitting.first { $0 - 1 == mark }
-        // A heading such as "L2 feedback" probably belongs to an assignment with another spelling.
+        // Do not guess if the heading has a number, as in "L2 feedback". It may be for another assignment.
         let isNumbered = exact.isEmpty && fitting.contains { words[$0].contains(where: \.isNumber) }
         let isRepeated = fitting.count > 1 && Set(fitting.map { words[$0] }).count == 1
         if isNumbered || fitting.count > 1 && !(isRepeated && next != nil) {
@@ -96,8 +96,8 @@ struct MarkColumns {
         return exact.isEmpty ? words.indices.filter { words[$0].hasPrefix(name + " (") } : exact
     }
 
-    /// Returns the heading that differs from `title` only in having the number of `lab`, such as
-    /// `Lab 21` for `Lab 3`. Nil if `title` has that number itself.
+    /// Returns the heading that is like `title` but has the number of `lab`. For example, `Lab 3`
+    /// and lab 21 give `Lab 21`. Returns nil if `title` already has that number.
     static func heading(ofLab lab: String, like title: String, among titles: [String]) -> String? {
         let numbered: String = lab.splitOnce(".")?.1 ?? lab
         guard let number = Int(String(numbered.prefix(while: { $0.isNumber }))) else { return nil }

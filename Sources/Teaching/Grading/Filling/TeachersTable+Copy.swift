@@ -20,7 +20,7 @@ extension TeachersTable {
         let index: Int
         /// The lab whose points go there, or nil for the total of all labs.
         let lab: Gradebook.Column?
-        /// The name by which the feedback refers to the column. Nil if the feedback is only about it.
+        /// The column's name in the feedback. Nil if the feedback cell belongs only to this column.
         let subject: String?
     }
 
@@ -31,7 +31,7 @@ extension TeachersTable {
         /// The columns in which the teacher's table has a number that may be a mark.
         let earlierMarks: Set<Int>
         var notes: [String] = []
-        /// Whether the row has taken a mark of this run.
+        /// Whether this run has written a mark into the row.
         var isMarked = false
     }
 
@@ -39,7 +39,7 @@ extension TeachersTable {
     /// that tell the teacher what was written.
     ///
     /// - Parameter labs: The names of all labs for which an earlier run may have added a column.
-    ///   They take long to read, and a table with one column for the mark does not need them.
+    ///   Reading them is slow, so they are read only if the table has no column for the total.
     package func filled(
         from book: Gradebook, labs: @autoclosure () -> [String], _ migrator: any WorkMigrator
     ) -> (
@@ -175,8 +175,8 @@ extension TeachersTable {
         }
     }
 
-    /// Writes `mark` and its reasons, unless the cell has a higher mark or a text. Such a cell gets
-    /// the new reasons only if the new file has lost fewer points than the earlier reasons name.
+    /// Writes `mark` and its reasons. A cell with a higher mark or a text is not overwritten. Its
+    /// reasons are then replaced only if the new reasons deduct fewer points than the old ones.
     private func enter(
         _ mark: String, of result: Gradebook.Row, at destination: Destination,
         into entry: inout Entry, _ layout: Layout
@@ -194,9 +194,9 @@ extension TeachersTable {
         if hadMark, Self.number(earlier) ?? .infinity > Self.number(mark) ?? 0 {
             entry.notes.append(
                 texts.keptCell(of: result.learner, layout.titles[index], earlier, despite: mark))
-            // A mark that the teacher has raised may have the reasons of a worse file.
+            // If the teacher has raised the mark, the old reasons may still describe a worse file.
             let hasAllLabs = destination.lab != nil || result.points.values.allSatisfy { $0 != nil }
-            // The reason for 0 points may be about the whole file, and then names no loss.
+            // Skip a mark of 0, whose reason may reject the whole file without listing deductions.
             if hasAllLabs, Self.number(mark) != 0, feedback.lostPoints < entry.feedback.lostPoints {
                 entry.feedback = feedback
             }

@@ -8,7 +8,7 @@ package import Labs
 /// 1. Only cells for points and feedback change.
 /// 2. A row gets no points if its learner has no hand-in that counts, or has one that needs a decision.
 /// 3. A mark is never lowered, and a text such as Canvas's `EX` for an excused learner is not overwritten.
-/// 4. The reasons in a row change with their mark. Under a mark that stays, only those of a better file replace them.
+/// 4. A new mark gets new reasons. If the old mark is kept, its reasons are replaced only for a better file.
 package struct TeachersTable {
     package let roster: Roster
     let heading: CSVTable.Row

@@ -59,7 +59,7 @@ package struct HandInCollection {
                     handIn.label = HandInLabel(text, among: labs, migrator)
                     handIn.isAccepted = accepted.contains(text, at: file.path)
                 }
-                // Such names differ only in the bytes that are lost, so they would mix up learners.
+                // Reject a name that is not UTF-8, because two learners' names could decode to the same text.
                 if path.learner.hasLostBytes, handIn.label.learner == nil || path.upload != nil {
                     handIn.text = .failure(.nameNotUTF8)
                 }

@@ -14,7 +14,7 @@ package enum HandInText {
     /// Why a file cannot be judged.
     package enum Refusal: Error, Hashable, Sendable {
         case unreadable, notRegular, empty, binary, notUTF8, tooDeep
-        /// Only the file's name says whose it is, and that name is not UTF-8.
+        /// Only the file's name identifies the learner, and that name is not UTF-8.
         case nameNotUTF8
         /// The file is a web page or an email, and contains no complete proof.
         case pageOrMail
@@ -63,7 +63,7 @@ package enum HandInText {
         guard let text = TextFile.decode(bytes), let proof = proofs(in: text).last else {
             return false
         }
-        // The learner may also have written at the top. A terminal's log has a prompt there.
+        // Allow the learner's text above the proof, but no shell prompt, which indicates a terminal log.
         let lines: [String] = TextFile.lines(text).map { String($0) }
         let top = lines.prefix(while: { Prompt.split($0) == nil })
         guard top.contains(where: { RecordingText.begins(Array($0.utf8)) }) else { return false }

@@ -51,8 +51,8 @@ extension Judge {
 
     /// Returns how many times the usual processor time the judge gets for `text`.
     ///
-    /// A session warns when its replay becomes too slow. A proof of another release had no such
-    /// warning for today's jumps of the clock, which take up to six times as long in a busy cluster.
+    /// A session warns the learner when its replay becomes too slow. Earlier releases could not warn that
+    /// `clock advance` now takes up to six times as long in a busy cluster, so their proofs get more time.
     func timeFactor(for text: String) -> Int {
         let release = RecordingText.release(of: ConsoleTextFile.proof(in: text) ?? text)
         return release ?? workbench.release < workbench.release && text.hasPart("clock advance")
@@ -76,7 +76,7 @@ extension Judge {
             if let whole = try? JSONEncoder().encode(verdict), whole.count <= limits.answer {
                 return Array(whole)
             }
-            // The screen is too large to return, so a caller that needs it replays the proof.
+            // Drop the screen, which is too large to return. A caller that needs it replays the proof.
             verdict.screen = nil
             return Array((try? JSONEncoder().encode(verdict)) ?? Data())
         } finished: { index, answer in

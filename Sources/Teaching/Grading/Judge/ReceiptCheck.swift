@@ -72,8 +72,8 @@ final class ReceiptCheck {
         }
     }
 
-    /// Lets the command that `entry` has begun run to its end, if it ended by itself for the learner.
-    /// Today's cluster may need a few seconds more, and the next command would then be typed too early.
+    /// Waits until the command in `entry` ends, unless the learner interrupted it. The command may
+    /// take a few seconds longer today, and the next command must not be typed too early.
     private func awaitCommand(begunBy entry: InputLogEntry) {
         let session = core.session
         guard entry.input.isLine, let next = session.nextInput, next.input == .commandFinished,

@@ -16,7 +16,7 @@ extension TutorCore {
         }
     }
 
-    /// The longest time from a change of a Service to its packet rules: two syncs of kube-proxy and the pause between them.
+    /// The longest time until kube-proxy applies a Service change: two syncs and the pause between them.
     private static let proxyDelay = Duration.milliseconds(1200)
     /// The time that is reserved for a check of the goals, so that the next input of a replay is not late.
     private static let checkTime = Duration.milliseconds(100)

@@ -24,7 +24,7 @@ extension GradeReport.Row {
                 runs.append([(number, step)])
             }
         }
-        // The steps of a drill can be worth more than its total.
+        // Cap each deduction, because a drill's steps can add up to more than its total.
         let missing = verdict.mostPoints - verdict.points
         return runs.flatMap { run -> [String] in
             let reason = run[0].step.reason ?? ""
@@ -56,7 +56,7 @@ extension GradeReport.Row {
         let doubts = handIn.doubts.filter { verdict.unchecked == nil || !$0.comesFromJudge }
         let accepted =
             handIn.isAccepted && points != nil ? doubts.map { texts.accepted(texts.doubt($0)) } : []
-        // A classmate may have handed in several files.
+        // Remove duplicate notes, because a classmate may have handed in several files.
         var copied: [String] = []
         for other in copies {
             let note = texts.copy(other.learner, other.percent)

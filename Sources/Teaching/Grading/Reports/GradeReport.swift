@@ -14,11 +14,11 @@ package struct GradeReport: Sendable {
         package var verdict: Verdict
         /// The learners whose hand-ins are so similar to this one that either may be a copy.
         package var copies: [Copy] = []
-        /// Whether one of those hand-ins has this learner's name inside, and not its own learner's.
+        /// Whether a hand-in in `copies` contains this learner's name instead of its own learner's name.
         var isNamedInCopy = false
         /// The learners whose grade could rise if the teacher accepted or repaired this hand-in.
         var waitingLearners: [String] = []
-        /// The best valid file of a waiting learner for the same assignment.
+        /// The learner's best valid file for the same assignment, while this file awaits a decision.
         var fallback: (path: String, points: Int, most: Int)?
 
         package init(_ handIn: ReceivedHandIn, _ verdict: Verdict) {

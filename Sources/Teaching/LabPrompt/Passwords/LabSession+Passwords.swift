@@ -22,8 +22,8 @@ import Tutor
 /// This order keeps accounts working. For example, MySQL gets its password from a manifest, and `mysql -p` must
 /// send the same text.
 extension LabSession {
-    /// Returns `text` as the session gets it if it is typed at the terminal `name` now. A real cluster needs the real
-    /// passwords, and gives no proof.
+    /// Returns `text`, which is being typed at the terminal `name`, with its passwords replaced. A
+    /// real cluster gets `text` unchanged, because it needs the real passwords and produces no proof.
     package func withSubstitutes(_ text: String, at name: String) -> String {
         guard !isOnRealCluster else { return text }
         if session.existingTerminal(name)?.isEchoOn == false { return substitute(forHidden: text) }
@@ -44,7 +44,7 @@ extension LabSession {
         say(lines: new.map(texts.passwordReplaced))
     }
 
-    /// Returns the last input at the terminal and the lines that it continues, if the shell waits for more lines.
+    /// Returns the lines of the incomplete command if the terminal's shell waits for more lines.
     private func unfinishedLines(at name: String) -> [String] {
         guard session.existingTerminal(name)?.prompt == "> " else { return [] }
         var lines: [String] = []
@@ -87,7 +87,7 @@ extension LabSession {
         return substitute(for: line, mayAssign: true) ?? line
     }
 
-    /// Returns nil if the session gets `password` itself.
+    /// Returns the substitute for `password`, or nil if the password must not be replaced.
     private func substitute(for password: String, mayAssign: Bool) -> String? {
         let used = usedSubstitute(for: password)
         guard used != nil || mayAssign, !PasswordSubstitutes.isSubstitute(password) else {
@@ -102,7 +102,7 @@ extension LabSession {
         return new
     }
 
-    /// Returns the substitute that the recording or the present input has in place of `password`, if there is one.
+    /// Returns the substitute for `password` if the recording or the current input already uses it.
     private func usedSubstitute(for password: String) -> String? {
         guard let substitute = substitutes.substitute(for: password, store: store) else {
             return nil

@@ -101,8 +101,8 @@ private struct Command {
     var readsPipe = false
     /// Whether the command is `docker login`, `helm registry login` or the like.
     var isLogin = false
-    /// Whether the command is a login, also with a typo. A login reads nothing but a password, so its
-    /// input counts as one even without `--password-stdin`.
+    /// Whether the command is a login or a mistyped login. A login reads only a password, so its
+    /// input counts as a password even without `--password-stdin`.
     var mayBeLogin = false
 
     private static let engines: Set<Substring> = [
@@ -124,8 +124,8 @@ private struct Command {
         var commands: [Command] = []
         var command = Command()
         var redirection: String?
-        // The shell cuts the unquoted password `Rose&Bush` into two commands, and both must be replaced. So
-        // a character of the same length stands in for an ampersand within a word.
+        // The shell would split the unquoted password `Rose&Bush` into two commands. To find the
+        // whole password, replace an `&` inside a word with a one-byte placeholder.
         let joined =
             !line.hasPart("&") ? line : line.replacing(/([^\s&<>|])&(?=[^\s&>])/) { "\($0.1)\u{1}" }
         for token in ShellTokens(joined).tokens {
@@ -146,7 +146,7 @@ private struct Command {
         return (commands + [command]).map { $0.classified() }
     }
 
-    /// Sets `isLogin` and `mayBeLogin`, which look at all words and are needed for each word.
+    /// Returns a copy with `isLogin` and `mayBeLogin` set, so that both are computed only once.
     private func classified() -> Command {
         var command = self
         command.isLogin = hasLoginWords

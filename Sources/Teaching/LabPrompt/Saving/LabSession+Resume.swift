@@ -269,8 +269,8 @@ extension LabSession {
         state.attempt.earlierFiles = placed
     }
 
-    /// Names the unfinished attempt that has finished the most steps, if it has more than this
-    /// attempt. Ignores attempts with another seed, such as those without the class word.
+    /// Tells the learner if another unfinished attempt has more finished steps than this attempt.
+    /// Ignores attempts with another seed, such as those without the class word.
     private func sayIfAnotherGotFurther() {
         guard seat == nil, let lab = progress.lab, let attempts = store?.attempts(at: lab) else {
             return

@@ -15,8 +15,8 @@ final class Participant {
     /// The seed of this learner's cluster for `lab`.
     func seed(for lab: Lab) -> UInt64 { lab.hasFixedSeed ? lab.seed : ownSeed ?? lab.seed }
 
-    /// Whether this learner may continue attempt `number` at `lab`. A learner with a class word
-    /// continues only attempts with that word, because the others earn nothing.
+    /// Whether this learner may continue attempt `number` at `lab`. A learner with a class word may
+    /// continue only attempts made with that word, because other attempts earn no points.
     func mayContinue(_ number: Int, of attempts: Attempts, at lab: Lab) -> Bool {
         guard let ownSeed, !isInClass, !lab.hasFixedSeed else { return true }
         return attempts.seed(ofAttempt: number) == ownSeed

@@ -27,7 +27,7 @@ final class VerdictMemory {
             let work = Work(text, lab)
             if let found = self.known.first(where: { $0.work == work }) { return found.verdict }
             let verdict = judge(text, lab)
-            // Ctrl-C gives a broken verdict, too, and the next replay may succeed.
+            // Do not cache a `broken` verdict: Ctrl-C may have caused it, and a retry may succeed.
             if verdict.outcome != .broken {
                 self.known = (self.known + [(work, verdict)]).suffix(Self.capacity)
             }

@@ -3,16 +3,16 @@ import Labs
 package import Session
 import UserFiles
 
-/// Where a `Submission` puts its file. What it replaces or removes there goes to the trash.
+/// The folder to which a `Submission` writes. A replaced or removed file goes to the trash.
 package enum HandInFolder {
     /// The current folder of the learner's own shell. A name may be any path, also that of a device.
     case current
-    /// A folder that a name typed at the prompt cannot leave.
+    /// A folder for `submit` at the prompt. A typed file name cannot refer to a path outside it.
     case workspace(Workspace)
-    /// The browser's downloads. The page saves the file, and the browser replaces none.
+    /// The browser's download folder. The browser saves the file, and never overwrites a file.
     case downloads
 
-    /// The size above which a file is no hand-in with a learner's additions. Unit: bytes.
+    /// The largest file that can be a hand-in, including lines that a learner added. Unit: bytes.
     private static let mostBytes = 2 * Session.Defaults.proofBytes
 
     /// The path that messages show for the file `name`.
@@ -63,7 +63,7 @@ package enum HandInFolder {
         return keeper.keptEntries
     }
 
-    /// Removes the file `name`. Returns its number in the trash, or nil if it stays.
+    /// Moves the file `name` to the trash. Returns its number there, or nil if it was not removed.
     func remove(_ name: String, cause: String, _ texts: Texts) -> String? {
         guard let place = try? place(of: name, texts) else { return nil }
         var keeper = FileKeeper(cause: cause, trash: trash)

@@ -51,8 +51,8 @@ extension LabSession {
         workspace ?? (isSkipping || state.playing.value ? nil : environment.startFolder)
     }
 
-    /// The owner of the open attempt, if another learner has given a name since. Nil if `request`
-    /// chooses other work than that attempt's.
+    /// Returns the owner of the open attempt if Kubarium now remembers a different learner's name.
+    /// Returns nil if `lab` is not open, or if `request` chooses an attempt or a seed.
     private func otherOwner(of lab: Lab, _ request: Submission.Request) -> String? {
         guard let store, lab.name == progress.lab?.name, request.attempt == nil,
             request.seed == nil,
@@ -121,7 +121,7 @@ extension LabSession {
             of: lab, request, command: command, to: folder, from: store, workbench,
             judge: adviser.verdicts.consulting(judge))
         let isOpen = lab.name == progress.lab?.name
-        // Another name than that of `--learner` chooses that learner's own seed.
+        // Use the session's personal seed only if the given name is the name from `--learner`.
         if given == environment.learner { submission.personalSeed = participant.ownSeed }
         submission.isInClass = participant.isInClass
         let isOwn = submission.submitter.mayOwn(seed: core.plan.seed)

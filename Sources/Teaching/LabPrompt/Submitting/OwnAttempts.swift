@@ -7,7 +7,7 @@ import SavedWork
 /// out each attempt without an owner or a class word, except the latest.
 struct OwnAttempts {
     let attempts: Attempts
-    /// The owner of each attempt at the lab that has one, also of those that are left out.
+    /// The owners of the lab's attempts by attempt number, including the attempts that are left out.
     let owners: [Int: String]
     /// The learners whose attempts are left out, sorted.
     private(set) var others: [String] = []
@@ -21,7 +21,7 @@ struct OwnAttempts {
         self.owners = owners
         let ofOthers = owners.filter { submitter.differs(from: $0.value) }
         let rest = all.leavingOut(Set(ofOthers.keys))
-        // A learner who has no other work may only have corrected the name, so no attempt is left out.
+        // If only other names have work, the learner may have corrected a typo. Keep all attempts.
         guard !isChosen, !rest.proofs.isEmpty || !rest.openSessions.isEmpty else {
             attempts = all
             return

@@ -58,7 +58,7 @@ extension Submission {
 
     /// Says which name the file has, and how to change it. `learner` is that name.
     func nameNotes(on best: HandIn, signedBy learner: String?) -> [String] {
-        // A file that has stayed comes from no attempt here.
+        // If `submit` has kept an existing file, `best` comes from that file and has no attempt.
         let hasStayed = best.attempt == nil
         guard let learner else {
             if hasStayed { return [texts.nameTheFile] }
@@ -71,8 +71,8 @@ extension Submission {
         ]
     }
 
-    /// Offers `other` in place of the file `kept`, if the two differ in their class word or name.
-    /// Only the learner knows which of them is the typo.
+    /// Returns a message on how to hand in `other` instead of `kept`, if the two have a different
+    /// class word or name. Only the learner knows which one has the typo.
     func offer(of other: HandIn, insteadOf kept: HandIn) -> String? {
         guard other.seed != kept.seed, let earlier = store.enrolment(with: kept.seed),
             let later = store.enrolment(with: other.seed)
@@ -81,7 +81,7 @@ extension Submission {
             + texts.handInInstead(other, later, command: commandWithName)
     }
 
-    /// Warns if `grade` would not give the seed of `best` to `learner`.
+    /// Returns a warning if `grade` cannot derive the seed of `best` from the name `learner`.
     private func nameWarning(on best: HandIn, signedBy learner: String?) -> String? {
         guard let learner, !lab.hasFixedSeed, let own = store.enrolment(with: best.seed),
             !LearnerSeed(secret: own.word).seeds(ofNames: [learner]).contains(own.seed)
@@ -94,7 +94,7 @@ extension Submission {
 
     /// Says how to continue the learner's unfinished attempt, if it has finished at least `steps` steps.
     ///
-    /// - Parameter seed: The seed that the attempt must have; nil for any seed but a classmate's.
+    /// - Parameter seed: The seed that the attempt must have. Nil accepts any seed except a classmate's.
     private func howToContinue(ifDone steps: Int, seed: UInt64?) -> [String] {
         func isOwn(_ number: Int) -> Bool {
             let found = attempts.seed(ofAttempt: number)

@@ -5,14 +5,14 @@ import Tutor
 
 /// The lab's files from earlier hand-ins without a name, or with a wrong one.
 ///
-/// The usual name of a file contains the learner's name, so `submit` does not write to such a file.
+/// The default file name contains the learner's name, so a new hand-in does not replace those files.
 extension Submission {
     private struct OtherFile {
         let name: String
         let handIn: EarlierHandIn
     }
 
-    /// The hand-ins in the usual files of `learner`, except for the file that `submit` writes.
+    /// Returns the hand-ins under the default file names for `learner`, except the file being written.
     private func usualFiles(of learner: String?) -> [OtherFile] {
         let stem = HandIn.fileStem(lab: lab.name, learner: learner)
         return [stem + ".proof", stem + ".txt"].compactMap { name -> OtherFile? in
@@ -34,7 +34,7 @@ extension Submission {
         }
     }
 
-    /// The lines that the learner has added to `best` while it had no name, or a remembered one.
+    /// Returns the lines that the learner added to an earlier file of `best` with no name or an assumed name.
     func additionsUnderFormerName(of best: HandIn) -> String {
         var files = unnamedFiles
         if let attempt = best.attempt, let assumed = attempts.assumedOwner(of: attempt),
@@ -46,7 +46,7 @@ extension Submission {
         return source?.handIn.additions ?? ""
     }
 
-    /// Says that the added lines `taken` were copied, and names the files that still have other added lines.
+    /// Returns notes that say that the lines `taken` were copied, and which files have other added lines.
     func notesOnAdditions(taken: String) -> [String] {
         let left = unnamedFiles.filter { !["", taken].contains($0.handIn.additions) }
         let notes = left.map { texts.additionsAreLeft(in: folder.path(of: $0.name)) }
@@ -61,8 +61,8 @@ extension Submission {
         }
     }
 
-    /// Removes the files in which `best` has got the remembered name of `other` by mistake. Otherwise
-    /// such a file would stay as the better one when `other` hands in.
+    /// Removes the files that hold `best` under the wrongly assumed name `other`. Otherwise, when
+    /// `other` hands in, `submit` might keep such a file because it has more points.
     func removeFiles(of best: HandIn, namedAfter other: String) -> [String] {
         usualFiles(of: other).compactMap { found -> String? in
             guard found.handIn.holds(best.text),

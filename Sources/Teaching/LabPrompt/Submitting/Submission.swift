@@ -8,14 +8,14 @@ package import Tutor
 /// `kubarium submit`, the prompt's `submit` and the page's download all call `run()`.
 ///
 /// **Invariants**
-/// 1. A file with more points stays, unless the learner chooses an attempt or a seed, or only the
-///    new work has a class word.
-/// 2. Lines that the learner has added below the proof move into the new file. A file stays if such
-///    lines belong to another lab, or if its checksum shows a change above its proof.
-/// 3. A file with another learner's work stays. Only an attempt gets a name, never a proof from a
-///    file, and it gets a remembered name only if it cannot be another learner's
-///    (`Submitter.mustGiveName`).
-/// 4. A file that is replaced or removed is named with its number in the trash.
+/// 1. An existing file with more points is not replaced, unless the learner chooses an attempt or a
+///    seed, or only the new work has a class word.
+/// 2. Lines that the learner added below the proof are copied to the new file. A file is not
+///    replaced if those lines belong to another lab, or if the text above its proof was edited.
+/// 3. A file with another learner's work is not replaced. `submit` puts a name only on an attempt,
+///    never on a proof from a file. It uses a remembered name only if the attempt cannot be another
+///    learner's (`Submitter.mustGiveName`).
+/// 4. If a file is replaced or removed, a message gives the file's number in the trash.
 package struct Submission {
     /// What the learner has asked for; nil leaves the choice to Kubarium.
     package struct Request {
@@ -53,7 +53,7 @@ package struct Submission {
     struct Choice {
         var handIn: HandIn
         var loss: HandIn.Loss?
-        /// The offer of work with another class word, if a file stays whose word may be a typo.
+        /// How to hand in other work, if `submit` keeps a file whose class word may be a typo.
         var alternative: String?
     }
 
@@ -108,7 +108,7 @@ package struct Submission {
         do throws(ProgressStore.Failure) {
             if let name = request.name { try store.remember(learner: name) }
         } catch {
-            // The proof gets the name all the same.
+            // Only report the error. The name still goes into the proof.
             notes.append(error.description)
         }
         let seed = try chosenSeed()
@@ -184,13 +184,13 @@ package struct Submission {
                 ?? noProofYet.joined(separator: "\n"))
     }
 
-    /// Returns the proof in `earlier`, if it is to stay in place of `best`. It may come from another
-    /// computer, or from an attempt with another seed, as before a typo in the class word.
+    /// Returns the proof in `earlier` if that proof beats `best` and must be kept. The proof may come
+    /// from another computer, or from an attempt with another seed, such as that of another class word.
     func better(_ earlier: EarlierHandIn, than best: HandIn) -> HandIn? {
         guard request.attempt == nil, best.points < lab.points, !earlier.holds(best.text),
             let seed = RecordingText.seed(of: earlier.proof), submitter.mayOwn(seed: seed)
         else { return nil }
-        // A teacher who gives out a class word takes no other seed.
+        // Prefer a personal seed, because a teacher who uses a class word accepts no other seed.
         let mayBeOther =
             request.seed == nil && (attempts.isLearners(seed) || !attempts.isLearners(best.seed))
         guard seed == best.seed || mayBeOther else { return nil }
@@ -228,7 +228,7 @@ package struct Submission {
         return [note] + additions
     }
 
-    /// Records who owns the attempt of `best`, and returns what to say if it may be another learner's.
+    /// Records the owner of the attempt of `best`. Returns warnings if the work may be another learner's.
     private func recordOwner(of best: HandIn) -> [String] {
         guard let taken = best.attempt, !isInClass else { return [] }
         var notes: [String] = []
@@ -252,7 +252,7 @@ package struct Submission {
         if let assumed = attempts.assumedOwner(of: taken), submitter.differs(from: assumed) {
             notes += removeFiles(of: best, namedAfter: assumed)
         }
-        // A learner who has no work yet gets another's attempt, so a name alone changes no owner.
+        // A name alone does not replace a confirmed owner, as `best` may be another learner's work.
         if submitter.isNameGiven, request.attempt != nil {
             attempts.setOwner(of: taken, to: name)
         } else {
@@ -261,7 +261,7 @@ package struct Submission {
         return notes
     }
 
-    /// Records the owner of `best` although a better file stays, so that no other learner gets that attempt.
+    /// Records the owner of `best` when a better file is kept, so that no other learner hands in that attempt.
     private func claimUnused(_ best: HandIn) {
         guard let taken = best.attempt, let name = submitter.name, !isInClass,
             store.enrolment(with: best.seed) == nil, attempts.laterAttempt(than: best) == nil,

@@ -7,7 +7,7 @@ package struct Submitter {
     /// Whether the learner has given `name` now. Otherwise it is remembered from earlier work, which
     /// may be another learner's.
     let isNameGiven: Bool
-    /// The other learners who have used a class word here; none if this learner never has.
+    /// The other learners who have used a class word here. Empty if this learner has never used one.
     package let classmates: [Enrolment]
     private let store: ProgressStore
 
@@ -25,20 +25,20 @@ package struct Submitter {
     /// Whether work with `seed` may be this learner's, because no classmate has that seed.
     package func mayOwn(seed: UInt64?) -> Bool { !classmates.contains { $0.seed == seed } }
 
-    /// Whether this learner has a name, and it is no spelling of `other`.
+    /// Whether this learner's name is known and is not a variant spelling of `other`.
     func differs(from other: String) -> Bool {
         name.map { !LearnerName.mayBeSame($0, other) } ?? false
     }
 
-    /// Whether only the remembered name says that `handIn` is this learner's work.
+    /// Whether `handIn` is attributed to this learner only because Kubarium remembers the name.
     func isAssumed(for handIn: HandIn) -> Bool {
         name != nil && !isNameGiven && store.enrolment(with: handIn.seed) == nil
     }
 
     /// Whether the learner must give a name, because the remembered one may be wrong for `handIn`.
     ///
-    /// That is so for another learner's attempt. It is also so for a new start of a lab that was
-    /// handed in before, and for any new start on a computer that several learners use.
+    /// True for another learner's attempt. Also true for an attempt without an owner, if the lab
+    /// was handed in before or if several learners use the computer.
     ///
     /// - Parameter owners: The owners of the attempts at the lab.
     func mustGiveName(for handIn: HandIn, owners: [Int: String]) -> Bool {

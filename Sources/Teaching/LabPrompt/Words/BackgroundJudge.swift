@@ -11,7 +11,7 @@ final class BackgroundJudge {
     private let pool = ForkPool(limits: ForkPool.Limits(seconds: 60), width: 1)
     private var job: ForkPool.BackgroundJob?
 
-    /// Starts to judge the saved attempts at `task`. Order: after `finish`.
+    /// Starts to judge the saved attempts at `task`. Call `finish` for the previous task first.
     func begin(_ task: Lab, with closer: ExamCloser) {
         if ForkPool.canFork { job = pool.begin { closer.judgeAhead(task) } }
     }

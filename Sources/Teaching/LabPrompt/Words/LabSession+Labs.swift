@@ -31,8 +31,9 @@ extension LabSession {
         switchTo(lab, asks: !isForAll)
     }
 
-    /// Switches to `lab`, which gets a separate cluster. An exam task always continues the last
-    /// attempt. A drill continues the last attempt if `asks` is false.
+    /// Switches to `lab`, which gets a separate cluster. An exam task always continues its last
+    /// attempt. `asks` says whether to ask the learner before continuing any other attempt.
+    /// If `asks` is false, a drill continues its last attempt, even a finished one.
     func switchTo(_ lab: Lab, asks: Bool = true) {
         let isOpen = lab.name == progress.lab?.name
         let continuesDrill = lab.drill != nil && !asks

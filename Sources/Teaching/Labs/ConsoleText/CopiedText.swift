@@ -92,10 +92,10 @@ package enum CopiedText {
 }
 
 extension String {
-    /// The text with a space for each no-break space. Mail programs, word processors and web pages
-    /// put those in place of spaces.
+    /// The text with each no-break space replaced by an ordinary space. Mail programs, word
+    /// processors and web pages often turn spaces into no-break spaces.
     package var withPlainSpaces: String {
-        // The encodings of the three characters begin with these bytes.
+        // In UTF-8, each of the three no-break spaces below begins with one of these bytes.
         guard utf8.contains(where: { $0 == 0xC2 || $0 == 0xE2 }) else { return self }
         let noBreak: [Unicode.Scalar] = ["\u{A0}", "\u{2007}", "\u{202F}"]
         return String(UnicodeScalarView(unicodeScalars.map { noBreak.contains($0) ? " " : $0 }))

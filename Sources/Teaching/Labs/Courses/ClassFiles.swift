@@ -22,8 +22,8 @@ package enum ClassFiles {
         }
     }
 
-    /// Whether `folder` holds the hand-ins that a class has collected. A class's folder may lack
-    /// `class.json` until the class is started again, so a folder `learners` beside it counts too.
+    /// Whether `folder` holds the hand-ins that a class has collected. `class.json` may be missing
+    /// until the class restarts, so a sibling folder `learners` also identifies a class.
     package static func areHandIns(_ folder: String) -> Bool {
         let manager = FileManager.default
         if manager.fileExists(atPath: folder + "/../class.json") { return true }

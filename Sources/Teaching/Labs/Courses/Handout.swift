@@ -25,7 +25,7 @@ package struct Handout {
             }
         }
         let transcripts = entries.filter { $0.kind == .recorded }.map { $0.path + ".txt" }
-        // A backup of a lesson has the lesson's solutions.
+        // Leave out backup files such as `lab.md.bak`, because they contain the solutions.
         let originals = Set(StrayFiles.withoutCopies(source.files.map(\.0)))
         for (path, bytes) in source.files where originals.contains(path) {
             let isOfLab = entries.contains { entry in
@@ -88,7 +88,7 @@ package struct Handout {
         return kept.joined(separator: "\n") + "\n"
     }
 
-    /// The headings of a transcript's steps, which the lab's version includes.
+    /// Returns only the step headings of a transcript. The lab's version depends on them.
     private static func headings(ofTranscript text: String) -> String {
         TextFile.lines(text).filter { $0.hasPrefix("=== ") && !$0.contains("/") }.map { $0 + "\n" }
             .joined()

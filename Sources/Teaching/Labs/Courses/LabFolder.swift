@@ -65,7 +65,7 @@ package struct LabFolder: Sendable {
         let file = path(of: isConfined ? try resolve(name) : name)
         var status = stat()
         do throws(FileProblem) {
-            // Opening a pipe would wait for its writer.
+            // Reject anything but a regular file, because opening a pipe would block.
             guard stat(file, &status) == 0, status.st_mode & S_IFMT == S_IFREG else {
                 throw .notAFile
             }

@@ -1,7 +1,7 @@
 /// Recognizes the files that installers, editors and file managers leave beside a lab's files.
 ///
-/// They are no part of the lab. Otherwise they would reach the learner's home, and give the lab
-/// another version in each installation.
+/// Kubarium ignores these files. Otherwise they would be copied to the learner's home folder, and
+/// the lab's version would differ between installations.
 enum StrayFiles {
     /// Python's compiled modules, and the folder data of macOS and Windows.
     private static let names: Set<Substring> = [
@@ -15,7 +15,7 @@ enum StrayFiles {
         "~", ".swp", ".swo", ".kate-swp", ".pyc", ":Zone.Identifier", ".dpkg-new", ".dpkg-old",
         ".dpkg-tmp", ".rpmnew", ".rpmsave",
     ]
-    /// The endings that editors, `patch` and merges give a copy. An author may also choose them.
+    /// The suffixes of backup copies. An author may also use these suffixes for a lab's real files.
     private static let copySuffixes = [".bak", ".orig", ".rej", ".save"]
 
     /// Whether `path` is such a file, or lies in such a folder.

@@ -18,7 +18,7 @@ package struct Checklist {
         package var instead: String?
         /// A sentence for a report that says what was expected and what was found.
         var comparison: String?
-        /// Whether `comparison` says all that the goal's name does.
+        /// Whether `comparison` is clear on its own, so that a report can omit the goal's name.
         var isSelfExplanatory = false
         package var subject: Subject?
         package var topic = Topic.other
@@ -30,7 +30,7 @@ package struct Checklist {
 
     /// What a goal tests. This decides whether `why` can explain the unmet goal.
     package enum Topic: Equatable {
-        /// Whether its subject works, as in `pod/web is Running`, or a field below `status`.
+        /// An object's health, as in `pod/web is Running`, or a field below `status`.
         case health
         /// The output of a command, which names no object.
         case command

@@ -23,7 +23,7 @@ struct EarlySteps {
     private var entries: [Entry] = []
     /// The indices of the steps that were finished early, in the order in which they were finished.
     private(set) var finished: [Int] = []
-    /// The indices of the steps that were finished by their `otherwise:` states, and whose tests have not held since.
+    /// The indices of the finished steps that met their `otherwise:` conditions but have not yet passed their tests.
     private(set) var untested: Set<Int> = []
 
     /// The later steps that need no further command, and only wait for the cluster to reach a
@@ -102,7 +102,7 @@ struct EarlySteps {
 }
 
 extension StateCondition {
-    /// Whether a mistake in an earlier step can break the condition, although its own step's work is right.
+    /// Whether a mistake in an earlier step can make this condition fail even if this step was done correctly.
     package var dependsOnEarlierWork: Bool {
         if case .connections = test { true } else { isTest && !isRestriction }
     }

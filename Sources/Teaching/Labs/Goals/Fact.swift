@@ -45,8 +45,8 @@ package struct Fact: Hashable, Sendable {
     /// The texts of the goal's `line: without` conditions. An output line that contains one of
     /// these texts is ignored.
     package var excludedLineMarks: [String] = []
-    /// The texts of the goal's `line: apart from` conditions: other values that the learner could take for the
-    /// right one. If an output also shows one of them, the learner must pick the value out.
+    /// The texts of the goal's `line: apart from` conditions: values that look like the right value.
+    /// If an output also shows one of them, the learner must filter the output or use `answer`.
     package var rivals: [String] = []
     /// Whether this goal counts only after all earlier goals of the step are reached.
     package var isOrdered = false

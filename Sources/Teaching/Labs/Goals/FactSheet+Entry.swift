@@ -82,46 +82,49 @@ extension FactSheet {
             self.lapse = lapse
         }
 
-        /// Remembers which programs of the command `turn` match a `from:` line. The command ran
+        /// Remembers which programs of `execution` match a `from:` line. The command ran
         /// before this goal could count, but the learner may use its output later.
         ///
         /// If the goal is ordered or requires an effect, only a program that is still running is
         /// remembered, such as `kubectl logs -f`.
-        mutating func recall(_ turn: Turn, in view: any ClusterView) {
+        mutating func recall(_ execution: CommandExecution, in view: any ClusterView) {
             let needsLiveRun = fact.isOrdered || fact.isEffect
-            guard !needsLiveRun || !turn.record.liveRuns.isEmpty else { return }
+            guard !needsLiveRun || !execution.record.liveRuns.isEmpty else { return }
             for source in fact.sources {
-                let places = source.match(turn.record, in: view).places
-                let runs = turn.answers(at: places, to: source)
+                let places = source.match(execution.record, in: view).places
+                let runs = execution.answers(at: places, to: source)
                 savedRuns.formUnion(
-                    runs.filter { !needsLiveRun || turn.record.liveRuns.contains($0) })
+                    runs.filter { !needsLiveRun || execution.record.liveRuns.contains($0) })
             }
         }
 
-        /// Checks the goal against the output of the command `turn`, and against those effects of
+        /// Checks the goal against the output of `execution`, and against those effects of
         /// the command whose indices are in `within`.
         mutating func see(
-            _ turn: Turn, within: Range<Int>, asksForAnswers: Bool, _ typed: TypedText,
+            _ execution: CommandExecution, within: Range<Int>, asksForAnswers: Bool,
+            _ typed: TypedText,
             in view: any ClusterView
         ) -> Outcome {
-            noteSources(in: turn, within: within, view)
-            noteReply(in: turn, typed, view)
+            noteSources(in: execution, within: within, view)
+            noteReply(in: execution, typed, view)
             var outcome = Outcome.nothing
             for sign in fact.signs {
                 let own: Outcome
                 switch sign {
                 case .did(let pattern):
-                    let place = place(of: pattern, in: turn, within: within, view)
+                    let place = place(of: pattern, in: execution, within: within, view)
                     own = place.map { .reached(place: $0, nil) } ?? .nothing
                 case .seen(let text) where fact.sources.isEmpty:
-                    own = look(forWords: text, in: turn, at: within.lowerBound, typed, view)
+                    own = look(forWords: text, in: execution, at: within.lowerBound, typed, view)
                 case .seen(let text):
                     own = look(
-                        for: text, isFind: false, in: turn, at: within.lowerBound, asksForAnswers,
+                        for: text, isFind: false, in: execution, at: within.lowerBound,
+                        asksForAnswers,
                         view)
                 case .find(let text):
                     own = look(
-                        for: text, isFind: true, in: turn, at: within.lowerBound, asksForAnswers,
+                        for: text, isFind: true, in: execution, at: within.lowerBound,
+                        asksForAnswers,
                         view)
                 }
                 if case .reached = own { return own }
@@ -133,37 +136,39 @@ extension FactSheet {
         // MARK: - Values
 
         private mutating func noteSources(
-            in turn: Turn, within: Range<Int>, _ view: any ClusterView
+            in execution: CommandExecution, within: Range<Int>, _ view: any ClusterView
         ) {
-            if fact.sources.isEmpty, turn.hasLooked { askedRuns = [] }
+            if fact.sources.isEmpty, execution.hasLooked { askedRuns = [] }
             var runs: Set<Int> = []
             if fact.sources.contains(where: \.isPlainRequest) {
-                runs.formUnion(turn.insights.flatMap(turn.record.runs(with:)))
+                runs.formUnion(execution.insights.flatMap(execution.record.runs(with:)))
             }
             for source in fact.sources {
-                let match = source.match(turn.record, within: within, in: view)
+                let match = source.match(execution.record, within: within, in: view)
                 if source == fact.sources.first { nearSource = match.nearMiss(after: nearSource) }
-                runs.formUnion(turn.answers(at: match.places, to: source))
+                runs.formUnion(execution.answers(at: match.places, to: source))
             }
             if !runs.isEmpty { askedRuns = runs.union(askedRuns ?? []) }
         }
 
-        private mutating func noteReply(in turn: Turn, _ typed: TypedText, _ view: any ClusterView)
-        {
+        private mutating func noteReply(
+            in execution: CommandExecution, _ typed: TypedText, _ view: any ClusterView
+        ) {
             guard askedRuns != nil || !savedRuns.isEmpty else { return }
             let texts = fact.sources.isEmpty ? fact.values : fact.signs.compactMap(\.shown)
             let values = texts.compactMap { Fact.words(of: $0, in: view) }
             if values.isEmpty { return }
             let reply = Reply(
-                for: fact, with: values, from: fact.sources.isEmpty ? nil : sourceRuns, in: turn,
+                for: fact, with: values, from: fact.sources.isEmpty ? nil : sourceRuns,
+                in: execution,
                 view)
             for value in values where !received.contains(value) {
                 if askedRuns != nil, !mayHaveReceived { mayHaveReceived = reply.mayHave(value) }
                 // If the goal has no `from:` line, the value may come from any file, except from a
                 // file into which the learner has typed the value.
                 let isOwnText =
-                    fact.sources.isEmpty && !turn.record.hasUsedNetwork
-                    && typed.explains(value, turn.input, turn.record)
+                    fact.sources.isEmpty && !execution.record.hasUsedNetwork
+                    && typed.explains(value, execution.input, execution.record)
                 if reply.has(value), !isOwnText { received.insert(value) }
             }
         }
@@ -171,25 +176,26 @@ extension FactSheet {
         /// Searches the command's output for the expected value `text`. The value counts only if a
         /// program has returned it (`received`), and not if the learner has merely typed it.
         private mutating func look(
-            for text: String, isFind: Bool, in turn: Turn, at place: Int, _ asksForAnswers: Bool,
+            for text: String, isFind: Bool, in execution: CommandExecution, at place: Int,
+            _ asksForAnswers: Bool,
             _ view: any ClusterView
         ) -> Outcome {
             guard let value = Fact.words(of: text, in: view) else { return .nothing }
-            if turn.hasAwaited(value, in: sourceRuns) { return .reached(place: place, nil) }
+            if execution.hasAwaited(value, in: sourceRuns) { return .reached(place: place, nil) }
             guard received.contains(value) else {
-                return turn.repeatsInput(value) ? .typed : .nothing
+                return execution.repeatsInput(value) ? .typed : .nothing
             }
-            let isShown = turn.shows(value)
+            let isShown = execution.shows(value)
             guard isFind else { return isShown ? .reached(place: place, nil) : .nothing }
             let hasRival = fact.rivals.compactMap { Fact.words(of: $0, in: view) }.contains {
-                turn.shows($0)
+                execution.shows($0)
             }
-            let needsPicking = isShown && (hasRival || FoundValue.isLong(turn.output))
+            let needsPicking = isShown && (hasRival || FoundValue.isLong(execution.output))
             // Treat a file in an editor like a long output, because Kubarium does not know which
             // part of the file the editor has shown.
-            guard needsPicking || turn.hasEditorRead(value) else {
+            guard needsPicking || execution.hasEditorRead(value) else {
                 guard isShown else { return .nothing }
-                return .reached(place: place, .quoting(value, of: fact, in: turn.output, view))
+                return .reached(place: place, .quoting(value, of: fact, in: execution.output, view))
             }
             guard asksForAnswers else { return .reached(place: place, nil) }
             valueInLongOutput = text
@@ -199,19 +205,19 @@ extension FactSheet {
         /// Searches the command's output for the expected text of a goal that has no `from:` line.
         /// The text does not count if it only repeats what the learner has typed.
         private func look(
-            forWords text: String, in turn: Turn, at place: Int,
+            forWords text: String, in execution: CommandExecution, at place: Int,
             _ typed: TypedText, _ view: any ClusterView
         ) -> Outcome {
-            guard !turn.output.isEmpty, let words = Fact.words(of: text, in: view) else {
+            guard !execution.output.isEmpty, let words = Fact.words(of: text, in: view) else {
                 return .nothing
             }
             func shows(_ lines: [String]) -> Bool { Fact.shows(wrapped: lines, words) }
             let isInPart =
-                turn.record.parts.count > 1
-                && turn.record.parts.contains { !$0.origin.isInvented && shows($0.lines) }
-            guard isInPart || shows(turn.output) else { return .nothing }
-            let isObserved = isInPart || shows(turn.record.observedLines(of: turn.output))
-            return isObserved && !typed.explains(words, turn.input, turn.record)
+                execution.record.parts.count > 1
+                && execution.record.parts.contains { !$0.origin.isInvented && shows($0.lines) }
+            guard isInPart || shows(execution.output) else { return .nothing }
+            let isObserved = isInPart || shows(execution.record.observedLines(of: execution.output))
+            return isObserved && !typed.explains(words, execution.input, execution.record)
                 ? .reached(place: place, nil) : .typed
         }
 
@@ -220,12 +226,13 @@ extension FactSheet {
         /// Returns the index of the command's effect that matches `pattern` and reaches the goal;
         /// nil if there is no such effect.
         private mutating func place(
-            of pattern: EffectPattern, in turn: Turn, within: Range<Int>, _ view: any ClusterView
+            of pattern: EffectPattern, in execution: CommandExecution, within: Range<Int>,
+            _ view: any ClusterView
         ) -> Int? {
-            let match = pattern.match(turn.record, within: within, in: view)
+            let match = pattern.match(execution.record, within: within, in: view)
             if pattern == fact.effect { nearEffect = match.nearMiss(after: nearEffect) }
             let runs = Set(
-                match.places.flatMap { turn.record.runs(with: turn.record.sequence[$0]) })
+                match.places.flatMap { execution.record.runs(with: execution.record.sequence[$0]) })
             guard fact.isEffect, !fact.sources.isEmpty else {
                 if pattern.demandsRunning, !match.places.isEmpty { jobs = runs }
                 return match.places.first
@@ -237,7 +244,7 @@ extension FactSheet {
             let fitting = sourceRuns.intersection(causingRuns ?? [])
             if fitting.isEmpty { return nil }
             if fact.sources.allSatisfy(\.demandsRunning) {
-                if fitting.isDisjoint(with: turn.record.liveRuns) { return nil }
+                if fitting.isDisjoint(with: execution.record.liveRuns) { return nil }
                 jobs = fitting
             }
             return match.places.first ?? within.lowerBound

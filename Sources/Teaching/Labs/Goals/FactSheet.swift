@@ -34,12 +34,14 @@ struct FactSheet {
 
     // MARK: - Commands
 
-    /// Checks the command `turn` against the open goals. Returns true if the command has reached a
+    /// Checks `execution` against the open goals. Returns true if the command has reached a
     /// goal, or has shown a goal's value in a long output.
-    mutating func see(_ turn: Turn, typed: TypedText, in view: any ClusterView) -> Bool {
-        if turn.isEmpty { return false }
+    mutating func see(_ execution: CommandExecution, typed: TypedText, in view: any ClusterView)
+        -> Bool
+    {
+        if execution.isEmpty { return false }
         for index in entries.indices
-        where entries[index].jobs?.isDisjoint(with: turn.record.liveRuns) == true {
+        where entries[index].jobs?.isDisjoint(with: execution.record.liveRuns) == true {
             entries[index].reopen(by: .jobEnded)
         }
         let before = entries
@@ -48,7 +50,7 @@ struct FactSheet {
         // An effect that matches an `until:` line makes a reached goal open again. The loop then
         // checks the command's remaining effects as if they were a new command.
         while let start = rest {
-            let ends = see(turn, from: start, typed, view)
+            let ends = see(execution, from: start, typed, view)
             counts =
                 counts
                 || zip(before, entries).contains {
@@ -57,20 +59,20 @@ struct FactSheet {
             rest = nil
             for (index, end) in ends.reversed()
             where index == entries.count - 1 || entries[index...].contains(where: \.needsCommand) {
-                entries[index].reopen(by: .command(turn.input.first ?? ""))
+                entries[index].reopen(by: .command(execution.input.first ?? ""))
                 rest = min(rest ?? .max, end + 1)
             }
         }
         return counts
     }
 
-    /// Checks the goals against the effects of the command `turn`, starting at the effect with the
+    /// Checks the goals against the effects of `execution`, starting at the effect with the
     /// index `start`.
     ///
     /// - Returns: One pair for each reached goal whose `until:` line matches an effect. `index` is
     ///   the goal's index in `entries`, and `end` is the index of the effect.
     private mutating func see(
-        _ turn: Turn, from start: Int, _ typed: TypedText, _ view: any ClusterView
+        _ execution: CommandExecution, from start: Int, _ typed: TypedText, _ view: any ClusterView
     ) -> [(index: Int, end: Int)] {
         // The range of effects that may reach an ordered goal. The range starts at the effect that
         // reached the earlier goals, and ends at the first effect that makes one of those goals
@@ -80,17 +82,17 @@ struct FactSheet {
         for (index, fact) in entries.map(\.fact).enumerated() {
             var since = start
             if entries[index].isOpen {
-                if fact.isOrdered { entries[index].recall(turn, in: view) }
+                if fact.isOrdered { entries[index].recall(execution, in: view) }
                 guard isDue(fact, holds: { view.holds($0) == .holds }) else { continue }
                 let within = fact.isOrdered ? due : start..<Int.max
                 let outcome = entries[index].see(
-                    turn, within: within, asksForAnswers: asksForAnswers, typed, in: view)
+                    execution, within: within, asksForAnswers: asksForAnswers, typed, in: view)
                 guard let place = apply(outcome, at: index) else { continue }
                 since = place
                 due = (place..<Int.max).clamped(to: due)
             }
             let places = fact.ends.flatMap {
-                $0.match(turn.record, within: since..<Int.max, in: view).places
+                $0.match(execution.record, within: since..<Int.max, in: view).places
             }
             guard let end = places.min() else { continue }
             due = due.clamped(to: 0..<end + 1)
@@ -135,8 +137,8 @@ struct FactSheet {
 
     /// Remembers a command from an earlier step whose output the learner can still use, because the
     /// command saved its output or started a background job.
-    mutating func recall(_ turn: Turn, in view: any ClusterView) {
-        for index in entries.indices { entries[index].recall(turn, in: view) }
+    mutating func recall(_ execution: CommandExecution, in view: any ClusterView) {
+        for index in entries.indices { entries[index].recall(execution, in: view) }
     }
 
     // MARK: - Answers

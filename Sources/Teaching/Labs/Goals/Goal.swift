@@ -43,7 +43,7 @@ package struct Goal: Hashable, Sendable {
     /// does not wait.
     package var waitLimit: Duration?
     package var fallback: Fallback?
-    /// Nil unless the goal must still hold at the lab's end. The goal need not hold if one of these steps is lost.
+    /// If not nil, the goal must still hold at the lab's end, unless one of these steps has failed.
     package var excusingSteps: [String]?
     /// Whether the goal is on the step's checklist. `check` mentions an unlisted goal only while
     /// the goal is not met.
@@ -96,7 +96,7 @@ extension Lab.Step {
         return all.filter { !$0.isTest } + all.filter(\.isTest)
     }
 
-    /// The texts of the puzzles that `check` plays against the learner's program.
+    /// The texts of the puzzles with which `check` tests the learner's program.
     package var hunts: [String] { goals.compactMap(\.hunt) }
 
     /// All cluster conditions that must hold when the step is done: first `waits`, then `checks`.

@@ -38,10 +38,10 @@ struct GuardWatch {
         for case .unchanged(let field) in guards { values[field] = view.guardedValue(of: field) }
     }
 
-    mutating func see(_ turn: Turn, in view: any ClusterView) {
+    mutating func see(_ execution: CommandExecution, in view: any ClusterView) {
         for case .never(let pattern) in guards
-        where offences[pattern] == nil && pattern.isMet(by: turn.record, in: view) {
-            offences[pattern] = turn.input.first ?? ""
+        where offences[pattern] == nil && pattern.isMet(by: execution.record, in: view) {
+            offences[pattern] = execution.input.first ?? ""
         }
     }
 
@@ -68,7 +68,7 @@ struct GuardWatch {
 }
 
 extension ClusterView {
-    /// The value that `keep: ${REFERENCE}` compares; empty if there is none. The name `*` gives the values of all objects.
+    /// Returns the value that `keep: ${REFERENCE}` protects, or an empty string. The name `*` selects all objects.
     package func guardedValue(of field: FieldReference) -> String {
         (field.name == "*" ? cachedValues(of: field)?.joined(separator: " ") : value(of: field))
             ?? ""

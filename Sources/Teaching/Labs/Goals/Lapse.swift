@@ -1,6 +1,6 @@
 package import Session
 
-/// A goal of a finished step that has a `lasts:` line, and no longer holds. The step earns no points meanwhile.
+/// A goal with a `lasts:` line that no longer holds. Its finished step earns no points until the goal holds again.
 package struct Lapse: Equatable, Sendable {
     /// The index of the step.
     package let step: Int
@@ -9,11 +9,11 @@ package struct Lapse: Equatable, Sendable {
     /// What was expected and what was found, for a report.
     package let feedback: String
 
-    /// Checks the lasting goals of the finished steps of `scorecard`, and returns the first lapse of each step.
+    /// Checks the `lasts:` goals of the finished steps, and returns the first broken goal of each step.
     ///
-    /// A goal is not checked if a step in its `lasts: unless` line is lost, because the mistake in
-    /// that step may be the cause. Tests come last, so that any other lapse can excuse them. Only the
-    /// steps in `depends:` excuse a test that has never held.
+    /// A goal is skipped if a step in its `lasts: unless` line is unfinished or broken, because that
+    /// step may be the cause. Tests are checked last, when the other broken steps are known. For a
+    /// test that has never passed, the step's `depends:` line is used instead of `lasts: unless`.
     package static func all(of scorecard: Scorecard, _ texts: Texts, in view: any ClusterView)
         -> [Lapse]
     {

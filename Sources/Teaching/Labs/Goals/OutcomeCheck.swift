@@ -19,7 +19,7 @@ package struct OutcomeCheck {
     /// The pauses for a step with `live: yes`. They are shorter, because they may take real time.
     private static let livePauses = [1, 2, 3, 4]
 
-    /// - Parameter hunt: The verdict of the step's `requiredHunts`. Without it, a step with hunts is not done.
+    /// - Parameter hunt: The result of the step's `requiredHunts`. If nil, a step that has hunts is not done.
     package init(_ step: Lab.Step, _ texts: Texts, hunt: HuntVerdict? = nil) {
         self.hunt = hunt
         self.step = step

@@ -20,20 +20,21 @@ struct Reply {
     /// The numbers that a learner can plausibly find by counting lines or items in an output.
     private static let countable = 0..<100
 
-    /// Collects the reply from the command `turn`.
+    /// Collects the reply from `execution`.
     ///
     /// - Parameter sources: The IDs of the program runs that matched a `from:` line of `fact`; nil
     ///   if `fact` has no such line.
     init(
-        for fact: Fact, with values: [[String]], from sources: Set<Int>?, in turn: Turn,
+        for fact: Fact, with values: [[String]], from sources: Set<Int>?,
+        in execution: CommandExecution,
         _ view: any ClusterView
     ) {
         func isFromSource(_ origin: Origin) -> Bool {
             sources.map { !origin.runs.isDisjoint(with: $0) } ?? !origin.isInvented
         }
-        let given = TypedText.runs(given: values, in: turn)
-        let clients = turn.clients
-        let text = turn.record.passed.text { part in
+        let given = TypedText.runs(given: values, in: execution)
+        let clients = execution.clients
+        let text = execution.record.passed.text { part in
             guard isFromSource(part.origin) else { return false }
             guard let writer = part.writer else {
                 // A program has read this text from a file. If that program is an API client, the
@@ -45,10 +46,10 @@ struct Reply {
             // filter may have removed the words that the condition looks for.
             return !fact.namesLines && part.origin.runs.isDisjoint(with: given)
         }
-        let read = turn.variables(readBy: sources ?? [])
+        let read = execution.variables(readBy: sources ?? [])
         let plain = text.parts(between: "\n", omittingEmpty: true) + read
         lines = (plain + plain.flatMap(Self.decodings)).filter(fact.lineFilter(in: view))
-        isIncomplete = turn.hasVisit || turn.record.passed.lost.map(isFromSource) == true
+        isIncomplete = execution.hasVisit || execution.record.passed.lost.map(isFromSource) == true
         mayBeCounted = fact.lineMarks.isEmpty
     }
 
@@ -102,7 +103,7 @@ extension Fact {
     }
 }
 
-extension Turn {
+extension CommandExecution {
     /// Whether one of `runs` is a successful `kubectl wait --for=jsonpath=...=VALUE` for `value`.
     /// Such a command confirms the value without printing it.
     func hasAwaited(_ value: [String], in runs: Set<Int>) -> Bool {

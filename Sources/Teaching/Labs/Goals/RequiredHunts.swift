@@ -1,11 +1,11 @@
 import Phrases
 package import Session
 
-/// The hunts that the learner's program must pass before a step is done.
+/// The hunts (searches for bugs) that the learner's program must pass before a step is done.
 package struct RequiredHunts: Sendable, Hashable {
     /// The texts of the puzzles that the step's goals name.
     package let own: [String]
-    /// In the lab's last step with hunts: the hunts of the earlier steps, because the program has changed since.
+    /// The hunts of the earlier steps. The last step with hunts repeats them, because the program has changed.
     let earlier: [String]
 
     /// Plays the hunts until one fails. Returns nil if the step needs none.
@@ -32,6 +32,6 @@ package struct RequiredHunts: Sendable, Hashable {
 }
 
 extension Lab.Step {
-    /// What `check` plays against the learner's program.
+    /// The hunts with which `check` tests the learner's program.
     package var requiredHunts: RequiredHunts { RequiredHunts(own: hunts, earlier: earlierHunts) }
 }

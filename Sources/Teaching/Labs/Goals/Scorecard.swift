@@ -37,19 +37,19 @@ package struct Scorecard {
     private var sheet = FactSheet(of: nil)
     private var watch = GuardWatch([])
     /// The learner's last command, if that command has reached no goal of the open step.
-    private var unusedTurn: Turn?
+    private var unusedExecution: CommandExecution?
     private var typed: TypedText
     private var backlog = Backlog()
     private var earlySteps = EarlySteps()
     /// The indices of the steps that have ended although their goals were not reached.
     private var givenUp: Set<Int> = []
-    /// For each unfinished step, its goals at the latest moment at which the most of them were reached.
-    /// Work on a later step may overwrite what the learner had right, and feedback must not blame that.
+    /// For each unfinished step, the latest result in which the most goals were reached. Feedback uses
+    /// this result, because work on a later step may overwrite what the learner had done correctly.
     private var closestAttempts: [Int: OpenGoals] = [:]
     /// The rest of a command line such as `a; b`, if the open step was already done after `a`.
     private var midLine: MidLine?
     /// The latest commands that have written a file, set a variable or started a watch.
-    private var lastingTurns: [Turn] = []
+    private var lastingExecutions: [CommandExecution] = []
     /// Why the open step was not done when the learner last typed `check`. Set only for a step that
     /// is judged by a script.
     private var failedCheck: OutcomeCheck.Failure?
@@ -68,7 +68,7 @@ package struct Scorecard {
 
     /// The commands of a line such as `a; b; c` that have not been judged yet.
     private struct MidLine {
-        var rest: ArraySlice<Turn>
+        var rest: ArraySlice<CommandExecution>
         /// The text that the learner had typed before the commands in `rest`.
         var typed: TypedText
 
@@ -144,19 +144,21 @@ package struct Scorecard {
         in view: any ClusterView
     ) -> Outcome {
         sheet.wasTyped = false
-        unusedTurn = nil
+        unusedExecution = nil
         // Ignore an editor's output, because the learner has written that text.
         let output = command?.isEditor == false ? result.output.droppingEmptyEnd : []
-        let turn = Turn(input: command?.input ?? [], output: output, record: result.record)
-        defer { typed.add(turn.input, turn.record, written: written) }
+        let execution = CommandExecution(
+            input: command?.input ?? [], output: output, record: result.record)
+        defer { typed.add(execution.input, execution.record, written: written) }
         guard let step else { return .nothing }
         var line = midLine.take() ?? MidLine(rest: [], typed: typed)
-        line.rest += turn.commands
+        line.rest += execution.commands
         // Normally, judge the output of background jobs after the command, because the command's
         // record has the jobs' latest effects. If the command has changed the cluster, judge the
         // jobs' output first, because that output describes the cluster before the change.
-        let jobs = turn.showing(result.outputOfJobs)
-        let isChange = !jobs.isEmpty && command?.isOwn != true && turn.record.mayHaveChangedCluster
+        let jobs = execution.showing(result.outputOfJobs)
+        let isChange =
+            !jobs.isEmpty && command?.isOwn != true && execution.record.mayHaveChangedCluster
         let jobsCount: Bool
         let lineCounts: Bool
         if isChange {
@@ -167,7 +169,7 @@ package struct Scorecard {
             jobsCount = sheet.see(jobs, typed: typed, in: view)
         }
         if jobsCount || lineCounts { return openFacts.isEmpty ? .lastFact : .fact }
-        unusedTurn = turn
+        unusedExecution = execution
         earlySteps.observe(command, result, written: written, in: view)
         return .nothing
     }
@@ -205,26 +207,27 @@ package struct Scorecard {
         return openGoals(Texts(.english), in: then)?.isComplete == true
     }
 
-    /// Returns whether the command `turn` has shown or caused a fact that the open step needs. Also
+    /// Returns whether `execution` has shown or caused a fact that the open step needs. Also
     /// updates `backlog`, which keeps unused commands and shell settings for later steps.
     private mutating func observeCommand(
-        _ turn: Turn, for step: Lab.Step, typed: TypedText, in view: any ClusterView
+        _ execution: CommandExecution, for step: Lab.Step, typed: TypedText,
+        in view: any ClusterView
     ) -> Bool {
         let waitsForStates = openFacts.isEmpty
-        let counts = sheet.see(turn, typed: typed, in: view)
-        if turn.hasSaved || turn.isLasting {
-            lastingTurns = (lastingTurns + [turn]).suffix(Backlog.mostTurns)
+        let counts = sheet.see(execution, typed: typed, in: view)
+        if execution.hasSaved || execution.isLasting {
+            lastingExecutions = (lastingExecutions + [execution]).suffix(Backlog.mostExecutions)
         }
         // If the command may have made a change that the step asks for, drop the stored commands,
         // because their output is out of date.
-        let isWork = turn.record.mayHaveChangedCluster && (counts || step.hasStatesToReach)
-        if isWork { backlog.outdate(by: turn) }
+        let isWork = execution.record.mayHaveChangedCluster && (counts || step.hasStatesToReach)
+        if isWork { backlog.outdate(by: execution) }
         // Keep an unused command for later steps. A change that may serve the open step is kept
         // only if the step needs no more facts, or if the command has a lasting effect, such as a
         // watch.
-        if !counts, !isWork || waitsForStates || turn.isLasting { backlog.add(turn) }
+        if !counts, !isWork || waitsForStates || execution.isLasting { backlog.add(execution) }
         // Of a command that has counted, keep only its shell settings, such as exported variables.
-        if counts, let settings = turn.settings { backlog.add(settings) }
+        if counts, let settings = execution.settings { backlog.add(settings) }
         return counts
     }
 
@@ -266,28 +269,29 @@ package struct Scorecard {
     /// There are two such cases. Either the command reaches all goals of a later step, or the
     /// command writes an object and uses a name that appears only in a later task.
     package func seemsAhead(in view: any ClusterView) -> Bool {
-        guard let turn = unusedTurn, let step, !step.isJudgedOnRequest,
+        guard let execution = unusedExecution, let step, !step.isJudgedOnRequest,
             !openFacts.contains(where: sheet.hasNearMiss)
         else {
             return false
         }
         let later = lab.steps.dropFirst(stepIndex + 1)
-        if !turn.record.writes.isEmpty {
+        if !execution.record.writes.isEmpty {
             let shownTexts = (0...stepIndex).flatMap {
                 [lab.prose(before: $0), lab.step(at: $0)?.task ?? ""]
             }
             let newNames = later.flatMap(\.namesInTask).filter { name in
                 !shownTexts.contains { Fact.shows($0, [name]) }
             }
-            if newNames.contains(where: { name in turn.input.contains { Fact.shows($0, [name]) } })
-            {
+            if newNames.contains(where: { name in
+                execution.input.contains { Fact.shows($0, [name]) }
+            }) {
                 return true
             }
         }
         return !openFacts.isEmpty
             && later.contains { step in
                 var sheet = FactSheet(of: step)
-                return !step.hasStatesToReach && sheet.see(turn, typed: typed, in: view)
+                return !step.hasStatesToReach && sheet.see(execution, typed: typed, in: view)
                     && sheet.open.isEmpty
             }
     }
@@ -311,7 +315,7 @@ package struct Scorecard {
 
     // MARK: - Steps
 
-    /// The hunts whose verdict `check` needs now.
+    /// The hunts that `check` must run for the open step.
     package var requiredHunts: RequiredHunts? { failedSetUp == nil ? step?.requiredHunts : nil }
 
     /// Which of the open step's goals are reached; nil once the lab is done.
@@ -355,7 +359,7 @@ package struct Scorecard {
     /// Whether all goals of the open step are reached. This is cheaper than `openGoals`, because
     /// the check stops at the first unmet condition.
     ///
-    /// - Parameter skipsTests: Whether the step's `otherwise:` states stand in for the goals that an earlier mistake can break.
+    /// - Parameter skipsTests: If true, the `otherwise:` conditions replace the goals that depend on earlier steps.
     func isStepReached(skipsTests: Bool = false, in view: any ClusterView) -> Bool {
         guard let step, openFacts.isEmpty, failedSetUp == nil, !step.isJudgedOnRequest else {
             return false
@@ -471,14 +475,14 @@ package struct Scorecard {
             // Drop the stored commands if the step has a set-up script. The script changes the
             // cluster, so their output is out of date.
             if step.setUp != nil { backlog.outdate() }
-            for turn in lastingTurns { sheet.recall(turn, in: view) }
+            for execution in lastingExecutions { sheet.recall(execution, in: view) }
             backlog.offer(toStepWithStates: step.hasStatesToReach) {
                 sheet.see($0, typed: typed, in: view)
             }
         }
         sheet.forgetRemarks()
         self.sheet = sheet
-        unusedTurn = nil
+        unusedExecution = nil
     }
 
     /// Runs the open step's set-up script. Callers need this only for the first step, because

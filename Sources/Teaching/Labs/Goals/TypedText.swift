@@ -99,9 +99,9 @@ package struct TypedText {
 
     /// Returns the runs in which a text tool had one of `values` in its typed arguments, as in
     /// `echo 8192` or `sed 's/.*/8192/'`.
-    static func runs(given values: [[String]], in turn: Turn) -> Set<Int> {
-        let typed = turn.input.joined(separator: "\n")
-        let record = turn.record
+    static func runs(given values: [[String]], in execution: CommandExecution) -> Set<Int> {
+        let typed = execution.input.joined(separator: "\n")
+        let record = execution.record
         let given = record.ownEffects.filter { effect in
             guard case .run(let run) = effect.action, run.kind == .text else { return false }
             return values.contains {

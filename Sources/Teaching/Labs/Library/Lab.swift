@@ -147,7 +147,7 @@ package struct Lab: Sendable {
         package var prerequisites: [String]?
         /// The earlier steps whose mistakes can make this step's tests fail.
         package var dependencies: [String] = []
-        /// The conditions that stand in for the step's tests while one of `dependencies` is not finished.
+        /// The conditions that replace the step's tests while a step in `dependencies` is unfinished.
         package var substitutes: [StateCondition] = []
         /// Whether the step's goals are printed below its task.
         package var listsGoals = false
@@ -198,7 +198,7 @@ package struct Lab: Sendable {
                 .filter { $0.wholeMatch(of: /[a-z][a-z0-9=-]*/) != nil && seen.insert($0).inserted }
         }
 
-        /// In the last required step with hunts: the hunts of the steps before it.
+        /// The hunts of all earlier steps. Set only for the last required step that has hunts.
         var earlierHunts: [String] = []
 
         /// Whether the step is judged only when the learner types `check`.

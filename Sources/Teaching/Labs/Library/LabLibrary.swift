@@ -199,7 +199,7 @@ package struct LabLibrary: Sendable {
             lab = try self.lab(recordedAs: name, transcript: file, in: folder)
             lab.transcriptFile = path
         } else {
-            // A file that is too large or unreadable is no lesson either, so name that cause first.
+            // If the file is too large or unreadable, report that error first.
             _ = try folder.bytes(file)
             throw LabError(Texts(language).notRecorded(path, text: name + Self.recordedEnding))
         }

@@ -89,7 +89,7 @@ package struct LabParser {
 }
 
 extension LabParser {
-    /// Gives the last step with hunts the hunts of all steps before it.
+    /// Makes the last step that has hunts also repeat the hunts of all earlier steps.
     fileprivate static func repeatHunts(in blocks: inout ArraySlice<Lab.Block>) {
         let steps = blocks.indices.compactMap { index -> (index: Int, step: Lab.Step)? in
             if case .step(let step) = blocks[index], !step.hunts.isEmpty {

@@ -37,8 +37,8 @@ package protocol WorkMigrator: Sendable {
     /// in today's wording.
     func reworded(_ text: String) -> String
 
-    /// Divides `text`, which is feedback in a teacher's table, into the teacher's words and the
-    /// reasons that Kubarium has written there without brackets.
+    /// Splits `text`, a feedback cell in a teacher's table, into the teacher's words and the
+    /// reasons that Kubarium wrote. This method finds only reasons that are not in brackets.
     func parts(ofFeedback text: String) -> [FeedbackPart]
 
     /// Returns the files of attempts that are stored in `state` but outside its folder `attempts`.

@@ -107,7 +107,7 @@ package struct Quiz {
     package func isYesOrNo(_ line: String) -> Bool {
         guard let current, case .open(let key, _) = states[current], key.form == .yesOrNo
         else { return false }
-        // A single letter may be one of the learner's aliases.
+        // Do not accept a single letter such as `n`, which may be a shell alias.
         return line.utf8.count > 1 && line.allSatisfy(\.isLetter) && TypedAnswer(line).isYes != nil
     }
 

@@ -17,13 +17,13 @@ package struct Expectation {
     package func compare(
         _ output: [String], exitCode: Int?, _ bindings: inout [String: String]
     ) -> OutputPattern.Difference? {
-        var trial = bindings
-        if let difference = compareOutput(output, &trial) { return difference }
+        var tentative = bindings
+        if let difference = compareOutput(output, &tentative) { return difference }
         if let wanted = command.exitCode, let exitCode, wanted != exitCode {
             return OutputPattern.Difference(
                 expected: "[\(wanted)]", found: "[\(exitCode)]", line: output.count + 1)
         }
-        bindings = trial
+        bindings = tentative
         return nil
     }
 

@@ -7,8 +7,8 @@ import Labs
 /// Two days late.; step 2 "Coffee" (-6): not reached: The price is 12. There is no configmap `coffee`. See me.
 ///               └─────────────────────────────────────── a reason ─────────────────────────────────────────┘
 /// ```
-/// So a reason is recognized by its wording, in English or Chinese. Text that may be the teacher's
-/// is left to the teacher.
+/// A reason is therefore recognized by its wording, in English or Chinese. Text that the teacher
+/// may have written is not changed.
 enum EarlierFeedback {
     /// A character of a sentence, a code span, or an HTML entity. A sentence does not extend over a
     /// semicolon or the end of a paragraph, which Moodle's download turns into three spaces.
@@ -34,7 +34,7 @@ enum EarlierFeedback {
         #"(?:没有 |命名空间 |是 )?[A-Za-z]* ?`"#, "当前的(?:领导者|成员)", "API 服务器",
         "你的(?:请求|命令|程序|尝试|修改)", "你是在 ", "你查询的", "那只是一次",
     ].joined(separator: "|")
-    /// This finding can be a list with semicolons.
+    /// Matches an "At the moment: ..." sentence, which can contain semicolons.
     private static let moment = #"(?: At the moment: |目前：).*?(?:[.!?](?=[\s;<]|$)|[。！？])"#
 
     private static let knownReasons = [

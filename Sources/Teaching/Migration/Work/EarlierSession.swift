@@ -69,7 +69,7 @@ struct EarlierSession {
 
     // MARK: - The puzzle of lab 43
 
-    /// Makes the stored puzzle remove `own-writes` too. That safeguard would stop the stored moves.
+    /// Also removes the safeguard `own-writes` from the stored puzzle. It would block the stored moves.
     private static func removingOwnWrites(_ entry: InputLogEntry) -> InputLogEntry {
         guard case .labFile(let path, let contents) = entry.input,
             path == "/root/too-many-pods.yaml"

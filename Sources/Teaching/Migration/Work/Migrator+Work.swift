@@ -27,7 +27,7 @@ extension Migrator: WorkMigrator {
     }
 
     package func reworded(_ text: String) -> String {
-        // The reply of `partition` up to release 5.
+        // Up to release 5, `partition` replied with "parted".
         text.replacing("the network is parted: ", with: "the network is partitioned: ")
     }
 

@@ -26,9 +26,9 @@ extension LabProgress {
         slip: (Checklist.Gap, Lab.Step) -> Slip?, in view: any ClusterView
     ) -> (events: [TutorEvent], rules: [String]) {
         let before = stepIndex
-        let isTrial = step?.isJudgedOnRequest == true
+        let isJudgedOnRequest = step?.isJudgedOnRequest == true
         let settled = settle(texts, in: view, isAsked: true, hunt: hunt)
-        if isTrial, stepIndex > before { return (settled, []) }
+        if isJudgedOnRequest, stepIndex > before { return (settled, []) }
         guard let scorecard else { return (.note(texts.noLab), []) }
         guard let step = scorecard.step else {
             // If the last step has just been finished, that step's events already announce the end

@@ -6,8 +6,8 @@ extension LabProgress {
     /// Checks the lasting goals of the finished steps, and returns a note for each step that has
     /// lost or regained its points.
     ///
-    /// - Parameter wasOver: Whether the lab had ended before the last input. A learner may then
-    ///   clean up, so that a step can only regain its points.
+    /// - Parameter wasOver: Whether the lab had ended before the last input. If so, a step can
+    ///   regain its points but cannot lose them, because the learner may be cleaning up.
     func reviewFinishedSteps(wasOver: Bool, _ texts: Texts, in view: any ClusterView)
         -> [TutorEvent]
     {

@@ -82,7 +82,7 @@ package final class LabProgress: Sendable {
     }
 
     /// Returns a `Receipt` for each finished step of `lab`, in the order in which the steps were
-    /// finished. A step whose result has been undone has none.
+    /// finished. A step is omitted while one of its lasting goals does not hold.
     package func receipts(of lab: Lab) -> [Receipt] {
         let undone =
             lapses.isEmpty || self.lab?.name != lab.name

@@ -40,8 +40,8 @@ package final class LabQuiz {
         .of(TutorEvent.question, change { $0.reveal(after: place, texts, in: view) })
     }
 
-    /// Updates the quiz with the answer results that were added to the `HelpLog` from outside, for
-    /// example after `undo`.
+    /// Loads the answer results from the `HelpLog` into the quiz. Call this method after replacing
+    /// the log's content, as `undo` does.
     func takeOverResults() { change { _ in } }
 
     /// Replaces the questions with their translations. Later answers are judged by the new wording.

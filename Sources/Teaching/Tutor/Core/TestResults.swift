@@ -2,10 +2,10 @@ import Phrases
 import Session
 import Simulation
 
-/// The outcomes of a lab's tests in one session. A test costs a copy of the cluster, so its outcome
-/// is kept until the learner may have changed something, or types `check`.
+/// Caches the outcomes of a lab's tests in one session, because each test needs a copy of the
+/// cluster. An outcome is valid until the learner may have changed something, or types `check`.
 ///
-/// - Invariant: A check that a replay repeats never uses the outcome of a peek, which a replay lacks.
+/// - Invariant: A recorded check never reuses the outcome of an unrecorded check (a "peek").
 struct TestResults {
     private struct Key: Hashable {
         let period: Int
@@ -34,7 +34,7 @@ struct TestResults {
         }
     }
 
-    /// These results for a replay of the same session from its start.
+    /// A copy with only the recorded outcomes, for replaying the same session from its start.
     var rewound: TestResults { TestResults(recorded: recorded) }
 }
 

@@ -14,14 +14,14 @@ package struct TaskFindings {
 
     /// Tests whether `step` is solved. The test may change the cluster, and awards no points.
     package init(of step: Lab.Step, in view: any ClusterView, _ texts: Texts) {
-        let trial = OutcomeCheck(step, texts)
+        let check = OutcomeCheck(step, texts)
         guard step.givesPartialCredit else {
-            let reasons = trial.reasons(in: view)
+            let reasons = check.reasons(in: view)
             notes = reasons ?? []
             isSolved = reasons == nil
             return
         }
-        let marks = trial.marks(in: view)
+        let marks = check.marks(in: view)
         notes = marks.notes
         isSolved = marks.isComplete
         for var item in marks.checklist.items where !item.isGuard || !item.isMet {

@@ -30,14 +30,14 @@ struct CauseFinder {
         }
         if let lines = fault(behind: gap) { return Cause(lines: lines, replacesAdvice: true) }
         if let line = refusal { return Cause(lines: [line], replacesAdvice: false) }
-        // A goal with a command names no object, but another open goal of the step may.
+        // A goal that expects a command names no object, so examine the step's other unmet goals.
         guard gap.topic == .command else { return nil }
         return checklist.items.lazy.compactMap(\.gap).compactMap(fault).first.map {
             Cause(lines: $0, replacesAdvice: false)
         }
     }
 
-    /// Why the object of `gap` does not work; nil if it does, or if the goal is about something else.
+    /// Returns why the object of `gap` is unhealthy. Nil if no cause is known, or for other kinds of goal.
     private func fault(behind gap: Checklist.Gap) -> [String]? {
         guard gap.topic == .health, let object = gap.subject?.object else { return nil }
         let subject = History.Subject(

@@ -14,7 +14,7 @@ struct CommandAdvice {
 
     /// The most reasons to show. A learner would not read more.
     private static let mostReasons = 3
-    /// The longest line to quote. A longer one would wrap, and misplace the mark. Unit: characters.
+    /// The most characters in a quoted line. A longer line would wrap, and misplace the `^` below it.
     private static let longestQuotation = 68
 
     /// - Parameter scorecard: The open lab's scorecard, in its state before the command was

@@ -63,7 +63,7 @@ enum KnownDatabases {
         return proxyWords.contains(name) || name.hasSuffix("proxy")
     }
 
-    /// Returns the last word in the name of `image` that is no edition and no number.
+    /// Returns the last word in the name of `image` that is not an edition or a number.
     private static func product(in image: String) -> Substring {
         let path = image.lowercased().prefix { $0 != "@" }.split(separator: "/")
         let parts = path.suffix(2).flatMap { $0.prefix { $0 != ":" }.split { "-_.".contains($0) } }

@@ -1,7 +1,7 @@
 import API
 import Diagnosis
 
-/// A reason why no patch may run a further pod beside those of a workload.
+/// A reason why a patch must not add a pod to a workload.
 enum Restriction: String, Codable, CaseIterable {
     /// The pods may keep data.
     case data
@@ -40,7 +40,7 @@ extension Target {
     /// any of the workloads could prevent it.
     func reasonToAcceptOutage(in event: TrialEvent) -> Restriction? {
         let restrictions = workloads.map { workload -> Restriction? in
-            // No other member of a StatefulSet can take over from the one that a Service selects.
+            // If a Service selects one member of a StatefulSet, no other member can take over.
             let isForOneMember = item.kind == .service && !workload.servesWithAllPods(item)
             return isForOneMember ? .data : workload.reasonToAcceptOutage(in: event)
         }

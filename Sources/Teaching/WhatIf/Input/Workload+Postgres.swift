@@ -3,8 +3,8 @@ import ContainerRuntime
 import Diagnosis
 
 extension Workload {
-    /// Whether a container runs the official image of PostgreSQL 18 or later, with a volume where
-    /// only versions before 18 keep their data. `items` are all objects of the application.
+    /// Whether a container runs the official image of PostgreSQL 18 or later, with a volume at the
+    /// data path of earlier versions. `items` are all objects of the application.
     ///
     /// Upstream: docker-library/postgres docker-entrypoint.sh docker_setup_env.
     func hasRefusedPostgresVolume(among items: [Item]) -> Bool {

@@ -69,7 +69,6 @@ enum Remedy: String, CaseIterable {
         }
     }
 
-    /// A description of how the remedy helps.
     var effect: Phrase {
         switch self {
         case .replicas:

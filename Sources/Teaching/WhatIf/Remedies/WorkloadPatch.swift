@@ -60,7 +60,7 @@ struct WorkloadPatch {
         case .replicas: return mayAddPod && workload.isSingle
         case .readinessProbe: return !unprobed.isEmpty && !hasPeers
         case .preStop:
-            // The wait would keep a deleted pod running beside its replacement.
+            // A preStop wait would keep a deleted pod running beside its replacement.
             if workload.hasRecreate, workload.isSingle { return false }
             return application.services.ports(of: workload).contains {
                 unhooked.contains(workload.server(at: $0).text("name"))

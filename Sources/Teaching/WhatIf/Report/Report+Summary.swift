@@ -52,7 +52,7 @@ extension Report {
         return Self.grouped(targets(restrictedBy: .recreate).map { ($0.name, advice) })
     }
 
-    /// Returns the targets that have an outage because of `restriction`, also with the patches.
+    /// Returns the targets that have an outage because of `restriction`, even with the patches.
     func targets(restrictedBy restriction: Restriction) -> [Target] {
         targets.filter { target in
             rows.contains {

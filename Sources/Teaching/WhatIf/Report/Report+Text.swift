@@ -78,7 +78,7 @@ extension Report {
 
     private func cells(_ row: Row) -> [String] {
         let impact = row.impact
-        // A patch against another event's outage can remove this one, too. It is then not unavoidable.
+        // A patch for another event can also remove this outage. Do not call it unavoidable then.
         let isRemoved = impact.obstacle == nil && row.patched?.hasTrouble == false
         var cause = isRemoved ? .list(impact.causes.map(\.label)) : Self.labels(of: impact)
         if let patched = row.patched,

@@ -27,7 +27,7 @@ struct Impact: Codable {
     let target: String
     /// The simulated event. Nil if the target did not work even before any event.
     let event: TrialEvent?
-    /// A problem that is not a passing outage: the target never starts, or the event gets stuck or
+    /// A problem other than a temporary outage: the target never starts, or the event gets stuck or
     /// endangers data.
     var obstacle: Problem?
     /// A sentence that explains `obstacle` for this target.

@@ -39,7 +39,6 @@ final class Stage {
 
     var now: SimulatedInstant { session.simulation.now }
 
-    /// The recording of all typed commands and written files.
     var recording: SessionRecording {
         var recording = start
         recording.entries = session.neededInput

@@ -97,8 +97,7 @@ struct TrialManifest {
             let storage = application.claims.storage(ofClaim: item.name, in: item.namespace)
             value.edit(["spec"]) { Self.provision(&$0, on: storage ?? .shared) }
         case .configMap:
-            // Empty large values, which may not fit into the annotation that `kubectl apply`
-            // writes.
+            // Clear large values, which may not fit into the annotation that `kubectl apply` writes.
             for field in ["data", "binaryData"] {
                 for member in value[field].object ?? Object()
                 where member.value.string?.utf8.count ?? 0 > 1024 {

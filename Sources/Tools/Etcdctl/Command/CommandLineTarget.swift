@@ -1,7 +1,7 @@
 import Encoding
 import GoCommandLine
 
-/// What a command line is about: a command with the rest of its words, or only its help.
+/// The target of a command line: a command with its remaining words, or only its help.
 enum CommandLineTarget {
     case help(String)
     case command(CommandDescription, words: [String])
@@ -9,7 +9,7 @@ enum CommandLineTarget {
     /// Finds the command that `words` name.
     ///
     /// Flags may stand before the command's name, and a name may be shortened as long as it is
-    /// clear: `etcdctl compact`, `etcdctl endpoint stat`.
+    /// unambiguous: `etcdctl compact`, `etcdctl endpoint stat`.
     ///
     /// - Throws: The error of an unknown command.
     ///
@@ -45,7 +45,7 @@ enum CommandLineTarget {
         self = .command(command, words: words)
     }
 
-    /// Without a command that runs, only the global flags are known.
+    /// If no runnable command was named, only the global flags are valid.
     private static func checkFlags(_ words: [String], of name: String) throws(Exit) {
         do {
             _ = try ParsedFlags(words, flags: globalFlags + [helpFlag(of: name)])

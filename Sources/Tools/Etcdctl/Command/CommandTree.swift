@@ -1,4 +1,4 @@
-/// One command of etcdctl: what it is called, what it takes, how the help describes it.
+/// One command of etcdctl: its name, its flags and its help text.
 struct CommandDescription: Sendable {
     /// `lease grant`; empty for etcdctl itself.
     var path: String
@@ -6,10 +6,10 @@ struct CommandDescription: Sendable {
     var usage: String
     var summary: String
     var flags: [Flag] = []
-    /// What it does; nil for a command that only has subcommands, or that is not supported.
+    /// The implementation; nil for a command that only has subcommands, or is not supported.
     var verb: Verb?
 
-    /// What a command does with its arguments.
+    /// The implementation of a command.
     typealias Verb = @Sendable (Session) async throws(Exit) -> Void
 
     var name: String { path.isEmpty ? "etcdctl" : path }
@@ -322,7 +322,6 @@ let deleteFlags: [Flag] = [
     Flag("prev-kv", .bool, "false", "return deleted key-value pairs"),
 ]
 
-/// The flags that every command knows.
 let globalFlags: [Flag] = [
     Flag(
         "cacert", .string, "",

@@ -25,11 +25,11 @@ package struct EtcdEndpoint: Sendable, Hashable {
     }
 }
 
-/// Why no connection came about.
+/// Why a connection could not be established.
 package enum EtcdConnectionError: Error, Sendable {
     /// A certificate or key cannot be read; the text is the whole error.
     case unusableFile(String)
-    /// What the connection failed of, in gRPC's words, for example
+    /// The connection error as gRPC reports it, for example
     /// `transport: Error while dialing: dial tcp 127.0.0.1:1: connect: connection refused`.
     case unreachable(String)
 }

@@ -28,9 +28,9 @@ package enum EtcdctlCommand {
 
     /// Runs etcdctl; `resolve` finds the store behind each endpoint, or says why there is none.
     ///
-    /// `arguments` are those after the program's name; `input` and `machine` are nil where nothing can
-    /// be read or written. `version` is what the program says of itself. A flag wins over a variable
-    /// that has its value of `presets`.
+    /// `arguments` are those after the program's name; `input` and `machine` are nil where nothing
+    /// can be read or written. `version` is the version that the program reports. A flag overrides
+    /// a variable that still has its value from `presets`.
     package static func run(
         arguments: [String], environment: [String: String] = [:], presets: [String: String] = [:],
         input: (any ByteSource)? = nil, output: any ByteSink, error: any ByteSink,
@@ -46,14 +46,14 @@ package enum EtcdctlCommand {
             try await invocation.run(arguments)
             return 0
         } catch {
-            // Nobody reads standard error any more: there is nobody left to tell.
+            // If standard error is closed, there is no way to report that.
             try? await invocation.error.write(error.text)
             return error.status
         }
     }
 }
 
-/// One command line with everything around it.
+/// One command line with its environment and streams.
 private struct Invocation: Sendable {
     let environment: [String: String]
     let presets: [String: String]

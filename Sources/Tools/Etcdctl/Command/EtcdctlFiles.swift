@@ -1,7 +1,7 @@
 /// The files of the machine on which etcdctl runs.
 package protocol EtcdctlFiles: Sendable {
     func read(_ path: String) throws(EtcdctlFileError) -> [UInt8]
-    /// Replaces what is there.
+    /// Writes a file, replacing any existing content.
     func write(_ bytes: [UInt8], to path: String) throws(EtcdctlFileError)
     func remove(_ path: String) throws(EtcdctlFileError)
 }
@@ -21,13 +21,13 @@ package protocol EtcdctlMachine: EtcdctlFiles {
     /// Turns the terminal's display of typed lines on or off. Does nothing if the input is not a terminal.
     func setEcho(_ isOn: Bool)
 
-    /// The time since some moment, to measure requests by; nil where they take none.
+    /// A monotonic clock for timing requests; nil where requests take no time.
     var stopwatch: Duration? { get }
 }
 
-/// Why a file could not be used, or a program not be run.
+/// Why a file could not be used, or a program could not be run.
 package struct EtcdctlFileError: Error, Sendable {
-    /// In the operating system's words: `no such file or directory`.
+    /// The operating system's message: `no such file or directory`.
     package var reason: String
 
     package init(reason: String) { self.reason = reason }

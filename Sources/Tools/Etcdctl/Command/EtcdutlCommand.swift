@@ -3,9 +3,9 @@ package import Etcd
 import GoCommandLine
 package import Simulation
 
-/// etcdutl 3.6: what can be done with etcd's files while no etcd serves them.
+/// etcdutl 3.6: works on etcd's files while etcd is not running.
 ///
-/// etcdctl 3.6 has `snapshot save` only; what needs no server went here.
+/// etcdctl 3.6 has `snapshot save` only; the commands that need no server have moved to etcdutl.
 ///
 /// Upstream: etcd etcdutl/etcdutl/snapshot_command.go, defrag_command.go.
 ///
@@ -13,11 +13,11 @@ package import Simulation
 package enum EtcdutlCommand {
     /// Directories with the data of an etcd.
     package protocol Directories: Sendable {
-        /// Makes a data directory of a snapshot.
+        /// Creates a data directory from a snapshot.
         ///
-        /// - Throws: `.disk` with a sentence.
+        /// - Throws: `.disk` with a message.
         func restore(_ snapshot: [UInt8], to directory: String) throws(EtcdError)
-        /// - Throws: `.disk` with a sentence.
+        /// - Throws: `.disk` with a message.
         func defragment(_ directory: String) throws(EtcdError)
     }
 
@@ -32,7 +32,7 @@ package enum EtcdutlCommand {
             Flag("help", shorthand: "h", .bool, "false", "help for etcdutl"),
         ] + (memberFlags + ["bump-revision"]).map { Flag($0, .string, "", "") }
 
-    /// What describes the new member. Here etcd takes that from its own flags when it starts.
+    /// Flags that describe the new member. They are ignored: etcd reads its own flags at startup.
     private static let memberFlags = [
         "name", "initial-cluster", "initial-cluster-token", "initial-advertise-peer-urls",
     ]
@@ -49,7 +49,7 @@ package enum EtcdutlCommand {
             do { try await output.write(text) } catch { throw Exit(.brokenPipe, lines: "") }
             return 0
         } catch {
-            // Nobody reads standard error any more: there is nobody left to tell.
+            // If standard error is closed, there is no way to report that.
             try? await errorOutput.write(error.text)
             return error.status
         }

@@ -14,9 +14,9 @@ struct Exit: Error, Sendable {
         case brokenPipe = 141
     }
 
-    /// What etcdctl returns; that of a command which it ran may be any.
+    /// The exit code. If etcdctl ran another command, this can be any value.
     var status: Int32
-    /// What stands on standard error, whole lines; empty for nothing.
+    /// The complete lines to write to standard error; may be empty.
     var text: String
 
     /// `Error: message`.
@@ -30,7 +30,7 @@ struct Exit: Error, Sendable {
         self.text = text
     }
 
-    /// After a command that ended with `status`, in the words of Go's `os/exec`.
+    /// The error for a child command that exited with `status`, worded as in Go's `os/exec`.
     init(of status: Int32) {
         self.status = status
         text = "Error: exit status \(status)\n"

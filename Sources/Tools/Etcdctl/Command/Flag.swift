@@ -9,7 +9,7 @@ struct Flag: FlagDefinition {
     var name: String
     var shorthand: Character?
     var kind: Kind
-    /// As the help shows it.
+    /// The default value as the help shows it.
     var defaultText: String
     var help: String
 
@@ -47,17 +47,17 @@ struct Flag: FlagDefinition {
     }
 }
 
-/// The flags and arguments of one command line, taken apart.
+/// The parsed flags and arguments of one command line.
 struct ParsedFlags: Sendable {
-    /// What was given, the last one winning.
+    /// The given values by flag name. If a flag is repeated, the last value wins.
     var values: [String: String] = [:]
-    /// With those after `--`.
+    /// The arguments, including those after `--`.
     var arguments: [String] = []
-    /// What stands after `--`; nil without one.
+    /// The words after `--`; nil if there is no `--`.
     private(set) var wordsAfterDashes: [String]?
     private var flags: [String: Flag] = [:]
 
-    /// Takes `words` apart; flags may stand anywhere, `--` ends them.
+    /// Parses `words`. Flags may appear anywhere before `--`.
     ///
     /// Upstream's texts: spf13/pflag.
     init(_ words: [String], flags known: [Flag]) throws(FlagError) {
@@ -82,7 +82,7 @@ struct ParsedFlags: Sendable {
 
     func strings(_ name: String) -> [String] { string(name).split(separator: ",").map(String.init) }
 
-    /// Gives `flag` the value of a variable of the environment, unless the line gave one.
+    /// Sets `flag` from an environment variable, unless the command line has set it.
     mutating func setFromEnvironment(_ flag: Flag, _ value: String) throws(FlagError) {
         try flag.check(value)
         values[flag.name] = value

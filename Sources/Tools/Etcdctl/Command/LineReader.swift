@@ -28,6 +28,6 @@ struct LineReader: Sendable {
         }
     }
 
-    /// What is left of the line that the end of the input cut off.
+    /// The last, unterminated line at the end of the input.
     var rest: String { String(decoding: buffer, as: UTF8.self) }
 }

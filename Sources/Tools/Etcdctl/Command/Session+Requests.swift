@@ -11,19 +11,18 @@ struct RequestFailure: Error {
     var code: String
     var logged: String
     var printed: String
-    /// Nobody wants to know any more.
     var isCancelled = false
 }
 
 extension Result {
-    /// Nil if it succeeded.
+    /// The failure; nil for a success.
     var failure: Failure? { if case .failure(let failure) = self { failure } else { nil } }
 }
 
 extension Session {
     /// Carries out one request at one of the endpoints that can be reached.
     ///
-    /// - Throws: What etcdctl prints and returns: the client's warning, then the error.
+    /// - Throws: An `Exit` with the client's warning, followed by the error.
     func call<Response: Sendable>(
         _ method: String, key: Key? = nil, value: [UInt8] = [], at chosen: [EtcdEndpoint]? = nil,
         wrap: (String) -> String = { $0 }, _ request: @escaping Request<Response>
@@ -45,7 +44,7 @@ extension Session {
         }
     }
 
-    /// Carries out one request at one endpoint; one that cannot be reached costs the time-out.
+    /// Sends one request to one endpoint. An unreachable endpoint uses up the timeout.
     ///
     /// - Throws: If the command cannot go on: a file is missing, or it was interrupted.
     func attempt<Response: Sendable>(
@@ -81,9 +80,9 @@ extension Session {
         }
     }
 
-    /// The service behind one of the endpoints that can be reached, in the user's name.
+    /// Connects to a reachable endpoint, authenticated as the user.
     ///
-    /// With none, etcdctl keeps trying until the command's time is over.
+    /// If no endpoint is reachable, etcdctl keeps trying until the command times out.
     func connect(
         _ method: String, key: Key? = nil, at chosen: [EtcdEndpoint]? = nil
     ) async throws(Exit) -> any EtcdService {
@@ -109,7 +108,7 @@ extension Session {
     }
 
     /// The endpoints in the order in which a call tries them. The real client balances its calls round robin,
-    /// from a random start. A lab's check takes them as listed, so that it changes no later call.
+    /// from a random start. A lab's check uses the listed order, so that it does not affect later calls.
     private func balancedEndpoints() -> [EtcdEndpoint] {
         let all = endpoints
         guard all.count > 1, !Peek.isActive else { return all }
@@ -147,7 +146,7 @@ extension Session {
         "latest balancer error: connection error: desc = \(GoText.quoted(reason))"
     }
 
-    /// The same service with the token that the user's password is good for.
+    /// Authenticates the user, and returns the service with the resulting token.
     private func authenticated(
         _ store: any EtcdService
     ) async throws(Exit) -> any EtcdService {
@@ -168,7 +167,7 @@ extension Session {
         }
     }
 
-    /// Gives up after the command's time.
+    /// Runs a request within the command's timeout.
     ///
     /// - Throws: `.timeout`, or `.cancelled` when the command is interrupted.
     private func withinTimeout<Response: Sendable>(

@@ -54,7 +54,7 @@ struct Session: Sendable {
         }
     }
 
-    /// An answer that is nothing but a header, and what it means.
+    /// Prints a response that has only a header. `simple` is the text for the simple format.
     func show(_ header: ResponseHeader, simple: String) async throws(Exit) {
         switch format {
         case .simple: try await print(simple)
@@ -65,7 +65,7 @@ struct Session: Sendable {
         }
     }
 
-    /// The answer as it came over the wire.
+    /// Prints the response in its protobuf encoding.
     func print(_ message: some WireMessage) async throws(Exit) {
         try await print(message.wireBytes)
     }
@@ -92,20 +92,20 @@ struct Session: Sendable {
         return jsonObject(head + fields.map { ($0.0, jsonString($0.1)) })
     }
 
-    /// The line that etcd's client logs when a request fails for good.
+    /// The line that etcd's client logs when a request finally fails.
     func warning(
         _ method: String, endpoint: String? = nil, code: String, _ description: String,
         logger: String = "etcd-client"
     ) -> String {
         let address = endpoint ?? endpoints.first?.hostAndPort ?? ""
-        // The client's own address in memory stands in the name of its target.
+        // The real client's target name contains a memory address.
         let pointer = simulation.random("etcdctl").int(in: 0x1_0000_0000..<0x40_0000_0000)
         let target = "etcd-endpoints://0x\(String(pointer, radix: 16))000/\(address)"
         let line = logLine(
             "warn", logger: logger, caller: "v3/retry_interceptor.go:65",
             "retrying of unary invoker failed",
             [("target", target), ("method", "/etcdserverpb." + method)])
-        // Of all the fields only this one is a number.
+        // Appended by hand, because `attempt` is the only numeric field.
         let error = jsonString("rpc error: code = \(code) desc = \(description)")
         return line.dropLast() + ",\"attempt\":0,\"error\":\(error)}"
     }
@@ -132,7 +132,7 @@ struct Session: Sendable {
         }
     }
 
-    /// The time since some moment, by the clock that requests take time of.
+    /// The current reading of the clock that requests are timed with.
     var time: Duration {
         machine?.stopwatch ?? .nanoseconds(simulation.now.nanosecondsSinceEpoch)
     }
@@ -141,7 +141,7 @@ struct Session: Sendable {
         try await sleep(flags.duration("command-timeout"))
     }
 
-    /// Begins to measure requests; the result says how long they have taken, as Go writes it.
+    /// Starts a stopwatch. The returned closure gives the elapsed time in Go's format.
     ///
     /// The request durations that etcdctl prints in the simulation are random, because
     /// requests take no time there.

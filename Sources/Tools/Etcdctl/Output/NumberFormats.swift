@@ -4,7 +4,7 @@ func paddedID(_ id: UInt64) -> String {
     return String(repeating: " ", count: max(0, 16 - digits.count)) + digits
 }
 
-/// Bytes for people, in powers of a thousand: `7.1 MB`, `25 kB`.
+/// A human-readable size, in powers of 1000: `7.1 MB`, `25 kB`.
 ///
 /// Upstream: dustin/go-humanize `Bytes`.
 func humanBytes(_ count: Int64) -> String {

@@ -72,7 +72,6 @@ func jsonID(_ id: UInt64, hex: Bool) -> String {
     hex ? jsonString(Hex.text(id, width: 1)) : "\(id)"
 }
 
-/// A JSON string as Go writes it.
 func jsonString(_ text: String) -> String {
     var quoted = "\""
     for scalar in text.unicodeScalars {
@@ -90,7 +89,7 @@ func jsonString(_ text: String) -> String {
     return quoted + "\""
 }
 
-/// A table with a frame: headers in the middle, cells to the right.
+/// A table with a frame, centered headers and right-aligned cells.
 ///
 /// Upstream: olekukonko/tablewriter with `ALIGN_RIGHT`, as etcdctl sets it.
 func table(header: [String], rows: [[String]]) -> String {

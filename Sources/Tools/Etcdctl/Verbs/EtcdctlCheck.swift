@@ -10,9 +10,9 @@ private struct Workload: Sendable {
     /// Unit: puts per second, all clients together.
     var rate: Int
     static let duration: Duration = .seconds(60)
-    /// The size of each key, in bytes.
+    /// Unit: bytes.
     static let keySize = 256
-    /// The size of each value, in bytes.
+    /// Unit: bytes.
     static let valueSize = 1024
 
     private static let all = [
@@ -33,7 +33,7 @@ private struct Workload: Sendable {
     }
 }
 
-/// `etcdctl check perf`: writes for a minute at a steady rate, and judges how it went.
+/// `etcdctl check perf`: writes for a minute at a steady rate, and rates the performance.
 ///
 /// Upstream: etcd etcdctl/ctlv3/command/check.go.
 @Sendable
@@ -78,7 +78,7 @@ private struct Load: Sendable {
     let prefix: String
     /// Unit: seconds, one for each put.
     let latencies: Confined<[Double]>
-    /// How often each was heard.
+    /// How often each error message occurred.
     let errors: Confined<[String: Int]>
 
     init(
@@ -108,7 +108,7 @@ private struct Load: Sendable {
         return session.time - start
     }
 
-    /// Each client's share of one second, spread over it.
+    /// Sends one client's puts for one second, spread evenly over that second.
     private func puts(of client: Int, in second: Int, since start: Duration) async {
         let value = BytesPayload(Array(repeating: 0, count: Workload.valueSize))
         for number in stride(from: client, to: workload.rate, by: workload.clients) {
@@ -133,7 +133,7 @@ private struct Load: Sendable {
     }
 }
 
-/// Says how the load was borne; true if as well as a cluster of that size should.
+/// Prints the results. Returns true if they meet the target for this workload.
 private func judge(
     _ latencies: [Double], _ took: Duration, _ workload: Workload, _ errors: [String: Int],
     _ session: Session
@@ -175,7 +175,7 @@ private func sixDigits(_ seconds: Double) -> String {
         + String(String(millionths % 1_000_000 + 1_000_000).dropFirst())
 }
 
-/// Takes the keys away, and their space if that is wanted.
+/// Deletes the test keys, and compacts and defragments if the flags ask for it.
 private func cleanUp(
     _ prefix: String, _ session: Session, _ store: any EtcdService
 ) async throws(EtcdError) {

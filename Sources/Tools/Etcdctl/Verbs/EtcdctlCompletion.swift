@@ -2,7 +2,7 @@ import Encoding
 
 /// `etcdctl completion SHELL`: a script by which the shell completes commands and flags.
 ///
-/// The script knows all of `commandTree` by itself and asks nobody:
+/// The script contains all of `commandTree`, and never calls etcdctl:
 ///
 /// ```
 /// source <(etcdctl completion bash)
@@ -53,7 +53,7 @@ private var bashScript: String {
         let pattern = words.isEmpty ? "\"\"" : "\"\(words)\"|\"\(words) \"*"
         return "        \(pattern)) next=\"\(next.joined(separator: " "))\" ;;\n"
     }
-    // The longest names first: `endpoint status` is also a word after `endpoint`.
+    // Put the longest command paths first, so that `endpoint status` matches before `endpoint`.
     let sorted = cases.reversed().joined()
     return """
         # Completes etcdctl's commands and flags.

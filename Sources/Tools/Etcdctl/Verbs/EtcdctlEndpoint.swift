@@ -21,18 +21,18 @@ func chosenEndpoints(_ session: Session) async throws(Exit) -> [EtcdEndpoint] {
 
 // MARK: - Health
 
-/// One endpoint, and what came of asking it.
+/// One endpoint and the result of its health check.
 private struct HealthProbe: Sendable {
     var endpoint: EtcdEndpoint
     var took = ""
-    /// Nil if it is well.
+    /// Nil if the endpoint is healthy.
     var failure: RequestFailure?
 
     var isHealthy: Bool { failure == nil }
     var error: String { failure?.printed ?? "" }
 }
 
-/// `etcdctl endpoint health`: whether a read gets through, which takes a quorum.
+/// `etcdctl endpoint health`: checks that a read succeeds, which requires a quorum.
 @Sendable
 func endpointHealth(_ session: Session) async throws(Exit) {
     let probes = try await healthOfAll(try await chosenEndpoints(session), session)
@@ -47,12 +47,12 @@ func endpointHealth(_ session: Session) async throws(Exit) {
     if !probes.allSatisfy(\.isHealthy) { throw Exit(.error, "unhealthy cluster") }
 }
 
-/// Asks all at the same time: those that do not answer cost one time-out together.
+/// Checks all endpoints concurrently, so that their timeouts overlap.
 private func healthOfAll(
     _ endpoints: [EtcdEndpoint], _ session: Session
 ) async throws(Exit) -> [HealthProbe] {
     typealias Outcome = Result<HealthProbe, Exit>
-    // The tasks do not return their answers: optimized by Swift 6.3, those were lost.
+    // The tasks store their results here, because Swift 6.3's optimizer lost returned values.
     let found = Confined(session.simulation, [Int: Outcome]())
     await withTaskGroup(of: Void.self) { group in
         for (place, endpoint) in endpoints.enumerated() {
@@ -146,7 +146,7 @@ private func show(_ probes: [HealthProbe], _ session: Session) async throws(Exit
 
 // MARK: - Status and hash
 
-/// Asks one endpoint after the other, and complains about those that do not answer.
+/// Queries the endpoints one by one, and reports those that do not answer.
 private func askEach<Response: Sendable>(
     _ session: Session, _ method: String, _ what: String, _ request: @escaping Request<Response>
 ) async throws(Exit) -> (found: [(EtcdEndpoint, Response)], hasFailed: Bool) {

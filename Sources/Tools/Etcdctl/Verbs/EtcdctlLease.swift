@@ -106,7 +106,7 @@ func leaseList(_ session: Session) async throws(Exit) {
     }
 }
 
-/// Renews once, or again after each third of the lease's time until the task is cancelled.
+/// Renews the lease once, or after each third of its TTL until the task is cancelled.
 @Sendable
 func leaseKeepAlive(_ session: Session) async throws(Exit) {
     guard session.arguments.count == 1 else {
@@ -131,9 +131,9 @@ func leaseKeepAlive(_ session: Session) async throws(Exit) {
 }
 
 extension Session {
-    /// Renews a lease after each third of its time, and returns when it has ended.
+    /// Renews a lease after each third of its TTL, and returns when the lease has ended.
     ///
-    /// While etcd cannot be asked, it tries again until the lease must have ended there.
+    /// While etcd is unavailable, it retries until the lease must have expired.
     ///
     /// - Throws: If etcd refuses, or when the task is cancelled.
     ///
@@ -158,9 +158,9 @@ extension Session {
             case .failure(.cancelled): throw Exit(.cancelled, lines: "")
             case .failure(.leaseNotFound): return
             case .failure(let error):
-                guard error.isOfAbsence else { throw Exit(.badConnection, error.description) }
+                guard error.isRetryable else { throw Exit(.badConnection, error.description) }
                 if time >= end { return }
-                try await sleep(absencePause)
+                try await sleep(retryConnWait)
             }
         }
     }

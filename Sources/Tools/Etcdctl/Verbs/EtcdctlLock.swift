@@ -1,10 +1,10 @@
 import Etcd
 import Simulation
 
-/// `etcdctl lock NAME`: waits for its turn, prints its key, and has the lock until interrupted.
+/// `etcdctl lock NAME`: waits for the lock, prints its key, and holds it until interrupted.
 ///
-/// `etcdctl lock NAME COMMAND ...` runs the command instead, has the lock as long as it takes, and
-/// ends with its exit code.
+/// `etcdctl lock NAME COMMAND ...` runs the command instead, holds the lock while it runs, and
+/// exits with its exit code.
 ///
 /// Upstream: etcd etcdctl/ctlv3/command/lock_command.go.
 @Sendable
@@ -43,84 +43,84 @@ func elect(_ session: Session) async throws(Exit) {
         session, store, session.arguments[0], value: session.arguments[1], timeToLive: 60)
 }
 
-/// Waits for the turn, and keeps it during `command`; without one shows it and keeps it until the
-/// task is cancelled.
+/// Acquires the lock and holds it while `command` runs. Without a command, prints the key and holds
+/// the lock until cancelled.
 private func hold(
     _ session: Session, _ store: any EtcdService, _ name: String, value: String,
     timeToLive: Int64, during command: [String]? = nil
 ) async throws(Exit) {
-    let contest: Contest
+    let waiter: LockWaiter
     do {
-        contest = try await Contest(name, value: value, timeToLive: timeToLive, store: store)
+        waiter = try await LockWaiter(name, value: value, timeToLive: timeToLive, store: store)
     } catch { throw Exit(.error, error.description) }
-    let hasTurn = Confined(session.simulation, false)
+    let isHolder = Confined(session.simulation, false)
     let failure = await withTaskGroup(of: HoldEnd.self) { group -> Exit? in
         group.addTask {
-            try? await session.keepAlive(contest.lease, store)
+            try? await session.keepAlive(waiter.lease, store)
             return .lease
         }
         group.addTask {
             do throws(Exit) {
-                try await contest.waitForTurn(session)
-                hasTurn.value = true
+                try await waiter.waitUntilFirst(session)
+                isHolder.value = true
                 if let command {
-                    try await useTurn(contest, session, command)
+                    try await runWhileHolding(waiter, session, command)
                 } else {
-                    try await showTurn(contest, session)
+                    try await showWhileHolding(waiter, session)
                 }
-                return .turn(nil)
+                return .work(nil)
             } catch {
-                // Without a command an interruption is how it is meant to end.
+                // Without a command, an interruption is the normal way to end.
                 let isMeant = command == nil && error.status == Exit.Code.cancelled.rawValue
-                return .turn(isMeant ? nil : error)
+                return .work(isMeant ? nil : error)
             }
         }
         defer { group.cancelAll() }
         for await end in group {
             switch end {
-            case .turn(let failure): return failure
-            // A command that runs goes on to its end all the same, as upstream's does.
-            case .lease where command != nil && hasTurn.value || Task.isCancelled: continue
+            case .work(let failure): return failure
+            // As upstream, a running command continues even if the lease is lost.
+            case .lease where command != nil && isHolder.value || Task.isCancelled: continue
             case .lease: return Exit(.error, "session expired")
             }
         }
         return nil
     }
-    await contest.leave(session.simulation)
+    await waiter.leave(session.simulation)
     if let failure { throw failure }
 }
 
 /// What ended while a lock or leadership was awaited or held.
 private enum HoldEnd: Sendable {
-    /// The lease, without which the place in the queue is lost.
+    /// The lease has ended, so the place in the queue is lost.
     case lease
-    /// The turn itself; nil if it succeeded.
-    case turn(Exit?)
+    /// The wait for the lock, or the work under it; nil if that succeeded.
+    case work(Exit?)
 }
 
 /// Runs the command to its end; throws unless it succeeds.
-private func useTurn(
-    _ contest: Contest, _ session: Session, _ command: [String]
+private func runWhileHolding(
+    _ waiter: LockWaiter, _ session: Session, _ command: [String]
 ) async throws(Exit) {
     let code = try await session.execute(
         command,
-        [("ETCD_LOCK_KEY", "\(contest.key)"), ("ETCD_LOCK_REV", "\(contest.revision)")])
+        [("ETCD_LOCK_KEY", "\(waiter.key)"), ("ETCD_LOCK_REV", "\(waiter.revision)")])
     if code != 0 { throw Exit(of: code) }
 }
 
-/// Prints the own key, and returns when interrupted.
-private func showTurn(_ contest: Contest, _ session: Session) async throws(Exit) {
+/// Prints this client's key, and returns when interrupted.
+private func showWhileHolding(_ waiter: LockWaiter, _ session: Session) async throws(Exit) {
     let own: KeyValue?
     do {
-        own = try await contest.store.range(RangeRequest(.key(contest.key))).keyValues.first
+        own = try await waiter.store.range(RangeRequest(.key(waiter.key))).keyValues.first
     } catch { throw ended(error) }
     guard let own else { throw Exit(.error, "lock lost on init") }
     try await session.print(own.simple())
-    // The lease says whether the turn is still its own.
+    // Only sleep here. The lease's task detects a lost lock.
     while (try? await session.sleep(.hours(1))) != nil {}
 }
 
-/// Prints the oldest key of the election, and whatever becomes it.
+/// Prints the election's oldest key, and again whenever another key becomes the oldest.
 private func observe(
     _ session: Session, _ store: any EtcdService, _ name: String
 ) async throws(Exit) {

@@ -4,7 +4,7 @@ import Simulation
 
 // The commands about the store as a whole.
 
-/// `etcdctl version`; asks nobody.
+/// `etcdctl version`, which sends no request.
 @Sendable
 func showVersion(_ session: Session) async throws(Exit) {
     let api = session.version.split(separator: ".").prefix(2).joined(separator: ".")
@@ -73,7 +73,7 @@ private func alarms(
 
 // MARK: - Space
 
-/// `etcdctl defrag`: one endpoint after the other, since each is busy with it.
+/// `etcdctl defrag`: one endpoint at a time, because defragmentation blocks a member.
 ///
 /// Upstream: etcdctl/ctlv3/command/defrag_command.go.
 @Sendable
@@ -99,7 +99,7 @@ func defragment(_ session: Session) async throws(Exit) {
     if hasFailed { throw Exit(.error, lines: "") }
 }
 
-/// `etcdctl move-leader ID`: finds the leader among the endpoints and asks it to step back.
+/// `etcdctl move-leader ID`: finds the leader among the endpoints and asks it to step down.
 ///
 /// Upstream: etcdctl/ctlv3/command/move_leader_command.go.
 @Sendable

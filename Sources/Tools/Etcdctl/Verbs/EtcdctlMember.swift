@@ -30,7 +30,7 @@ func memberList(_ session: Session) async throws(Exit) {
     }
 }
 
-/// `etcdctl member add NAME --peer-urls=...`: prints what the new member is to be started with.
+/// `etcdctl member add NAME --peer-urls=...`: prints the settings for starting the new member.
 @Sendable
 func memberAdd(_ session: Session) async throws(Exit) {
     guard let name = session.arguments.first else {
@@ -87,7 +87,7 @@ private func show(
     _ list: MemberList, _ session: Session, _ sentence: String, names changed: Bool = false
 ) async throws(Exit) {
     var list = list
-    // Only the answer to an addition has the member by itself.
+    // Only the response to `member add` has a separate field for the member.
     if !changed { list.changed = nil }
     switch session.format {
     case .simple: try await session.print("\(sentence) \(paddedID(list.header.clusterID))")
@@ -171,7 +171,7 @@ extension StoreMember {
 }
 
 extension String {
-    /// What stands before and after the first `separator`; nothing after if there is none.
+    /// The parts before and after the first `separator`; `after` is nil if there is no separator.
     fileprivate func cut(at separator: String) -> (before: String, after: String?) {
         var before = ""
         var rest = self[...]

@@ -7,7 +7,7 @@ import Simulation
 ///   source  ── range, 1000 keys at a time ──▶ puts ─┐
 ///           ── watch from the next revision ─▶ txns ─┴──▶ destination
 /// ```
-/// Whatever changed in one revision here changes in one revision there.
+/// The changes of one source revision are applied as one revision at the destination.
 ///
 /// Upstream: etcd etcdctl/ctlv3/command/make_mirror_command.go, client/v3/mirror/syncer.go.
 @Sendable
@@ -51,7 +51,7 @@ private struct Mirror: Sendable {
     let source: any EtcdService
     let destination: any EtcdService
     let prefix: Key
-    /// What stands in its place there.
+    /// The prefix that replaces the source prefix at the destination.
     let newPrefix: Key
     let count: Confined<Int>
 
@@ -69,7 +69,7 @@ private struct Mirror: Sendable {
         count = Confined(session.simulation, 0)
     }
 
-    /// Copies what there is, unless told from which revision on to follow; then follows.
+    /// Copies the existing keys, unless a `start` revision is given, and then mirrors changes.
     func run(from start: Int64) async throws(EtcdError) {
         var revision = start
         if start == 0 { revision = try await copyKeys() }
@@ -77,7 +77,7 @@ private struct Mirror: Sendable {
         request.startRevision = revision + 1
         let watch = try await source.watch(request)
         defer { watch.cancel() }
-        while let events = try await watch.next() { try await repeatThere(events) }
+        while let events = try await watch.next() { try await applyToDestination(events) }
     }
 
     /// Prints every 30 s how many changes were made.
@@ -99,7 +99,7 @@ private struct Mirror: Sendable {
         request.limit = Self.pageKeys
         while true {
             let page = try await source.range(request)
-            // All pages are of one moment.
+            // Read all pages at the same revision.
             if request.revision == 0 { request.revision = page.header.revision }
             for keyValue in page.keyValues {
                 try await destination.put(PutRequest(renamed(keyValue.key), keyValue.value))
@@ -113,8 +113,8 @@ private struct Mirror: Sendable {
         }
     }
 
-    /// `events` may be of several revisions; each becomes a transaction of its own.
-    private func repeatThere(_ events: [KeyValueEvent]) async throws(EtcdError) {
+    /// Applies `events` at the destination, with one transaction for each revision.
+    private func applyToDestination(_ events: [KeyValueEvent]) async throws(EtcdError) {
         let limit = max(1, Int(session.flags.integer("max-txn-ops")))
         var operations: [TransactionRequest.Operation] = []
         var revision: Int64 = 0

@@ -61,6 +61,6 @@ func putRequest(
 }
 
 extension Result where Success == Int64, Failure == GoText.NumberError {
-    /// Why it is not a number.
+    /// The message of a failed conversion to a number.
     var failureText: String { if case .failure(let error) = self { error.text } else { "" } }
 }

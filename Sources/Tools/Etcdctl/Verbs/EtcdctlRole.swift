@@ -99,7 +99,7 @@ func roleRevokePermission(_ session: Session) async throws(Exit) {
         simple: "Permission of \(what) is revoked from role \(role)")
 }
 
-/// A range as the wire has it.
+/// A key range in its protobuf form.
 private typealias WireRange = (key: [UInt8], rangeEnd: [UInt8])
 
 extension KeyRange {
@@ -123,7 +123,7 @@ private func permittedRange(
 }
 
 extension RolePermissions {
-    /// Whom the role lets read what, and write what.
+    /// The role's read and write permissions, in the simple format.
     func simple(_ name: String) -> String {
         var text = "Role \(name)\n"
         for (title, kind) in [("KV Read:", Permission.Kind.read), ("KV Write:", .write)] {

@@ -1,8 +1,8 @@
 import Etcd
 import Simulation
 
-/// `etcdctl txn`: compares, requests on success and requests on failure from standard input, three
-/// blocks with an empty line after each.
+/// `etcdctl txn`: reads three blocks from standard input, each ended by an empty line: the
+/// comparisons, the success requests and the failure requests.
 ///
 /// Upstream: etcd etcdctl/ctlv3/command/txn_command.go.
 @Sendable
@@ -25,7 +25,7 @@ func transact(_ session: Session) async throws(Exit) {
     }
 }
 
-/// With `--interactive` each block is asked for.
+/// Reads the three blocks. With `--interactive`, prints a prompt before each.
 private func readTransaction(_ session: Session) async throws(Exit) -> TransactionRequest {
     let isInteractive = session.flags.bool("interactive")
     var script = TransactionScript(LineReader(session.input))

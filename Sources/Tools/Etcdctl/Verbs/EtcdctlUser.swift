@@ -107,9 +107,9 @@ func userList(_ session: Session) async throws(Exit) {
     }
 }
 
-// MARK: - What all of auth's commands share
+// MARK: - Shared by the auth commands
 
-/// Makes one change, and says so.
+/// Makes one change, and prints a confirmation.
 func change(
     _ session: Session, _ method: String, _ change: AuthChange, simple: String
 ) async throws(Exit) {

@@ -25,7 +25,7 @@ func watch(_ session: Session) async throws(Exit) {
 /// What to watch, and what to run for each event.
 private struct WatchOrder {
     var request: WatchRequest
-    /// Empty for none.
+    /// The command to run for each event; empty if there is none.
     var command: [String]
 
     /// Reads flags and arguments; the environment may name the keys instead.
@@ -53,7 +53,7 @@ private struct WatchOrder {
             throw Exit(.badArguments, "`range_end` and `--prefix` are mutually exclusive")
         }
         var flags = flags
-        // As etcdctl does, a third word makes it forget the second.
+        // As in etcdctl, the second key is ignored if there is a third.
         flags.arguments = keys.count == 2 ? keys : [keys[0]]
         request = WatchRequest(try keyRange(flags))
         request.startRevision = max(0, flags.integer("rev"))
@@ -63,7 +63,7 @@ private struct WatchOrder {
     }
 }
 
-/// Prints what the watch tells, until it ends.
+/// Prints the watch's events until it ends.
 private func follow(
     _ order: WatchOrder, _ session: Session, _ store: any EtcdService
 ) async throws(Exit) {
@@ -84,7 +84,7 @@ private func follow(
     }
 }
 
-/// The command learns of the event by its environment; a watch does not outlive its failure.
+/// Runs `command` with the event in its environment. If the command fails, the watch ends.
 private func run(
     _ command: [String], for event: KeyValueEvent, at revision: Int64, _ session: Session
 ) async throws(Exit) {
@@ -161,7 +161,7 @@ extension WatchResponse {
 
 // MARK: - Interactive
 
-/// `watch -i`: each line on standard input opens another watch, or asks how far all are.
+/// `watch -i`: each line on standard input opens another watch, or requests a progress report.
 private func watchInteractively(_ session: Session) async throws(Exit) {
     let store = try await session.connect("Watch/Watch")
     var lines = LineReader(session.input)
@@ -189,7 +189,7 @@ private func watchInteractively(_ session: Session) async throws(Exit) {
             }
             tasks.append(
                 session.simulation.spawn("etcdctl watch") {
-                    // Its end is not that of the others.
+                    // If this watch ends, the other watches continue.
                     try? await follow(order, session, store)
                 })
         default: try await session.complain("Invalid command \(line) (only support watch)")

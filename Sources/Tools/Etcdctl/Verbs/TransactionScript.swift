@@ -33,7 +33,7 @@ struct TransactionScript {
         return operations
     }
 
-    /// Nil at the empty line that ends a block.
+    /// The next line of the block; nil at the empty line that ends it.
     private mutating func nextInBlock() async throws(Exit) -> String? {
         guard let line = try await lines.next() else { throw Exit(.invalidInput, "EOF") }
         return line.allSatisfy { $0 == " " || $0 == "\t" || $0 == "\r" } ? nil : line
@@ -96,7 +96,7 @@ private func parseCompare(_ line: String) throws(Exit) -> TransactionRequest.Com
 
 private func unquoted(_ text: String) -> String { splitWords(text).joined(separator: " ") }
 
-/// Words between blanks; quotes hold blanks together, a backslash takes the next letter as it is.
+/// Splits at blanks. Quotes protect blanks, and a backslash escapes the next character.
 func splitWords(_ line: String) -> [String] {
     var words: [String] = []
     var word = ""

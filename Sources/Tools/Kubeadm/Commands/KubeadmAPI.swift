@@ -11,7 +11,7 @@ struct KubeadmAPI {
     let client: KubeClient?
     let call: Call
 
-    /// Creates the objects. One that is there is replaced, unless `keeps` says so.
+    /// Creates the objects. An existing object is replaced, unless `keeps` returns true for it.
     func apply(_ objects: [Value], keeps: (Value) -> Bool = { _ in false }) async throws {
         for object in objects {
             guard let client else {
@@ -27,7 +27,7 @@ struct KubeadmAPI {
         }
     }
 
-    /// Applies an add-on. What users set there stays: its configuration, its address and its replicas.
+    /// Applies an add-on, and keeps what users have changed: its configuration, address and replicas.
     func apply(addOn objects: [Value], replacesConfiguration: Bool = false) async throws {
         for var object in objects {
             if object["kind"] == "Deployment", let client,
@@ -94,7 +94,7 @@ extension KubeClient {
         "node.kubernetes.io/exclude-from-external-load-balancers",
     ]
 
-    /// A kubelet may not give itself a role; kubeadm does.
+    /// Labels and taints the node, because a kubelet may not give itself a role.
     ///
     /// - Throws: A conflict if `node` is out of date.
     package func markControlPlane(_ node: Node, taints: [Value]) async throws(Status) {
@@ -109,8 +109,8 @@ extension KubeClient {
         try await patch(Node.self, name: node.metadata.name, change)
     }
 
-    /// Returns whether it was missing. It looks first: a Service that is there would be refused for its address, not
-    /// for its name.
+    /// Returns whether the object was missing. Reads it first, because creating an existing Service
+    /// would fail on its address, not on its name.
     @discardableResult
     package func createIfMissing(_ object: Value, definedBy definitions: [Value] = []) async throws
         -> Bool

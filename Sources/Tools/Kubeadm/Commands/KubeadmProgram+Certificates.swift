@@ -42,7 +42,7 @@ extension KubeadmProgram {
             separator: "\t")
     }
 
-    /// An authority whose key is not on the machine is somebody else's.
+    /// A CA is external if its key is not on this machine.
     private func isExternal(_ authority: String) -> Bool {
         node.files.exists("\(Self.pki)\(authority).crt")
             && !node.files.exists("\(Self.pki)\(authority).key")

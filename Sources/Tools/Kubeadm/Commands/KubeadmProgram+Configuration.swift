@@ -23,7 +23,7 @@ extension KubeadmProgram {
             version: "\(version)")
     }
 
-    /// Reads the ConfigMaps `kubeadm-config` and `kubelet-config`, and says so in the name of `phase`.
+    /// Reads the ConfigMaps `kubeadm-config` and `kubelet-config`, and logs that under `phase`.
     func configuration(_ phase: String, with kubeconfig: String, _ call: Call) async throws
         -> KubeadmConfiguration
     {
@@ -55,7 +55,7 @@ extension KubeadmProgram {
         return configuration
     }
 
-    /// The same for commands that must work while the cluster does not.
+    /// Like `configuration`, but falls back to defaults if the cluster is not available.
     func configurationOrDefault(_ phase: String, _ call: Call) async throws -> KubeadmConfiguration
     {
         let found = try? await configuration(phase, with: Self.adminKubeconfig, call)
@@ -159,7 +159,7 @@ extension KubeadmProgram {
             "proxy.disabled", "skipPhases",
         ] + ["apiServer", "controllerManager", "scheduler", "etcd.local"].map { $0 + ".extraEnvs" }
 
-    /// The paths below `path` at which `value` is not as `usual`, and has no effect.
+    /// The paths below `path` at which `value` differs from `usual` but has no effect.
     private static func fields(
         of value: Value?, unlike usual: Value?, besides simulated: [String], at path: [String] = []
     )
@@ -174,7 +174,7 @@ extension KubeadmProgram {
         }
     }
 
-    /// Gives `configuration` what an `InitConfiguration` or a `JoinConfiguration` says about this node.
+    /// Copies this node's settings from an `InitConfiguration` or a `JoinConfiguration` to `configuration`.
     func register(
         _ registration: Value?, endpoint: Value?, in configuration: inout KubeadmConfiguration
     ) throws {
@@ -220,12 +220,12 @@ extension KubeadmProgram {
         }
     }
 
-    /// The names of all values of a flag that takes a list.
+    /// All values of a flag that takes a list.
     static func list(_ flag: String, _ options: Options) -> [String] {
         options.all(flag).flatMap { $0.parts(between: ",", omittingEmpty: true) }
     }
 
-    /// - Throws: If one of `flags` is given beside `--config`.
+    /// - Throws: If one of `flags` is given together with `--config`.
     static func checkUnmixed(_ flags: [String], _ options: Options) throws(KubeadmError) {
         let mixed = flags.filter(options.has).sorted()
         guard options.has("config"), !mixed.isEmpty else { return }

@@ -23,7 +23,7 @@ extension KubeadmProgram {
             authorities: certificates("ca"), call.process)
     }
 
-    /// A member that has a quorum, and the members that it knows. The etcd pods' annotations say where to ask.
+    /// A member with a quorum, and its member list. The addresses come from the etcd pods' annotations.
     private func etcd(_ admin: KubeClient, _ call: Call) async throws -> (
         service: any EtcdService, members: [StoreMember]
     ) {
@@ -41,13 +41,13 @@ extension KubeadmProgram {
         throw KubeadmError("error syncing endpoints with etcd: context deadline exceeded")
     }
 
-    /// - Throws: Unless etcd has a quorum. While a member is down, etcd itself refuses the new one
-    ///   later.
+    /// - Throws: If etcd has no quorum. If it has a quorum but a member is down, etcd itself
+    ///   refuses the new member later.
     func checkEtcd(_ admin: KubeClient, _ call: Call) async throws {
         _ = try await etcd(admin, call)
     }
 
-    /// Adds a learner, which cannot cost the quorum, starts it, and lets it vote once it has caught up.
+    /// Adds a learner, which cannot break the quorum, starts it, and promotes it once it has caught up.
     func joinEtcd(_ setup: NodeSetup, _ admin: KubeClient, _ call: Call) async throws {
         let (service, members) = try await etcd(admin, call)
         var own = members.first { $0.peerURLs.contains(peerURL) }
@@ -84,7 +84,7 @@ extension KubeadmProgram {
             "[etcd] Waiting for the new etcd member to join the cluster. This can take up to 40s")
     }
 
-    /// The last member stays.
+    /// Removes this node's etcd member, unless it is the last one.
     func leaveEtcd(_ admin: KubeClient, _ call: Call) async throws {
         let (service, members) = try await etcd(admin, call)
         guard members.count > 1, let own = members.first(where: { $0.peerURLs.contains(peerURL) })

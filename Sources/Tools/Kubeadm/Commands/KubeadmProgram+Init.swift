@@ -34,7 +34,7 @@ extension KubeadmProgram {
         "apiserver-bind-port": "localAPIEndpoint.bindPort",
         "certificate-key": "certificateKey",
     ]
-    /// These may stand beside `--config`.
+    /// These flags may be combined with `--config`.
     static let registrationFlags: KeyValuePairs = [
         "cri-socket": "nodeRegistration.criSocket", "node-name": "nodeRegistration.name",
     ]
@@ -258,7 +258,7 @@ extension KubeadmProgram {
         try await show(ControlPlanePods.directory + "/etcd.yaml", setup, call)
     }
 
-    /// Prints the file that a dry run has written in the place of `path`.
+    /// Prints the file that a dry run has written instead of `path`.
     private func show(_ path: String, _ setup: NodeSetup, _ call: Call) async throws {
         guard let text = node.files.text(setup.place(of: path)) else { return }
         try await call.write("[dryrun] Would write file \"\(path)\" with content:\n\(text)".utf8)
@@ -288,7 +288,7 @@ extension KubeadmProgram {
         ])
     }
 
-    /// Moves the kubelet's certificate out of its kubeconfig, to the file that it replaces when it renews it.
+    /// Moves the kubelet's certificate from its kubeconfig to the separate file that rotation replaces.
     private func finalizeKubelet(_ call: Call) async throws {
         let config = try cluster.kubeconfig(at: KubeletFiles.kubeconfig, call.process)
         let identity = try Identity(

@@ -11,8 +11,8 @@ import Userland
 
 /// `kubeadm join`, for a worker or a further control-plane node.
 ///
-/// The token proves to the machine that `cluster-info` is the cluster's, and to the cluster that the
-/// kubelet may have a certificate (`KubeletCredentials`).
+/// The token lets the machine verify `cluster-info`, and authorizes the kubelet to request a
+/// certificate (`KubeletCredentials`).
 ///
 /// Differs: `kubeadm join` fails at once where the real one tries for five minutes to reach the cluster.
 extension KubeadmProgram {
@@ -111,7 +111,7 @@ extension KubeadmProgram {
         return (wish, Self.ignoredChecks(wish, options))
     }
 
-    /// Checks the machine, finds the cluster, and writes the kubelet's first kubeconfig. Also returns PEM of the CA.
+    /// Checks the machine, discovers the cluster, and writes the bootstrap kubeconfig. Also returns the CA as PEM.
     private func prepareToJoin(_ wish: Value, ignoring ignored: [String], _ call: Call) async throws
         -> (KubeadmConfiguration, [UInt8])
     {
@@ -224,7 +224,7 @@ extension KubeadmProgram {
 
     // MARK: - A further control-plane node
 
-    /// - Throws: Unless the cluster can have another control-plane node, and this one can get the
+    /// - Throws: If the cluster cannot take another control-plane node, or this node cannot get the
     ///   shared keys.
     private func checkRoom(in configuration: KubeadmConfiguration, hasKey: Bool)
         throws(KubeadmError)

@@ -2,7 +2,7 @@ import API
 import Client
 import Userland
 
-/// `kubeadm upgrade plan`: what runs now, and what an upgrade would make of it.
+/// `kubeadm upgrade plan`: shows the current versions and the versions after an upgrade.
 ///
 /// Upstream: kubernetes cmd/kubeadm/app/cmd/upgrade/plan.go.
 extension KubeadmProgram {

@@ -3,7 +3,7 @@ import Kubelet
 import Machine
 import Userland
 
-/// `kubeadm reset`: takes back what `init` or `join` has done to a machine. Its packages stay.
+/// `kubeadm reset`: undoes what `init` or `join` has done to a machine. Its packages stay.
 ///
 /// Upstream: kubernetes cmd/kubeadm/app/cmd/phases/reset.
 extension KubeadmProgram {

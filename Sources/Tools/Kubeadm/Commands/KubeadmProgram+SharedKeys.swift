@@ -29,7 +29,7 @@ extension KubeadmProgram {
         return cipher
     }
 
-    /// The Secret belongs to a token of two hours, and is deleted with it.
+    /// The Secret is owned by a token that expires after two hours, and is deleted with that token.
     func uploadCertificates(_ setup: NodeSetup, key: String, _ api: KubeadmAPI) async throws {
         try await api.call.print(
             "[upload-certs] Storing the certificates in Secret \"\(Self.sharedSecret)\" in the \"kube-system\" Namespace"

@@ -83,7 +83,7 @@ extension KubeadmProgram {
         CertificateVerifier.publicKeyPin(ofDER: certificate(in: pem)) ?? ""
     }
 
-    /// A time that is left, in its largest unit: `23h`, `364d`.
+    /// The remaining time, in its largest unit: `23h`, `364d`.
     static func residual(_ duration: Duration) -> String {
         let seconds = Int(duration.inSeconds)
         let unit = [(365 * 86_400, "y"), (86_400, "d"), (3600, "h"), (60, "m"), (1, "s")].first {
@@ -92,7 +92,7 @@ extension KubeadmProgram {
         return unit.map { "\(seconds / $0.0)\($0.1)" } ?? "<invalid>"
     }
 
-    /// The Secret of a token. Without `life` it lasts a day; unless it `isUsable`, nobody can join with it.
+    /// The Secret of a token. `life` defaults to one day. Only a token that `isUsable` allows a join.
     func secret(of token: String, life: String?, description: String?, isUsable: Bool = true) throws
         -> Value
     {

@@ -19,7 +19,7 @@ extension KubeadmProgram {
             let name = String(word.dropFirst(2).prefix { $0 != "=" })
             if long[name] == nil { throw AppletFailure.unsupported("the option --" + name) }
         }
-        // A flag of Go's that is true or false takes no next word.
+        // In Go, a boolean flag does not take the next word as its value.
         let options = try Options(
             arguments.filter { !["--certificate-renewal", "--etcd-upgrade"].contains($0) },
             "yfr:e:", long: long)
@@ -38,7 +38,7 @@ extension KubeadmProgram {
         }
     }
 
-    /// The value of a flag that is true unless it is given.
+    /// The value of a boolean flag that defaults to true.
     private static func isOn(_ text: String?) throws -> Bool {
         guard let text else { return true }
         guard let value = GoText.bool(text) else {
@@ -47,9 +47,9 @@ extension KubeadmProgram {
         return value
     }
 
-    /// The nodes.
+    /// Returns the nodes.
     ///
-    /// - Throws: Unless those of the control plane are Ready.
+    /// - Throws: If a control-plane node is not Ready.
     func checkHealth(_ client: KubeClient, _ call: Call) async throws -> [Node] {
         try await call.print("[upgrade] Running cluster health checks")
         let nodes = try await client.list(Node.self).items
@@ -120,7 +120,7 @@ extension KubeadmProgram {
         ])
     }
 
-    /// The rules that can fail between two neighbouring minor versions.
+    /// Checks the version skew rules that can fail between two adjacent minor versions.
     ///
     /// Upstream: kubernetes cmd/kubeadm/app/phases/upgrade/policy.go.
     private func checkSkew(to target: KubernetesVersion, isForced: Bool) throws(KubeadmError) {

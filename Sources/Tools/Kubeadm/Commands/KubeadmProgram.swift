@@ -32,7 +32,7 @@ package struct KubeadmProgram: Applet {
 
     let cluster: any KubeadmCluster
     let node: any KubeadmHost
-    /// That of the installed package.
+    /// The version of the installed package.
     let version: KubernetesVersion
 
     package init(cluster: any KubeadmCluster, node: any KubeadmHost, version: KubernetesVersion) {
@@ -52,7 +52,7 @@ package struct KubeadmProgram: Applet {
         }
     }
 
-    /// Nil for an error that ends the program in another way.
+    /// kubeadm's message for `error`; nil if the error is handled elsewhere.
     static func text(of error: any Error) -> String? {
         (error as? KubeadmError)?.description ?? (error as? KubectlError)?.text
             ?? (error as? Status)?.message ?? (error as? FileError)?.text
@@ -66,7 +66,7 @@ package struct KubeadmProgram: Applet {
         }
     }
 
-    /// The arguments without `--v`, which every error recommends.
+    /// The arguments without `--v`, which learners add because every error message recommends it.
     private func withoutVerbosity(_ call: Call) async throws -> [String] {
         var words = call.arguments
         guard let index = words.firstIndex(where: { $0.wholeMatch(of: /--?v(=?\d+)?/) != nil })

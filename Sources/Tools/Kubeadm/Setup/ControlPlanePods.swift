@@ -9,7 +9,7 @@ import Userland
 /// Source: `kubeadm init --dry-run` of Kubernetes 1.34.
 package struct ControlPlanePods {
     package static let directory = "/etc/kubernetes/manifests"
-    /// Where the API server finds the tokens that somebody has chosen.
+    /// The path of the API server's static token file.
     package static let tokenFile = "\(NodeSetup.pki)/tokens.csv"
 
     let layout: any ClusterLayout
@@ -25,7 +25,7 @@ package struct ControlPlanePods {
             + (layout.hasNodes ? [scheduler] : [])
     }
 
-    /// The same with them.
+    /// The pods with `extraArgs` and `extraVolumes`.
     var all: [StaticPod] {
         let cluster = configuration.cluster
         let parts = [
@@ -116,7 +116,7 @@ package struct ControlPlanePods {
                 "--requestheader-username-headers=X-Remote-User",
             ] + Self.chosenFlags(ofAPIServer: layout),
             mounts: (Self.trustMounts + [.init("k8s-certs", pki)]).sorted(),
-            // AlwaysAllow turns anonymous requests off, and the kubelet's probes are such.
+            // AlwaysAllow turns off anonymous requests, which the kubelet's probes need.
             probes: layout.authorizationModes.contains("AlwaysAllow")
                 ? nil
                 : .init(

@@ -2,17 +2,17 @@ package import PKI
 
 /// A certificate that kubeadm keeps below `/etc/kubernetes`, in a pair of files or in a kubeconfig.
 package struct KubeadmCertificate: Sendable {
-    /// Below `pki` and without an extension, or a kubeconfig's name.
+    /// The path below `pki` without an extension, or the name of a kubeconfig.
     let file: String
     /// The `file` of its CA.
     let authority: String
     let purpose: CertificateAuthority.Purpose
-    /// The static pod that is restarted for it at an upgrade; nil for a person's.
+    /// The static pod that uses it, and is restarted at an upgrade; nil for a user's certificate.
     let component: String?
-    /// As `kubeadm certs renew` calls it, after `certificate `.
+    /// The description that `kubeadm certs renew` prints after `certificate `.
     let title: String
 
-    /// As kubeadm's commands call it.
+    /// The name that kubeadm's commands use.
     var name: String { file.replacing("/", with: "-") }
     var isKubeconfig: Bool { file.hasSuffix(".conf") }
 
@@ -34,7 +34,7 @@ package struct KubeadmCertificate: Sendable {
         "ca": "kubernetes", "front-proxy-ca": "front-proxy-ca", "etcd/ca": "etcd-ca",
     ]
 
-    /// Nobody renews it: the kubelet soon gets its own.
+    /// kubeadm does not renew this certificate, because the kubelet rotates its own.
     static let kubelet = KubeadmCertificate("kubelet.conf", nil, "")
 
     /// One of `all`, or else the kubelet's.
@@ -42,7 +42,7 @@ package struct KubeadmCertificate: Sendable {
         all.first { $0.file == file } ?? kubelet
     }
 
-    /// A new key with this certificate, for the node of `configuration`.
+    /// Issues this certificate with a new key, for the node of `configuration`.
     package func issue(by issuer: CertificateAuthority, _ configuration: KubeadmConfiguration)
         throws(PKIError) -> Identity
     {
@@ -53,7 +53,7 @@ package struct KubeadmCertificate: Sendable {
             lifetime: configuration.certificateLifetime ?? PKI.Defaults.leafLifetime)
     }
 
-    /// Whom it names on the node of `configuration`.
+    /// The certificate's subject on the node of `configuration`.
     func subject(_ configuration: KubeadmConfiguration) -> (
         name: String, groups: [String], dns: [String], addresses: [String]
     ) {

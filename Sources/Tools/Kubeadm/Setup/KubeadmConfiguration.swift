@@ -17,7 +17,7 @@ package struct KubeadmConfiguration: Sendable {
     package var address: IPv4Address
     package var port = 6443
     var criSocket = "unix:///var" + NodeRuntime.socket
-    /// Those of a control-plane node.
+    /// The taints that the node gets if it is a control-plane node.
     package var taints = [Self.controlPlaneTaint]
     var kubeletArguments: [String] = []
     /// Further names in the API server's certificate.
@@ -98,7 +98,7 @@ package struct KubeadmConfiguration: Sendable {
         cluster["certificateValidityPeriod"].string.flatMap(GoDuration.parse)
     }
 
-    /// `HOST:PORT` in front of all API servers.
+    /// The control-plane endpoint, `HOST:PORT`, in front of all API servers.
     var endpoint: String? {
         let text = cluster.text("controlPlaneEndpoint")
         return text.isEmpty ? nil : text.contains(":") ? text : "\(text):\(port)"
@@ -109,7 +109,7 @@ package struct KubeadmConfiguration: Sendable {
     /// Where users and other nodes find the API.
     var clusterURL: String { endpoint.map { "https://" + $0 } ?? localURL }
 
-    /// What the API server's certificate is for.
+    /// The names and addresses in the API server's certificate.
     package var serverNames: (dns: [String], addresses: [String]) {
         let further =
             [endpoint?.splitOnce(":")?.0].compactMap(\.self)

@@ -50,7 +50,7 @@ package struct KubeadmObjects: Sendable {
         }
     }
 
-    /// The YAML of the roles and bindings of the add-on whose name is part of theirs.
+    /// The YAML of an add-on's roles and bindings: those whose names contain `name`.
     package static func access(ofAddOn name: String) -> String {
         Embedded.addOnAccess.split(separator: "---\n").filter { $0.contains(name) }.map {
             $0 + "---\n"

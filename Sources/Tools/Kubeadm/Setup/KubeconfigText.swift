@@ -9,7 +9,7 @@ package struct KubeconfigText: Sendable {
     package var user: String
     package var identity: Identity
     package var cluster = "kubernetes"
-    /// Nil for `user@cluster`.
+    /// The context's name; nil means `user@cluster`.
     package var context: String?
 
     package init(server: String, authorityPEM: String, user: String, identity: Identity) {
@@ -19,7 +19,7 @@ package struct KubeconfigText: Sendable {
         self.identity = identity
     }
 
-    /// As `kubeadm` writes `admin.conf`, keys in order.
+    /// The YAML as `kubeadm` writes `admin.conf`, with sorted keys.
     package var yaml: String {
         let credentials = [
             "client-certificate-data": identity.certificatePEM,

@@ -14,7 +14,7 @@ package struct NodeSetup: Sendable {
     let layout: any ClusterLayout
     package let files: FileSystem
     let simulation: Simulation
-    /// The keys of a ready cluster, which stand in for new ones.
+    /// The keys of a ready cluster, which are used instead of new ones.
     let keys: (any ReadyKeys)?
     /// The folder that takes all files of a dry run.
     var dryRunFolder: String?
@@ -57,7 +57,7 @@ package struct NodeSetup: Sendable {
 
     // MARK: - Certificates
 
-    /// Makes one of `certificates`, unless it is there.
+    /// Creates one of `certificates`, unless it exists.
     package func makeCertificate(_ file: String) throws -> [String] {
         let path = "\(pkiFolder)/\(file)"
         if file == "sa" {
@@ -128,7 +128,7 @@ package struct NodeSetup: Sendable {
 
     // MARK: - Kubeconfigs
 
-    /// Makes one of `kubeconfigs`, unless it is there. Only those of people lead to the load balancer.
+    /// Creates one of `kubeconfigs`, unless it exists. Only users' kubeconfigs point to the load balancer.
     package func makeKubeconfig(_ name: String) throws -> [String] {
         let file = name + ".conf"
         let path = "\(kubeconfigFolder)/\(name).conf"
@@ -177,7 +177,7 @@ package struct NodeSetup: Sendable {
         return ["[kubelet-start] Writing kubelet environment file with flags to file \"\(path)\""]
     }
 
-    /// Writes what only this node's kubelet has, and the cluster's configuration with that in it.
+    /// Writes this node's kubelet settings, and the cluster's configuration merged with them.
     package func writeKubeletConfiguration() throws(FileError) -> [String] {
         let own = place(of: KubeletFiles.instance)
         let whole = place(of: KubeletFiles.configuration)

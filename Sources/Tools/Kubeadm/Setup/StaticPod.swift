@@ -36,7 +36,7 @@ struct StaticPod {
         static func < (left: Mount, right: Mount) -> Bool { left.name < right.name }
     }
 
-    /// Where the kubelet asks, and the path of each probe.
+    /// The host and port of the kubelet's probes, and the path of each probe.
     struct Probes {
         var host = "127.0.0.1"
         var port: Int
@@ -53,7 +53,7 @@ struct StaticPod {
         flags.sorted { $0.prefix { $0 != "=" } < $1.prefix { $0 != "=" } }
     }
 
-    /// The same with `extraArgs` and `extraVolumes` of its part of kubeadm's `ClusterConfiguration`.
+    /// The pod with the `extraArgs` and `extraVolumes` from its `part` of the `ClusterConfiguration`.
     func extended(by part: Value?) -> StaticPod {
         var pod = self
         let extra = (part["extraArgs"].array ?? []).map {

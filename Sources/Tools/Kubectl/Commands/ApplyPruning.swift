@@ -11,7 +11,7 @@ struct ApplyPruning {
 
     static let flags: [Flag] = [.bool("prune"), .array("prune-allowlist"), .bool("all")]
 
-    /// What is looked through unless `--prune-allowlist` says otherwise.
+    /// The resources that are searched for objects to prune, unless `--prune-allowlist` is given.
     private static let usual = [
         "core/v1/ConfigMap", "core/v1/Endpoints", "core/v1/PersistentVolumeClaim", "core/v1/Pod",
         "core/v1/ReplicationController", "core/v1/Secret", "core/v1/Service", "batch/v1/Job",
@@ -22,7 +22,7 @@ struct ApplyPruning {
 
     /// Nil if there is nothing to prune.
     ///
-    /// - Throws: Where the flags do not fit together.
+    /// - Throws: If the flags conflict.
     init?(_ invocation: Invocation) async throws(KubectlError) {
         let flags = invocation.flags
         let list = flags.list("prune-allowlist")
@@ -60,7 +60,7 @@ struct ApplyPruning {
         self.allowed = allowed
     }
 
-    /// Deletes what is not among `applied`, in the namespaces that these are in.
+    /// Deletes the objects that are not in `applied`, within the namespaces of the applied objects.
     func run(sparing applied: [ResourceInfo]) async throws(KubectlError) {
         if invocation.flags.list("prune-allowlist").isEmpty {
             let warning =

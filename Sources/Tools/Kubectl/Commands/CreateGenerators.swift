@@ -2,7 +2,7 @@ import API
 
 /// The subcommands of `create`: each makes one object from its flags and sends it.
 ///
-/// What fails on the server is said in the words of that subcommand, which differ upstream too.
+/// Each subcommand words a server error differently, as upstream does.
 enum CreateGenerators {
     static let specs: [CommandSpec] =
         CreateData.specs + CreateAccess.specs + CreateWorkloads.specs + [CreateService.spec]
@@ -10,7 +10,7 @@ enum CreateGenerators {
 
     /// A subcommand that takes one NAME and makes one object.
     ///
-    /// `failure` is put before the server's words; nil passes its answer on as it is.
+    /// `failure` is a prefix for the server's error message; nil leaves the message unchanged.
     static func generator(
         _ name: String, aliases: [String] = [], summary: String, resource: String,
         isNamespaced: Bool = true, flags: [Flag],
@@ -36,7 +36,7 @@ enum CreateGenerators {
             do throws(KubectlError) {
                 mapping = try await invocation.mapper().resource(named: resource)
             } catch {
-                // A dry run of the client works while the API server is down.
+                // A client-side dry run works even if the API server is down.
                 guard try invocation.dryRun() == .client else { throw error }
                 let kind = GroupVersionKind(
                     apiVersion: object.text("apiVersion"), kind: object.text("kind"))

@@ -96,7 +96,7 @@ enum CreateIngress {
         return annotations.isEmpty ? nil : .object(annotations)
     }
 
-    /// The rules of one host stand together, where the first of them stood.
+    /// Groups the rules by host, in the order of each host's first rule.
     private static func hosts(_ rules: [Rule]) -> Value {
         var hosts: [(name: String, paths: [Value])] = []
         for rule in rules {
@@ -114,7 +114,7 @@ enum CreateIngress {
             })
     }
 
-    /// A host is named once, with the first secret that was given for it.
+    /// The TLS entries. Each host appears once, with the first secret that was given for it.
     private static func certificates(_ rules: [Rule]) -> Value? {
         var known: Set<String> = []
         var entries: [Value] = []

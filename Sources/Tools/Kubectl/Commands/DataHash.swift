@@ -2,7 +2,7 @@ import API
 import Digests
 import Encoding
 
-/// `--append-hash`: a suffix of a ConfigMap's or a Secret's name that follows from its contents.
+/// `--append-hash`: a name suffix for a ConfigMap or a Secret, derived from its contents.
 ///
 /// Upstream: kubectl pkg/util/hash/hash.go.
 enum DataHash {
@@ -14,7 +14,7 @@ enum DataHash {
         return object
     }
 
-    /// Ten characters; those of hexadecimal that could make up bad words are replaced.
+    /// Ten characters. Hexadecimal digits that could form offensive words are replaced.
     static func hash(_ object: Value, _ name: String) -> String {
         var content: Value = [
             "kind": object["kind"] ?? "", "name": .string(name), "data": object["data"] ?? [:],

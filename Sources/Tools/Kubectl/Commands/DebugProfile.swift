@@ -4,13 +4,13 @@ import API
 ///
 /// Upstream: kubectl pkg/cmd/debug/profiles.go.
 struct DebugProfile: Sendable {
-    /// Of the container beside others.
+    /// The security context of a debugging container in a pod.
     var securityContext: Value?
-    /// Of the container on a node; that has the node's processes without being a tracer.
+    /// The security context on a node. There, the profile `general` does not add `SYS_PTRACE`.
     var securityContextOnNode: Value?
     /// Whether a pod on a node shares its network, processes and IPC.
     var usesHost = true
-    /// Whether it has the node's files at `/host`.
+    /// Whether a pod on a node has the node's files at `/host`.
     var mountsHost = true
 
     private static let restricted: Value = [
@@ -18,7 +18,7 @@ struct DebugProfile: Sendable {
         "runAsNonRoot": true, "seccompProfile": ["type": "RuntimeDefault"],
     ]
 
-    /// - Throws: For a name that there is not.
+    /// - Throws: If there is no profile with this name.
     static func named(_ name: String) throws(KubectlError) -> DebugProfile {
         switch name {
         case "general":

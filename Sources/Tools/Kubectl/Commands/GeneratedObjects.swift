@@ -24,7 +24,7 @@ extension Invocation {
 
     /// Creates `object` in the command's namespace, and returns the server's answer.
     ///
-    /// A dry run of the client returns `object` itself.
+    /// A client-side dry run returns `object` itself.
     func create(
         generated object: Value, as mapping: ResourceMapping, manager: String
     ) async throws(KubectlError) -> Value {

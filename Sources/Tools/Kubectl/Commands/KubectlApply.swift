@@ -96,7 +96,7 @@ enum KubectlApply {
     }
 }
 
-/// The classic way: a three-way patch made here from what was applied last.
+/// Client-side apply: kubectl computes a three-way patch from the last applied configuration.
 ///
 /// Upstream: kubectl pkg/cmd/apply/apply.go applyOneObject, patcher.go patchSimple.
 private struct ClientSideApply {

@@ -63,7 +63,7 @@ enum KubectlAutoscale {
                 + "in discovery information")
     }
 
-    /// What the pods are to use: `50%` of what they request, or an amount such as `200m`.
+    /// The target metrics: a share of the request such as `50%`, or an amount such as `200m`.
     ///
     /// A number without a unit means `m` for the CPU, and `Mi` for memory.
     private static func metrics(_ flags: FlagValues) throws(KubectlError) -> [Value] {

@@ -22,7 +22,7 @@ enum KubectlCertificate {
     private enum Decision: String {
         case approve, deny
 
-        /// The condition that it makes, which is the opposite of the other's.
+        /// The condition that this decision adds.
         var condition: String { self == .approve ? "Approved" : "Denied" }
         var opposite: String { self == .approve ? "Denied" : "Approved" }
         var reason: String { self == .approve ? "KubectlApprove" : "KubectlDeny" }

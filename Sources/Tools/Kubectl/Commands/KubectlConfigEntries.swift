@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// `kubectl config set-cluster`, `set-credentials` and what else changes one entry of the kubeconfig.
+/// `kubectl config set-cluster`, `set-credentials` and the other commands that change one entry.
 ///
 /// Upstream: kubectl pkg/cmd/config. Entries are kept by name.
 enum KubectlConfigEntries {
@@ -92,7 +92,7 @@ enum KubectlConfigEntries {
             for name in ["token", "username", "password"] {
                 if let text = flags.string(name) { user[name] = .string(text) }
             }
-            // One way in displaces the other.
+            // A password and a token exclude each other.
             if hasPassword { user["token"] = nil }
             if flags.isSet("token") {
                 user["username"] = nil
@@ -103,7 +103,7 @@ enum KubectlConfigEntries {
         }
     }
 
-    /// Changes the entry that the argument names, or makes it.
+    /// Changes the entry that the argument names, or creates it.
     private static func change(
         _ kind: Kind, _ title: String, _ invocation: Invocation,
         _ edit: (inout Value, _ path: String) throws(KubectlError) -> Void
@@ -120,7 +120,7 @@ enum KubectlConfigEntries {
         try await invocation.print("\(title) \"\(name)\" set.\n")
     }
 
-    /// Names the file that a flag names, or with `--embed-certs` takes in what it holds.
+    /// Stores the path from a flag, or with `--embed-certs` the contents of that file.
     private static func put(
         file flag: String, into entry: inout Value, of kubeconfig: String,
         _ invocation: Invocation
@@ -128,7 +128,7 @@ enum KubectlConfigEntries {
         guard let path = invocation.flags.string(flag) else { return }
         let absolute = invocation.environment.absolute(path)
         guard invocation.flags.bool("embed-certs") else {
-            // Files beside the kubeconfig are named from there, so that both can move together.
+            // Paths next to the kubeconfig are relative, so that both can be moved together.
             let folder = FilePath.parent(invocation.environment.absolute(kubeconfig)) + "/"
             let isBeside = absolute.hasPrefix(folder)
             entry[flag] = .string(isBeside ? String(absolute.dropFirst(folder.count)) : absolute)
@@ -211,7 +211,7 @@ enum KubectlConfigEntries {
         try await invocation.print("Property \"\(property)\" unset.\n")
     }
 
-    /// `users.ann.token`, `contexts.dev` or `current-context`; nil takes it away.
+    /// Sets a property such as `users.ann.token` or `current-context`; nil removes it.
     private static func change(
         property: String, to value: Value?, _ invocation: Invocation
     ) throws(KubectlError) {

@@ -39,7 +39,7 @@ enum KubectlCreate {
         }
     }
 
-    /// Makes an object on the server, unless this is a dry run of the client, and says so.
+    /// Creates an object on the server, unless this is a client-side dry run, and reports it.
     static func create(
         _ info: ResourceInfo, _ report: inout Report, _ invocation: Invocation
     ) async throws(KubectlError) {
@@ -52,11 +52,11 @@ enum KubectlCreate {
     }
 }
 
-/// The annotation in which `apply` remembers what it was given.
+/// The annotation in which `apply` stores the last applied configuration.
 enum LastApplied {
     static let annotation = "kubectl.kubernetes.io/last-applied-configuration"
 
-    /// The configuration that `object` stands for: itself without this annotation, in one line.
+    /// The annotation's value for `object`: the object without this annotation, on one line.
     static func configuration(of object: Value) -> String {
         var bare = object
         var annotations = bare["metadata"]["annotations"] ?? .object(Object())

@@ -84,7 +84,7 @@ enum KubectlDebug {
         return try await invocation.get(target.mapping, name)
     }
 
-    /// Adds an ephemeral container to a running pod. It stays there for good.
+    /// Adds an ephemeral container to a running pod. It cannot be removed later.
     private static func add(
         _ options: DebugOptions, to pod: ResourceInfo
     ) async throws(KubectlError) -> ResourceInfo {
@@ -107,7 +107,7 @@ enum KubectlDebug {
         return changed
     }
 
-    /// Makes a pod that is bound to a node, past the scheduler and whatever taints there are.
+    /// Creates a pod that is bound to a node, bypassing the scheduler and all taints.
     private static func make(
         _ options: DebugOptions, on node: ResourceInfo
     ) async throws(KubectlError) -> ResourceInfo {
@@ -140,7 +140,7 @@ enum KubectlDebug {
         ])
     }
 
-    /// Waits for the new container and joins its streams, or shows its log if it has ended.
+    /// Waits for the new container and attaches to it, or shows its log if it has ended.
     private static func join(
         _ pod: ResourceInfo, _ container: String, _ invocation: Invocation
     ) async throws(KubectlError) {
@@ -168,10 +168,10 @@ struct DebugOptions {
     let profile: DebugProfile
     /// The debugging container's name.
     private(set) var container = ""
-    /// What stands behind `--`.
+    /// The words after `--`.
     let command: [String]
 
-    /// - Throws: Where the flags do not fit together.
+    /// - Throws: If the flags conflict.
     init(_ invocation: Invocation, command: [String]) throws(KubectlError) {
         let flags = invocation.flags
         self.invocation = invocation
@@ -191,7 +191,7 @@ struct DebugOptions {
         profile = try DebugProfile.named(flags.string("profile") ?? "general")
     }
 
-    /// The name that was given, or one made up for a container that is yet to come.
+    /// Chooses the container's name: the given one, or a generated one for a new container.
     mutating func chooseContainer(for target: ResourceInfo) async throws(KubectlError) {
         let flags = invocation.flags
         if let given = flags.string("container") {
@@ -207,7 +207,7 @@ struct DebugOptions {
         }
     }
 
-    /// A container of its own image, as the flags describe it.
+    /// The new debugging container, as the flags describe it.
     func newContainer() throws(KubectlError) -> Value {
         let flags = invocation.flags
         var container: Value = [
@@ -229,7 +229,7 @@ struct DebugOptions {
         return container
     }
 
-    /// What the words behind `--` replace: the program, or only its arguments.
+    /// The field that the words after `--` replace: `command` or `args`.
     var commandMember: String { invocation.flags.bool("arguments-only") ? "args" : "command" }
 
     func create(_ pod: Value) async throws(KubectlError) -> ResourceInfo {

@@ -2,7 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// `kubectl delete`: deletes objects, says so, and waits until they are gone.
+/// `kubectl delete`: deletes objects, reports each one, and waits until they are gone.
 enum KubectlDelete {
     static let spec = CommandSpec(
         "delete",
@@ -52,7 +52,7 @@ enum KubectlDelete {
         if let error = KubectlError.all(errors) { throw error }
     }
 
-    /// Shows what would be deleted and asks; anything but `y` is a no.
+    /// Lists the objects and asks for confirmation. Only `y` confirms.
     private static func confirm(
         _ selection: ResourceSelection, _ invocation: Invocation
     ) async throws(KubectlError) -> Bool {
@@ -127,7 +127,7 @@ struct Deletion {
             grace = 1
         }
         if grace == 0, !isForced {
-            // Without --force, zero seconds still means: wait until it is gone.
+            // Without --force, a grace period of 0 becomes 1, so that the deletion is graceful.
             grace = 1
         } else if isForced, grace < 0 {
             grace = 0
@@ -172,20 +172,20 @@ struct Deletion {
         return options
     }
 
-    /// Asks the server to delete an object, and says nothing of it; gives the server's answer.
+    /// Sends the delete request without printing anything, and returns the server's response.
     func request(_ info: ResourceInfo) async throws(KubectlError) -> Value {
         try await invocation.client().value("DELETE", info.path, body: options)
     }
 
-    /// Deletes an object to make room for another of its name: silently, and waits.
+    /// Silently deletes an object and waits until it is gone, so that it can be recreated.
     ///
-    /// `info.object` is what the server has.
+    /// `info.object` is the live object.
     func remove(_ info: ResourceInfo) async throws(KubectlError) {
         _ = try await request(info)
         try await ObjectWaiter(invocation).waitUntilGone([info], timeout)
     }
 
-    /// Deletes an object and says so; gives its uid, to wait for.
+    /// Deletes an object and reports that. Returns its UID, so that the caller can wait for it.
     func delete(_ info: ResourceInfo) async throws(KubectlError) -> String? {
         var uid: String?
         if dryRun != .client {

@@ -60,7 +60,7 @@ enum KubectlDiff {
 
     // MARK: - The two versions
 
-    /// The object as it is, nil if it is not there, and as it would be.
+    /// The live object, which is nil if it does not exist, and the object after the apply.
     private static func versions(
         of info: ResourceInfo, _ invocation: Invocation
     ) async throws(KubectlError) -> (live: Value?, merged: Value) {
@@ -85,7 +85,7 @@ enum KubectlDiff {
         guard let live else {
             return (nil, try await client.create(info, query: query))
         }
-        // The annotation of `apply` stays as it is, so that it is not shown as a difference.
+        // Keep the last-applied annotation unchanged, so that it does not appear in the diff.
         let last = live["metadata"]["annotations"][LastApplied.annotation]
         var modified = info.object
         if let last { modified["metadata"]["annotations"][LastApplied.annotation] = last }
@@ -98,7 +98,7 @@ enum KubectlDiff {
 
     // MARK: - As text
 
-    /// A Secret's data is not shown, only which of it differs.
+    /// Masks a Secret's data, and shows only which keys differ.
     private static func masked(_ pair: (live: Value?, merged: Value)) -> (
         live: Value?, merged: Value
     ) {

@@ -58,7 +58,7 @@ enum KubectlEvents {
         return types.isEmpty || types.contains((event["type"].string ?? "").lowercased())
     }
 
-    /// Those that are there in the order of their names, then each as it comes.
+    /// Prints the existing events sorted by name, and then each new event as it arrives.
     private static func watch(
         _ path: String, _ query: [(String, String)], _ invocation: Invocation
     ) async throws(KubectlError) {

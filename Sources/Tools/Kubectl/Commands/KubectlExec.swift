@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// `kubectl exec`: runs a command in a container and joins its streams to ours.
+/// `kubectl exec`: runs a command in a container, and connects it to kubectl's streams.
 enum KubectlExec {
     static let spec = CommandSpec(
         "exec", summary: "Execute a command in a container",
@@ -36,9 +36,9 @@ enum KubectlExec {
 }
 
 extension KubectlExec {
-    /// The container for a command: whatever `-c` says, as the server judges it, or the first.
+    /// The container for a command: the one from `-c`, which the server validates, or the first.
     ///
-    /// - Throws: If all of the pod's containers have ended for good.
+    /// - Throws: If the pod has completed.
     static func container(
         of pod: ResourceInfo, _ invocation: Invocation
     ) async throws(KubectlError) -> String {
@@ -65,7 +65,7 @@ extension KubectlExec {
     }
 }
 
-/// `kubectl attach`: joins the streams of a container's first process.
+/// `kubectl attach`: connects to the streams of a container's main process.
 enum KubectlAttach {
     static let spec = CommandSpec(
         "attach", summary: "Attach to a running container",
@@ -111,7 +111,7 @@ enum KubectlAttach {
         try await command.run()
     }
 
-    /// Runs `body`, which waits for a new container. The container's command then works for the typed command.
+    /// Runs `body`, which waits for a new container. That container's actions count as effects of the typed command.
     static func awaiting(
         _ container: String, of pod: ResourceInfo, _ invocation: Invocation,
         _ body: () async throws(KubectlError) -> Void
@@ -134,7 +134,7 @@ enum KubectlAttach {
             do throws(KubectlError) {
                 return try await attach(current, container: container, invocation)
             } catch {
-                // The container has ended before the kubelet could report it.
+                // The container has ended, but the kubelet has not reported that yet.
                 guard case .message(let reason) = error else { throw error }
                 try await invocation.printError(
                     "warning: couldn't attach to pod/\(pod.name), falling back to streaming logs: \(reason)\n"
@@ -160,7 +160,7 @@ enum PodTarget {
         try await pod(of: try await owner(word, invocation), invocation)
     }
 
-    /// What `word` names itself: a pod, or what has pods.
+    /// The object that `word` names: a pod, or an object that selects pods.
     static func owner(
         _ word: String, _ invocation: Invocation
     ) async throws(KubectlError) -> ResourceInfo {
@@ -174,7 +174,7 @@ enum PodTarget {
         return try await invocation.get(owner.mapping, name)
     }
 
-    /// `owner` if it is a pod, else the best of its pods, which may be still to come.
+    /// `owner` if it is a pod, or else the best of its pods. May wait for a pod to be created.
     static func pod(
         of owner: ResourceInfo, _ invocation: Invocation
     ) async throws(KubectlError) -> ResourceInfo {
@@ -227,7 +227,7 @@ enum PodTarget {
         return try await invocation.list(pods, labels: labels)
     }
 
-    /// The container that was asked for, or the first; says so if there are several. `named` stands for `-c`.
+    /// The requested container, or else the first, with a notice if there are several. `named` replaces `-c`.
     static func container(
         of pod: ResourceInfo, named: String? = nil, _ invocation: Invocation
     ) async throws(KubectlError) -> String {

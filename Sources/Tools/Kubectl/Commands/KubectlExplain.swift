@@ -36,7 +36,7 @@ enum KubectlExplain {
         for field in fields {
             guard let next = explanation.field(field, of: place) else {
                 try await invocation.print(text)
-                // Upstream names the last field, whichever is missing.
+                // Upstream always names the last field, even if an earlier one is missing.
                 throw .message("field \"\(fields.last ?? field)\" does not exist")
             }
             place = next
@@ -45,7 +45,7 @@ enum KubectlExplain {
         try await invocation.print(text)
     }
 
-    /// The resource that `name` means; of the group and version of `--api-version` if given.
+    /// The resource that `name` means, in the group and version of `--api-version` if given.
     private static func mapping(
         of name: String, _ invocation: Invocation
     ) async throws(KubectlError) -> ResourceMapping? {

@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// `kubectl get`: objects as a table made by the server, or in a form made here.
+/// `kubectl get`: prints objects as a server-side table, or in a client-side format.
 enum KubectlGet {
     static let flags: [Flag] =
         Invocation.fileFlags + Invocation.printFlags + [
@@ -98,7 +98,7 @@ enum KubectlGet {
         return query + invocation.chunkQuery
     }
 
-    /// The form that a table is made of: with `--server-print=false`, of objects.
+    /// The response form for a table: a server-side table, or objects with `--server-print=false`.
     static func tableForm(_ invocation: Invocation) -> RESTClient.Form {
         invocation.flags.bool("server-print", default: true) ? .table : .object
     }
@@ -151,7 +151,7 @@ private struct GetTable {
         errors.append(error)
     }
 
-    /// Adds the rows of a target; gives their number.
+    /// Adds the rows of a target, and returns their number.
     private func add(
         _ target: KubectlGet.Target, to printer: inout TablePrinter
     ) async throws(KubectlError) -> Int {
@@ -235,7 +235,7 @@ enum TableFallback {
     }
 }
 
-/// `get -o json` and its like.
+/// `get` with an output format such as `-o json`.
 private struct GetObjects {
     let invocation: Invocation
     let format: OutputFormat

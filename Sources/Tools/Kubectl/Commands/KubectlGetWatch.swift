@@ -28,7 +28,7 @@ struct KubectlGetWatch {
         let form = printsTable ? KubectlGet.tableForm(invocation) : .object
         let client = try await invocation.client()
         if let name = targets[0].name, !invocation.flags.bool("watch-only") {
-            // A watch of one name begins with it, so that a wrong name is said.
+            // Get the named object first, so that a wrong name is reported.
             _ = try await client.value(
                 "GET", target.mapping.path(namespace: target.namespace, name: name))
         }
@@ -69,7 +69,7 @@ private struct WatchOutput {
     private var table: TablePrinter
     private var objects: ObjectPrinter
     private let printsTable: Bool
-    /// JSON has one line for each event.
+    /// Whether each event is printed as one line of JSON.
     private let printsLines: Bool
 
     init(_ invocation: Invocation, _ format: OutputFormat, _ mapping: ResourceMapping) {

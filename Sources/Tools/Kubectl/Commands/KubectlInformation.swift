@@ -1,7 +1,7 @@
 import Encoding
 import API
 
-/// The commands that tell about the client and the server: `version`, `cluster-info`, `api-...`.
+/// The informational commands: `version`, `cluster-info`, `api-...`.
 enum KubectlInformation {
     static let specs: [CommandSpec] = [
         CommandSpec(
@@ -94,7 +94,7 @@ enum KubectlInformation {
         }
         text +=
             "\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n"
-        // The colours are control characters.
+        // Print as data, because `print` would escape the color codes.
         try await invocation.printData(text)
     }
 

@@ -100,7 +100,7 @@ private struct KeyChanger {
         try await report.done(info.mapping, object, outcome(current, patch, changes))
     }
 
-    /// The word for what happened.
+    /// The word that reports the result, such as `labeled`.
     private func outcome(_ current: [String: String], _ patch: Object, _ changes: KeyChanges)
         -> String
     {

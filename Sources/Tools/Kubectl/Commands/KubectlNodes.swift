@@ -106,7 +106,7 @@ enum KubectlNodes {
             var added = 0
             for change in changes {
                 if try apply(change, to: &taints, info.name, invocation) {
-                    // The new taints come first, in their order.
+                    // Put the new taints first, in their order.
                     let new = taints.removeLast()
                     taints.insert(new, at: min(added, taints.count))
                     outcome = "tainted"
@@ -256,7 +256,7 @@ private struct Drain {
         }
     }
 
-    /// `--disable-eviction`: deletes, whatever disruption budgets say.
+    /// `--disable-eviction`: deletes the pods, ignoring disruption budgets.
     private func delete(_ pods: [ResourceInfo]) async throws(KubectlError) {
         let deletion = try Deletion(invocation)
         for pod in pods {
@@ -284,7 +284,7 @@ private struct Drain {
             by: limit > .zero ? limit : .hours(24 * 7))
         var waiting = pods
         var evicted = [ResourceInfo]()
-        // Upstream evicts all pods side by side, so one that a budget keeps holds up no other.
+        // Upstream evicts all pods concurrently, so a protected pod does not delay the others.
         while true {
             var kept: [ResourceInfo] = []
             for pod in waiting {
@@ -321,7 +321,7 @@ private struct Drain {
                 + problems.joined(separator: "\n"))
     }
 
-    /// False if a disruption budget keeps the pod.
+    /// Tries to evict the pod. Returns false if a disruption budget prevents that.
     private func isEvicted(_ pod: ResourceInfo) async throws(KubectlError) -> Bool {
         var eviction: Value = [
             "apiVersion": "policy/v1", "kind": "Eviction",

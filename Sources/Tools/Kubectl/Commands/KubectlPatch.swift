@@ -34,7 +34,7 @@ enum KubectlPatch {
         }
     }
 
-    /// What the patch would make of the object, without the server's defaults and checks.
+    /// The object after the patch, without the server's defaulting and validation.
     private static func applied(
         _ patch: APIRequest.Body, _ contentType: String, to info: ResourceInfo
     ) throws(KubectlError) -> Value {
@@ -67,7 +67,7 @@ enum KubectlPatch {
                 "must specify --patch or --patch-file containing the contents of the patch")
         }
         if text.trimmed.hasPrefix("{") {
-            // What looks like JSON goes out as it is: the server says what is wrong with it.
+            // Text that looks like JSON is sent unchanged, and the server reports any errors in it.
             let value = try? JSONParser.parse(text)
             return (value.map(APIRequest.Body.value) ?? .bytes(Array(text.utf8)), contentType)
         }

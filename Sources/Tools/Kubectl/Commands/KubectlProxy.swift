@@ -43,7 +43,7 @@ enum KubectlProxy {
             )
         }
         let output = invocation.environment.standardOutput
-        // Go names the address of the socket.
+        // Go prints the socket's actual address.
         let bound = ["0.0.0.0": "[::]", "localhost": "127.0.0.1"][address] ?? address
         try await host.serve(
             on: address, port: port,
@@ -53,14 +53,14 @@ enum KubectlProxy {
         throw .interrupted
     }
 
-    /// With a slash at both ends.
+    /// The prefix with a slash at both ends.
     private static func prefix(_ text: String) -> String {
         let start = text.hasPrefix("/") ? text : "/" + text
         return start.hasSuffix("/") ? start : start + "/"
     }
 }
 
-/// Passes requests on to the API server in kubectl's name.
+/// Forwards requests to the API server with kubectl's credentials.
 struct ProxyServer: Sendable {
     let client: RESTClient
     let filter: ProxyFilter
@@ -90,7 +90,7 @@ struct ProxyServer: Sendable {
         }
     }
 
-    /// The server's answer with its header fields sorted, as Go writes those that it passes on.
+    /// The server's response with its headers sorted, as Go's reverse proxy writes them.
     private func arranged(_ response: APIResponse) -> APIResponse {
         var response = response
         response.headers["Date"] = CivilTime(client.invocation.now).httpDate
@@ -102,7 +102,7 @@ struct ProxyServer: Sendable {
         return response
     }
 
-    /// Go's web server sends a client from a path with `//` to the cleaned one.
+    /// Go's web server redirects a path that contains `//` to the cleaned path.
     private static func redirection(of request: APIRequest) -> APIResponse {
         var cleaned = request
         cleaned.path = request.path.replacing(/\/+/, with: "/")
@@ -125,8 +125,8 @@ struct ProxyServer: Sendable {
     }
 }
 
-/// Which requests a proxy lets through: by default those for this machine's own names, and none
-/// that opens a way into a container.
+/// Decides which requests a proxy accepts. By default, only requests for this machine's own names,
+/// and no `exec` or `attach`.
 ///
 /// Upstream: kubectl pkg/proxy/proxy_server.go FilterServer.
 struct ProxyFilter: Sendable {

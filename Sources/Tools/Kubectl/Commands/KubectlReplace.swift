@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// `kubectl replace`: puts objects from files in place of those on the server.
+/// `kubectl replace`: replaces objects on the server with those from files.
 enum KubectlReplace {
     static let spec = CommandSpec(
         "replace", summary: "Replace a resource by file name or stdin",

@@ -6,7 +6,7 @@ enum KubectlRollout {
     private static let chosen: [Flag] = Invocation.fileFlags + [.string("selector", "l")]
     private static let flags: [Flag] =
         chosen + Invocation.printFlags + [.string("field-manager")]
-    /// `history` prints text only.
+    /// The output flags, which `rollout history` refuses because it prints only text.
     private static var unprinted: [Flag] {
         let flags: [Flag] = [
             .string("output", "o"), .string("template"), .bool("show-managed-fields"),
@@ -89,7 +89,7 @@ enum KubectlRollout {
         }
     }
 
-    /// With `--revision`, the rollout to follow must be that one.
+    /// With `--revision`, checks that the current rollout has that revision.
     private static func requireRevision(
         _ object: Value, _ invocation: Invocation
     ) throws(KubectlError) {

@@ -145,7 +145,7 @@ enum KubectlRun {
 
     // MARK: - Attaching
 
-    /// Waits until the pod runs or has ended, joins its streams, and with `--rm` deletes it.
+    /// Waits until the pod runs or has ended, attaches to it, and with `--rm` deletes it.
     private static func attach(_ pod: ResourceInfo, _ invocation: Invocation)
         async throws(KubectlError)
     {
@@ -194,7 +194,7 @@ enum KubectlRun {
         try await takeExitCode(of: pod, invocation)
     }
 
-    /// A pod that is not started again ends kubectl with the code of its container.
+    /// If the pod is not restarted, kubectl exits with the exit code of its container.
     private static func takeExitCode(
         of pod: ResourceInfo, _ invocation: Invocation
     ) async throws(KubectlError) {

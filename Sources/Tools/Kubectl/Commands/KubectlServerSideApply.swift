@@ -2,9 +2,9 @@ import API
 
 /// `kubectl apply --server-side`: the server merges, and knows who owns which field.
 ///
-/// An object that kubectl applied by itself before is taken over in three steps: the annotation gets
-/// a manager of its own, what the old kubectl owned becomes the new one's, and applying once more
-/// lets the server drop what the file no longer says.
+/// An object from client-side apply is migrated in three steps: the annotation gets its own
+/// manager, the client-side manager's fields move to the server-side manager, and a second apply
+/// lets the server drop the fields that are no longer in the file.
 ///
 /// Upstream: kubectl pkg/cmd/apply/apply.go; client-go util/csaupgrade.
 struct ServerSideApply {
@@ -48,9 +48,9 @@ struct ServerSideApply {
         }
     }
 
-    // MARK: - From applying here to applying there
+    // MARK: - Migration from client-side apply
 
-    /// Makes kubectl's older entry the new one's; false if there is none.
+    /// Transfers the client-side manager's fields to the server-side manager; false if it has none.
     private func takeOver(_ info: ResourceInfo, _ object: Value) async throws(KubectlError) -> Bool
     {
         guard invocation.flags.string("field-manager") ?? Self.manager == Self.manager,
@@ -83,7 +83,8 @@ struct ServerSideApply {
         return true
     }
 
-    /// The managers with the older entry's fields in the newer one; nil if there is no older one.
+    /// `managedFields` with the client-side entry merged into the server-side one; nil without a
+    /// client-side entry.
     private static func upgraded(_ object: Value) -> Value? {
         guard let old = entry(in: object, clientSideManager, "Update") else { return nil }
         let new = entry(in: object, manager, "Apply")
@@ -103,7 +104,7 @@ struct ServerSideApply {
         }
     }
 
-    /// Two sets of fields in one, as `fieldsV1` writes them: `{}` is a field, and so is `.` within.
+    /// The union of two `fieldsV1` sets. `{}` marks a field, and `.` a field with children.
     private static func union(_ left: Value, _ right: Value) -> Value {
         guard var result = left.object, let other = right.object else { return left }
         if result.isEmpty != other.isEmpty { result["."] = [:] }
@@ -115,7 +116,7 @@ struct ServerSideApply {
 
     // MARK: - Conflicts
 
-    /// What can be done about a conflict, in the words that learners will meet.
+    /// The advice that upstream kubectl prints after a conflict.
     private static let advice =
         "\nPlease review the fields above--they currently have other managers. Here\nare the ways you can"
         + " resolve this warning:\n* If you intend to manage all of these fields, please re-run the apply\n"

@@ -85,14 +85,14 @@ enum KubectlSet {
             } else if let typed = try? Schema.shared.decode(
                 object, as: info.mapping.groupVersionKind)
             {
-                // Upstream prints its Go type, with the empty fields of that.
+                // Upstream prints its Go struct, including that struct's empty fields.
                 object = typed.value
             }
             try await report.done(info.mapping, object, outcome)
         }
     }
 
-    /// Sends the difference between what is there and `object`.
+    /// Sends the difference between the live object and `object` as a patch.
     static func send(
         _ info: ResourceInfo, _ object: Value, _ invocation: Invocation, manager: String
     ) async throws(KubectlError) -> Value {
@@ -183,7 +183,7 @@ enum KubectlSet {
         }
     }
 
-    /// With `--overwrite=false`, no variable may be there yet.
+    /// With `--overwrite=false`, throws if one of the variables already exists.
     private static func refuseOverwriting(
         _ spec: Value, _ names: [String], _ flags: FlagValues
     ) throws(KubectlError) {

@@ -65,7 +65,7 @@ enum KubectlSetReferences {
         }
     }
 
-    /// Sends what `edit` makes of each object; nil leaves it as it is, and says nothing.
+    /// Sends each object as `edit` changes it. A nil result silently skips the object.
     private static func change(
         _ invocation: Invocation, _ words: [String], _ outcome: String,
         _ edit: (ResourceInfo) throws(KubectlError) -> Value?

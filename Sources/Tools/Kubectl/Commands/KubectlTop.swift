@@ -111,7 +111,7 @@ enum KubectlTop {
         }
         let client = try await invocation.client()
         guard (try? await client.value("GET", group)) != nil else {
-            // Another request tells a missing API from a server that cannot be reached.
+            // A second request distinguishes a missing API from an unreachable server.
             _ = try await client.value("GET", "/apis")
             throw .message("Metrics API not available")
         }

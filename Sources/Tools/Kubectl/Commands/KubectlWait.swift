@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// `kubectl wait`: until a condition, a field or a deletion has come about.
+/// `kubectl wait`: waits for a condition, a field value or a deletion.
 enum KubectlWait {
     static let spec = CommandSpec(
         "wait", summary: "Wait for a specific condition on one or many resources",
@@ -23,7 +23,7 @@ enum KubectlWait {
     @Sendable static func run(_ invocation: Invocation) async throws(KubectlError) {
         let flags = invocation.flags
         let given = try flags.list("for").map { text throws(KubectlError) in try goal(text) }
-        // An object must be created before anything else can hold for it.
+        // Wait for creation first, because the other goals need the object to exist.
         let goals = given.filter { $0 == .creation } + given.filter { $0 != .creation }
         guard let goal = goals.first else { throw .message("required flag(s) \"for\" not set") }
         if let form = flags.string("output"), !["", "name"].contains(form) {
@@ -34,7 +34,7 @@ enum KubectlWait {
         let timeout: Duration = limit < .zero ? .hours(24 * 7) : limit
         var selection = try await select(goal, invocation)
         if case .deletion = goal {
-            // What is not there is deleted already.
+            // A missing object counts as already deleted.
             selection.errors.removeAll(where: \.isNotFound)
         } else if selection.infos.isEmpty, selection.errors.isEmpty {
             throw .message("no matching resources found")
@@ -81,7 +81,7 @@ enum KubectlWait {
         throw .message("unrecognized condition: \"\(text)\"")
     }
 
-    /// The objects; with `--for=create` those that are still to come.
+    /// The objects to wait for. With `--for=create`, they need not exist yet.
     private static func select(
         _ goal: Goal, _ invocation: Invocation
     ) async throws(KubectlError) -> ResourceSelection {

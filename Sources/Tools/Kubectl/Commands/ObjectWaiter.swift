@@ -7,7 +7,7 @@ struct ObjectWaiter {
 
     init(_ invocation: Invocation) { self.invocation = invocation }
 
-    /// What has been seen of an object.
+    /// The result of checking an object.
     enum Verdict { case done, notYet, failed(KubectlError) }
 
     /// Returns once every object is gone, or was replaced by another of its name.
@@ -22,7 +22,7 @@ struct ObjectWaiter {
         }
     }
 
-    /// Looks at an object now and after each change until `judge` (nil: it is not there) is content.
+    /// Calls `judge` now and after each change until it is satisfied. It gets nil for a missing object.
     ///
     /// - Throws: `timed out waiting for the condition on ...` at the deadline.
     func wait(

@@ -8,7 +8,7 @@ struct Overrides {
 
     init(_ invocation: Invocation) { self.invocation = invocation }
 
-    /// `object` patched; as it is without `--overrides`.
+    /// `object` with the patch applied; unchanged without `--overrides`.
     func applied(to object: Value) throws(KubectlError) -> Value {
         guard let text = invocation.flags.string("overrides"), !text.isEmpty else { return object }
         let name = invocation.flags.string("override-type") ?? "merge"

@@ -57,7 +57,7 @@ struct PodCopy {
         }
     }
 
-    /// Changes the container of the debugger's name, or adds one.
+    /// Changes the container that has the debugging container's name, or adds one.
     private func debug(_ containers: inout [Value]) throws(KubectlError) {
         guard hasDebugger else { return }
         var wanted = try options.newContainer()
@@ -71,7 +71,7 @@ struct PodCopy {
             return containers.append(wanted)
         }
         if !flags.isSet("image") { wanted["image"] = nil }
-        // What starts now has nothing of the old program's arguments.
+        // A new command must not get the old command's arguments.
         if !options.command.isEmpty { containers[own]["args"] = nil }
         for member in wanted.object ?? Object() { containers[own][member.name] = member.value }
     }

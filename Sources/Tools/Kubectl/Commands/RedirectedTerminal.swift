@@ -7,7 +7,7 @@ import Simulation
 /// screen, not into the pipe, and lines end with LF instead of CR LF.
 final class RedirectedTerminal: Terminal {
     private struct State {
-        /// Shown, and not yet written.
+        /// The output that `show` has received and that is not written yet.
         var pending: [UInt8] = []
         var isWriting = false
         var isBroken = false
@@ -16,32 +16,32 @@ final class RedirectedTerminal: Terminal {
     private let keyboard: any Terminal
     private let output: any ByteSink
     private let state: Confined<State>
-    private let turns: WaitQueue
+    private let writers: WaitQueue
 
     init(_ simulation: Simulation, keyboard: any Terminal, output: any ByteSink) {
         self.keyboard = keyboard
         self.output = output
         state = Confined(simulation, State())
-        turns = WaitQueue(simulation)
+        writers = WaitQueue(simulation)
     }
 
     var size: TerminalSize { keyboard.size }
     var interrupts: InterruptStack { keyboard.interrupts }
 
-    /// Whether nobody takes the output any more, as after `| head -n 2`.
+    /// Whether the reader has closed the pipe, as after `| head -n 2`.
     var isBroken: Bool { state.value.isBroken }
 
     func show(_ bytes: [UInt8]) { state.value.pending += bytes }
 
-    /// Writes what was shown.
+    /// Writes the pending output.
     ///
-    /// - Throws: If nobody reads it any more, which ends the program.
+    /// - Throws: If the pipe is broken, which ends the program.
     func waitForRoom() async throws(CancellationError) {
-        while state.value.isWriting { try await turns.wait() }
+        while state.value.isWriting { try await writers.wait() }
         state.value.isWriting = true
         defer {
             state.value.isWriting = false
-            turns.wakeAll()
+            writers.wakeAll()
         }
         while !state.value.pending.isEmpty {
             let bytes = state.value.pending

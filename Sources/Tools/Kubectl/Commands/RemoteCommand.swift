@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// A command in a container, its streams joined to kubectl's own or to others.
+/// A command in a container, connected to kubectl's own streams or to other streams.
 struct RemoteCommand {
     private let invocation: Invocation
     private let pod: ResourceInfo
@@ -9,7 +9,7 @@ struct RemoteCommand {
     private let query: [(String, String)]
     private let streams: Streams
     var wantsTerminal: Bool
-    /// What it writes to standard error before it connects.
+    /// The text that kubectl writes to standard error before it connects.
     var greeting: String?
 
     /// What the command reads and where it writes.
@@ -48,7 +48,7 @@ struct RemoteCommand {
 
     /// Runs it to its end.
     ///
-    /// - Throws: `.exit` with the command's code if that is not 0, after saying so.
+    /// - Throws: `.exit` with the command's code if that is not 0, after printing a message.
     func run() async throws(KubectlError) {
         switch try await outcome() {
         case .exited(0): return
@@ -59,7 +59,7 @@ struct RemoteCommand {
         }
     }
 
-    /// Runs it to its end, whatever that is.
+    /// Runs the command to its end, and returns the outcome even if it failed.
     func outcome() async throws(KubectlError) -> RemoteSession.Outcome {
         let wantsInput = streams.input != nil
         var tty = wantsTerminal
@@ -80,7 +80,7 @@ struct RemoteCommand {
         let outcome = try await join(session, input: terminal == nil ? streams.input : nil).get()
         if let redirected = terminal as? RedirectedTerminal {
             try? await redirected.waitForRoom()
-            // kubectl dies of a broken pipe, and says nothing of the command's end.
+            // On a broken pipe, kubectl exits without reporting the command's result.
             if redirected.isBroken { throw .exit(1) }
         }
         return outcome
@@ -104,7 +104,7 @@ struct RemoteCommand {
         guard case .upgrade(.command(let command)) = response.body else {
             throw .message("unable to upgrade connection: empty server response")
         }
-        // What the runtime says is not the server's own refusal: it comes as it is.
+        // A runtime error is not a server error, so its message is printed unchanged.
         do { return try await command.start() } catch { throw .message(error.message) }
     }
 
@@ -122,7 +122,7 @@ struct RemoteCommand {
                 let typing = input.map { input in
                     invocation.simulation.spawn("kubectl stdin") {
                         [simulation = invocation.simulation] in
-                        // A session that fails at once must not take the next typed line.
+                        // A session that fails at once must not consume the next typed line.
                         guard (try? await simulation.sleep(for: .milliseconds(1))) != nil else {
                             return
                         }
@@ -135,7 +135,7 @@ struct RemoteCommand {
                 if Task.isCancelled || isBroken { session.abandon() }
                 if Task.isCancelled { return .failure(.interrupted) }
                 if isBroken {
-                    // kubectl dies of a broken pipe, and says nothing of the command's end.
+                    // On a broken pipe, kubectl exits without reporting the command's result.
                     group.cancelAll()
                     return .failure(.exit(1))
                 }
@@ -148,7 +148,7 @@ struct RemoteCommand {
 }
 
 extension ByteSource {
-    /// Writes all that comes to `sink`, until one of the two ends. Returns false if that is the sink.
+    /// Copies to `sink` until either side ends. Returns false if the sink ended first.
     @discardableResult
     func copy(to sink: any ByteSink) async -> Bool {
         while let bytes = try? await read(upTo: 65_536) {

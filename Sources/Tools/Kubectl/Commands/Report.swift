@@ -1,6 +1,6 @@
 import API
 
-/// Says what was done to an object: a line, or the object in the form that `-o` asks for.
+/// Reports what was done to an object: as a line, or as the object in the format of `-o`.
 struct Report {
     private let invocation: Invocation
     private let dryRun: DryRun
@@ -21,7 +21,7 @@ struct Report {
         }
     }
 
-    /// `pod/x created`, with what the dry run adds.
+    /// Prints a line such as `pod/x created`, with a suffix for a dry run.
     mutating func done(
         _ mapping: ResourceMapping, _ object: Value, _ operation: String
     ) async throws(KubectlError) {
@@ -70,7 +70,7 @@ extension Invocation {
     static let recordFlag = Flag(
         .bool, "record", deprecation: "--record will be removed in the future")
 
-    /// The query of a changing request: dry run, manager and how strictly fields are read.
+    /// The query of a write request: dry run, field manager and field validation.
     func changeQuery(
         manager: String, validates: Bool = false
     ) throws(KubectlError) -> [(String, String)] {
@@ -82,8 +82,8 @@ extension Invocation {
         return query
     }
 
-    /// `object` with itself as what `apply` compares with, if it has such an annotation already or
-    /// `--save-config` asks for it.
+    /// `object` with an updated last-applied annotation, if it already has one or `--save-config`
+    /// asks for it.
     ///
     /// Upstream: kubectl pkg/util/apply.go CreateOrUpdateAnnotation.
     func remembered(_ object: Value) -> Value {
@@ -99,7 +99,7 @@ extension Invocation {
         return object
     }
 
-    /// Notes the command line at an object of the server, if `--record` asks for it.
+    /// Records the command line on the live object, if `--record` asks for it.
     func record(_ info: ResourceInfo) async throws(KubectlError) {
         guard flags.bool("record"), try dryRun() == .none else { return }
         var annotations: Value = [:]
@@ -115,7 +115,7 @@ extension Invocation {
         ([commandPath] + arguments).joined(separator: " ") + flags.spelledOut
     }
 
-    /// Whether files are looked at before they are sent: not with `--validate=ignore`.
+    /// Whether files are validated before they are sent. False with `--validate=ignore`.
     var validatesFiles: Bool {
         !["ignore", "false"].contains(flags.string("validate") ?? "strict")
     }
@@ -137,7 +137,7 @@ extension Invocation {
         }
     }
 
-    /// Runs `action` for each object, goes on after the server's refusals, and reports them all.
+    /// Runs `action` for each object, continues after server errors, and reports them all.
     func forEach(
         _ selection: ResourceSelection, _ action: (ResourceInfo) async throws(KubectlError) -> Void
     ) async throws(KubectlError) {

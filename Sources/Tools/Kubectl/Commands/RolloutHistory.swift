@@ -4,11 +4,11 @@ import API
 /// An earlier template of a workload.
 struct WorkloadRevision: Sendable {
     var number: Int
-    /// Why it was made, if somebody noted it.
+    /// The change cause, if one was recorded.
     var changeCause: String?
-    /// As it is stored: of a Deployment with the hash that its ReplicaSet adds to the labels.
+    /// The stored template. For a Deployment, its labels include the ReplicaSet's template hash.
     var template: Value
-    /// Those of its ReplicaSet; nil for other revisions.
+    /// The annotations of the revision's ReplicaSet; nil for other revisions.
     var annotations: [String: String]?
 
     /// The template as the workload itself had it.
@@ -167,7 +167,7 @@ extension KubectlRollout {
         }
     }
 
-    /// A Deployment's annotations after an undo: the old ones, but for those that the controller and `apply` keep.
+    /// A Deployment's annotations after an undo: the old ones, except those of the controller and of `apply`.
     private static func restored(_ old: [String: String], into current: [String: String])
         -> [String: String]
     {

@@ -29,7 +29,7 @@ package struct KubectlCompleter {
 
     // MARK: - Arguments
 
-    /// Which kinds a command is for; nil for every kind.
+    /// The kinds that each command accepts. Other commands accept every kind.
     private static let kinds: [String: [String]] = [
         "autoscale": ["deployments", "replicasets", "replicationcontrollers", "statefulsets"],
         "expose": ["deployments", "pods", "replicasets", "replicationcontrollers", "services"],
@@ -66,7 +66,7 @@ package struct KubectlCompleter {
             if partial.contains("/") { return .words(pairs(partial, nil, line)) }
             return .words(names("pods", line))
         case "cp":
-            // A pod's name goes on with a colon and a path over there.
+            // Offer only files, because a pod's name would need a colon and a remote path.
             return line.arguments.count < 2 ? .files : .words([])
         case "completion": return .words(["bash", "fish", "powershell", "zsh"])
         case "explain", "create token":
@@ -108,7 +108,7 @@ package struct KubectlCompleter {
         return found.filter { !typed.contains($0) }
     }
 
-    /// The kinds; short names only once something is typed, or they would hide the long ones.
+    /// The kinds. Short names need a typed letter first, or they would hide the long ones.
     private func types(_ partial: String, _ kinds: [String]?) -> [String] {
         let head = partial.lastIndex(of: ",").map { String(partial[...$0]) } ?? ""
         let tail = partial.dropFirst(head.count)

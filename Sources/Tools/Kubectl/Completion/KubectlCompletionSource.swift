@@ -9,7 +9,7 @@ package protocol KubectlCompletionSource {
     /// What the server serves, in discovery's order.
     var resources: [APIResource] { get }
 
-    /// The names of a resource's objects; `namespace` does not count for those that have none.
+    /// The names of a resource's objects. `namespace` is ignored for cluster-scoped resources.
     func names(of resource: APIResource, in namespace: String) -> [String]
 
     /// The containers of a pod, or of a workload's template.
@@ -24,13 +24,13 @@ package enum KubectlOffer: Hashable, Sendable {
     /// Candidate words; the caller keeps those that start with the typed text.
     case words([String])
     case files
-    /// A command of the container, behind `--`.
+    /// A command in the container, after `--`.
     case command
 }
 
 /// The parts of a kubeconfig that completion wants.
 package struct KubeconfigNames: Sendable {
-    /// Of the current context; `default` if that names none.
+    /// The namespace of the current context; `default` if it has none.
     package private(set) var namespace = "default"
     private var value = KubeconfigFile.empty
 

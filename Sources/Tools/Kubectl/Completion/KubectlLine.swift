@@ -5,11 +5,11 @@ struct KubectlLine {
     let path: String
     /// The arguments before the cursor.
     private(set) var arguments: [String] = []
-    /// What flags were given, before the cursor or behind it, by name.
+    /// The flags that were given before or after the cursor, by name.
     private(set) var values: [String: String] = [:]
-    /// The flag whose value stands at the cursor.
+    /// The flag whose value is at the cursor.
     private(set) var openFlag: Flag?
-    /// Whether the cursor stands behind `--`.
+    /// Whether the cursor is after `--`.
     private(set) var isBehindDashes = false
     let flags: [Flag]
 
@@ -27,7 +27,7 @@ struct KubectlLine {
 
     func flag(_ letter: Character) -> Flag? { flags.first { $0.shorthand == letter } }
 
-    /// A joined flag and value, `-oyaml` or `--output=yaml`: the flag, and how long its own part is.
+    /// Splits `-oyaml` or `--output=yaml`: returns the flag and the length of the part before the value.
     func joined(_ word: String) -> (flag: Flag, length: Int)? {
         if word.hasPrefix("--") {
             guard let sign = word.firstIndex(of: "=") else { return nil }

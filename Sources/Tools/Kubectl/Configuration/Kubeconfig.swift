@@ -7,17 +7,17 @@ import API
 ///   $KUBECONFIG=a:b                those of a and b that are there
 ///   ~/.kube/config                 without either
 /// ```
-/// Of several entries with one name the first counts, and so does the first current context. An
-/// entry is changed in the file that has it; a new one goes to the first file.
+/// If several files have an entry with the same name, the first wins, as for the current
+/// context. An entry is changed in the file that has it; a new one goes to the first file.
 ///
 /// Upstream: client-go tools/clientcmd/loader.go, config.go.
 struct Kubeconfig {
-    /// Those that are there, the first before the others.
+    /// The files that exist, in order of precedence.
     private var files: [KubeconfigFile]
     /// Where the current context and new entries are written.
     let path: String
 
-    /// Reads the files that count; there may be none.
+    /// Reads the kubeconfig files in use. There may be none.
     static func load(
         _ environment: KubectlEnvironment, _ flags: FlagValues, mayBeNew: Bool = false
     ) throws(KubectlError) -> Kubeconfig {
@@ -62,9 +62,9 @@ struct Kubeconfig {
         self.path = path
     }
 
-    // MARK: - What they say
+    // MARK: - Contents
 
-    /// All files in one.
+    /// The merged contents of all files.
     var value: Value {
         var merged = files.first?.value ?? KubeconfigFile.empty
         for list in ["clusters", "contexts", "users"] {
@@ -82,7 +82,7 @@ struct Kubeconfig {
         place(of: name, in: list).flatMap { files[$0].entry(list, named: name)?[member] }
     }
 
-    /// The file that an entry is from, as paths in it count from there.
+    /// The file that an entry comes from. Relative paths in the entry start there.
     func origin(of name: String, in list: String) -> String? {
         place(of: name, in: list).map { files[$0].path }
     }
@@ -97,14 +97,14 @@ struct Kubeconfig {
 
     // MARK: - Changes
 
-    /// Names another current context; an empty name only takes back the one that counts.
+    /// Sets the current context. An empty name clears it in the first file that sets one.
     mutating func setCurrentContext(_ name: String) {
         let place = files.firstIndex { !$0.currentContext.isEmpty }
         let changed = name.isEmpty ? place ?? defaultPlace() : defaultPlace()
         files[changed].currentContext = name
     }
 
-    /// Changes an entry where it is, or makes it.
+    /// Changes an entry in the file that has it, or creates it.
     mutating func put(_ entry: Value, as name: String, in list: String, _ member: String) {
         let place = place(of: name, in: list) ?? defaultPlace()
         // Upstream's types write these fields even if they are empty.

@@ -4,10 +4,10 @@ import API
 struct KubeconfigFile {
     let path: String
     private(set) var value: Value
-    /// Whether it must be written.
+    /// Whether the file has changes that must be saved.
     private(set) var isChanged = false
 
-    /// A file that is not there yet.
+    /// An empty kubeconfig, for a file that does not exist yet.
     init(path: String) {
         self.path = path
         value = Self.empty
@@ -47,7 +47,7 @@ struct KubeconfigFile {
         value[list].array?.first { $0["name"].string == name }
     }
 
-    /// Puts an entry in its place among those of its list, which are in the order of their names.
+    /// Inserts an entry into its list, which is sorted by name.
     mutating func put(_ entry: Value, in list: String) {
         let others = (value[list].array ?? []).filter { $0["name"] != entry["name"] }
         value[list] = .array(Self.byName(others + [entry]))
@@ -60,7 +60,7 @@ struct KubeconfigFile {
         isChanged = true
     }
 
-    /// The context that counts unless a flag names another; empty if the file names none.
+    /// The default context; empty if the file names none.
     var currentContext: String {
         get { value["current-context"].string ?? "" }
         set {

@@ -20,7 +20,7 @@ struct KubeconfigResolution {
         kubeconfig = try Kubeconfig.load(environment, flags)
     }
 
-    /// What counts. Without a cluster it is that of the pod that kubectl runs in, or else
+    /// The effective configuration. Without a cluster, kubectl uses the in-cluster config, or else
     /// `localhost:8080`.
     func config() throws(KubectlError) -> KubectlConfig {
         let context = try context()
@@ -52,7 +52,7 @@ struct KubeconfigResolution {
             "Error in configuration: context was not found for specified context: \(name)")
     }
 
-    /// The entry that a flag names, which must be there, or that of the context.
+    /// The entry that a flag names, which must exist, or else the context's entry.
     private func entry(
         _ member: String, _ list: String, _ word: String, _ context: Value?
     ) throws(KubectlError) -> (name: String, entry: Value?) {
@@ -104,7 +104,7 @@ struct KubeconfigResolution {
             })
     }
 
-    /// Credentials that a program or a cloud's library would have to give.
+    /// Refuses credentials that would come from an exec plugin or a cloud's auth provider.
     private func refusePlugins(of user: Value, _ name: String) throws(KubectlError) {
         let hasOwn = ["token", "client-certificate", "username"].contains { flags.isSet($0) }
         if hasOwn { return }
@@ -125,7 +125,7 @@ struct KubeconfigResolution {
 
     // MARK: - Files
 
-    /// `path` from the root; a relative one counts from the kubeconfig that has the entry.
+    /// `path` as an absolute path. A relative path starts at the kubeconfig that has the entry.
     private func absolute(_ path: String, of name: String, in list: String) -> String {
         if path.hasPrefix("/") { return path }
         let origin = environment.absolute(kubeconfig.origin(of: name, in: list) ?? "")
@@ -153,7 +153,7 @@ struct KubeconfigResolution {
         }
     }
 
-    /// All entries with the contents of files in place of their names.
+    /// All entries, with file references replaced by the files' contents.
     func flattened() throws(KubectlError) -> Value {
         var result = kubeconfig.value
         for (list, member, names) in [
@@ -242,7 +242,7 @@ struct KubeconfigResolution {
 
     // MARK: - In a pod
 
-    /// What a pod has: the service's address from the environment, the account's files.
+    /// The in-cluster config, from the environment and the service account's files.
     private func inCluster() throws(KubectlError) -> KubectlConfig? {
         let variables = environment.variables
         let files = environment.files

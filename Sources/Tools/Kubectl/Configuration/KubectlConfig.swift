@@ -13,7 +13,7 @@ package struct Impersonation: Hashable, Sendable {
 package struct KubectlConfig: Hashable, Sendable {
     /// `https://192.168.2.204:6443`.
     package var server: String
-    /// PEM; nil trusts nobody, as there is no system store here.
+    /// PEM. If nil, no CA is trusted, because there is no system trust store here.
     package var certificateAuthority: [UInt8]?
     package var insecureSkipTLSVerify: Bool
     package var tlsServerName: String?
@@ -24,10 +24,10 @@ package struct KubectlConfig: Hashable, Sendable {
     package var token: String?
     /// The absolute path of the file that `token` was read from.
     package var tokenFile: String?
-    /// `user:password`; the servers of today take it for nobody.
+    /// `user:password`. Current API servers ignore basic authentication.
     package var basicAuthentication: String?
     package var impersonation = Impersonation()
-    /// How long a request may take; nil for as long as it likes.
+    /// How long a request may take; nil for no limit.
     package var requestTimeout: Duration?
     /// Never empty.
     package var namespace: String

@@ -50,7 +50,7 @@ enum KubectlCopy {
         let container = try await CopyContainer(destination, pod, invocation)
         var target = FilePath.clean(destination.file)
         if await container.isDirectory(target) {
-            // The last name of `d/.` is `.`, so the contents of `d` go into the target itself.
+            // The last component of `d/.` is `.`, so the contents of `d` go into the target itself.
             target = FilePath.join(target, FilePath.last(source))
         }
         let archive = try LocalArchive(invocation.environment)
@@ -80,7 +80,7 @@ enum KubectlCopy {
         if let failure { throw failure }
     }
 
-    /// The archive's bytes; with `--retries`, asks again for the rest of one that broke off.
+    /// The archive's bytes. With `--retries`, an interrupted transfer is resumed.
     private static func read(
         _ path: String, in container: CopyContainer, _ invocation: Invocation
     ) async -> (bytes: [UInt8], failure: KubectlError?) {
@@ -112,7 +112,7 @@ enum KubectlCopy {
 struct FileSpec {
     var namespace: String?
     var pod: String?
-    /// Without a slash at its end.
+    /// The path, without a trailing slash.
     var file: String
 
     init(_ word: String) throws(KubectlError) {

@@ -11,7 +11,7 @@ struct LocalArchive {
 
     // MARK: - Reading
 
-    /// What is at `path`, whose own name in the archive is `name`.
+    /// Packs the file or directory at `path` under the name `name`.
     ///
     /// Only empty directories get an entry: tar creates the directories that contain files.
     func read(_ path: String, as name: String) throws(KubectlError) -> TarArchive {
@@ -48,10 +48,10 @@ struct LocalArchive {
 
     // MARK: - Writing
 
-    /// Lays the files of `archive`, which were at `source` over there, to `destination`.
+    /// Extracts the files of `archive`, which were at `source` in the container, to `destination`.
     ///
-    /// Links are left out, and so is what would end up outside: the archive comes from a container,
-    /// which nobody need trust. `hint` says how links can be had all the same.
+    /// Links and paths outside `destination` are skipped, because the container is not trusted.
+    /// `hint` tells the user how to copy links anyway.
     func write(
         _ archive: TarArchive, from source: String, to destination: String, hint: String,
         warn: (String) async throws(KubectlError) -> Void
@@ -106,12 +106,12 @@ enum FilePath {
 
     static func join(_ folder: String, _ name: String) -> String { clean(folder + "/" + name) }
 
-    /// The last name of a path.
+    /// The last component of a path.
     static func last(_ path: String) -> String {
         path.split(separator: "/").last.map(String.init) ?? path
     }
 
-    /// Where a clean path's last name is.
+    /// The directory that contains a clean path.
     static func parent(_ path: String) -> String {
         guard let slash = path.lastIndex(of: "/") else { return "." }
         return slash == path.startIndex ? "/" : String(path[..<slash])
@@ -123,7 +123,7 @@ enum FilePath {
         return path == folder || path.hasPrefix(folder == "/" ? "/" : folder + "/")
     }
 
-    /// A clean path as tar names it: neither from the root nor upwards.
+    /// A clean path as tar stores it: without a leading `/` or `../`.
     static func relative(_ path: String) -> String {
         var rest = path.drop { $0 == "/" }
         while rest.hasPrefix("../") { rest = rest.dropFirst(3) }

@@ -58,7 +58,7 @@ enum PolicyRules {
         var group = ""
         var groupedVerbs: String { "[" + verbs.joined(separator: " ") + "]" }
 
-        /// Go's text of the rule, by which upstream sorts: by verbs, then group, then resource.
+        /// The rule as Go prints it. Upstream sorts by this: verbs, then group, then resource.
         var key: String {
             let plain = resource.split(separator: "/", maxSplits: 1)
             let suffix = group.isEmpty ? "" : ".\(group)"
@@ -71,7 +71,7 @@ enum PolicyRules {
 
     /// Cells: resource, `[URL]`, `[name]`, `[verbs]`; sorted as upstream does.
     ///
-    /// Rules about the same thing become one row if `merged`, else they stay apart.
+    /// If `merged`, rules for the same resource become one row.
     static func rows(_ rules: [Value], merged: Bool = true) -> [[String]] {
         var rows: [Row] = []
         func add(_ row: Row) { if merged { merge(row, into: &rows) } else { rows.append(row) } }
@@ -100,7 +100,7 @@ enum PolicyRules {
         return "\(resource[..<slash]).\(group)\(resource[slash...])"
     }
 
-    /// Two rules about the same thing become one row with the verbs of both.
+    /// Two rules for the same resource become one row with the verbs of both.
     private static func merge(_ row: Row, into rows: inout [Row]) {
         let same = rows.firstIndex {
             $0.resource == row.resource && $0.url == row.url && $0.name == row.name

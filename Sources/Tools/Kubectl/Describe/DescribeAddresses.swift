@@ -1,6 +1,6 @@
 import API
 
-/// `describe` of the ranges that Services have their addresses from, and of single addresses.
+/// `describe` of ServiceCIDRs and IPAddresses.
 enum DescribeAddresses {
     static func write(range: Value, _ out: inout Description) {
         writeHead(range, &out)

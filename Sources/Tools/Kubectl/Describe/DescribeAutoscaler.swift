@@ -39,7 +39,7 @@ enum DescribeAutoscaler {
     /// `resource cpu on pods  (as a percentage of request):  12% (6m) / 50%`.
     private static func write(_ metric: Value, _ current: Value?, _ out: inout Description) {
         let type = metric["type"].string ?? ""
-        // The field that holds a metric is called as its type: `ContainerResource`.
+        // The field that holds a metric is named after its type: `containerResource`.
         let field = type.prefix(1).lowercased() + type.dropFirst()
         let source = metric[field]
         let measured = current[field]["current"]

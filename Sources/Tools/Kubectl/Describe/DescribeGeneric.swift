@@ -2,7 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// `describe` of a kind that has no description of its own: every field, its name in words.
+/// `describe` of a kind without its own layout: every field, with its name split into words.
 ///
 /// Differs: `kubectl describe` uses the generic layout for some rare kinds that have
 /// their own layout upstream.

@@ -71,7 +71,7 @@ enum DescribeLimits {
         writeRows(quota, level: 0, &out)
     }
 
-    /// Which pods count, with an explanation of each scope that has one.
+    /// The quota's scopes, each with its explanation if there is one.
     static func writeScopes(_ quota: Value, level: Int, _ out: inout Description) {
         let scopes = (quota["spec"]["scopes"].array ?? []).compactMap(\.string).sorted()
         guard !scopes.isEmpty else { return }

@@ -28,10 +28,10 @@ enum DescribeNetworkPolicy {
 
     /// Ingress or egress, with the words that describe it.
     private struct Direction {
-        /// The field of the spec, and of its type in small letters.
+        /// The spec's field for this direction: `ingress` or `egress`.
         var name: String
         var type: String
-        /// The field of a rule with the other side.
+        /// The field of a rule that lists the peers: `from` or `to`.
         var peers: String
         var preposition: String
         var other: String

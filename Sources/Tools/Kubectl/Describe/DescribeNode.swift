@@ -148,7 +148,7 @@ struct DescribeNode {
     }
 }
 
-/// How much of a node an amount is: `100m (2%)`.
+/// An amount and its share of the node's resources: `100m (2%)`.
 private struct NodeUsage {
     let allocatable: Value?
 
@@ -161,7 +161,7 @@ private struct NodeUsage {
         return "\(amount) (\(percent)%)"
     }
 
-    /// Resources beyond the usual, as huge pages and devices are.
+    /// The extended resources, such as huge pages and devices.
     var extended: [String] {
         (allocatable.object?.names ?? []).filter {
             !["cpu", "memory", "ephemeral-storage", "pods"].contains($0)

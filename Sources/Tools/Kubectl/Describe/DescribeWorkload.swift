@@ -194,7 +194,7 @@ struct DescribeDeployment {
         }.joined(separator: ", ")
     }
 
-    /// Whether a replica set has the deployment's template, but for the hash.
+    /// Whether a replica set has the deployment's template, ignoring the hash label.
     static func sameTemplate(_ set: Value, _ deployment: Value) -> Bool {
         var template = set["spec"]["template"] ?? .null
         template["metadata"]["labels"]["pod-template-hash"] = nil

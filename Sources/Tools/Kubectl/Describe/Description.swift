@@ -2,7 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// The text of `describe` as it grows: lines with tabs, aligned at the end.
+/// Builds the text of `describe`: lines with tabs, which are aligned at the end.
 ///
 /// A level is an indent of two spaces. Columns are aligned among neighbouring lines, so that a
 /// line without a tab (`Containers:`) begins a new alignment.
@@ -21,13 +21,13 @@ struct Description {
         line(level, "\(name):\t\(value)")
     }
 
-    /// Text without a newline of its own.
+    /// Appends text without adding a newline.
     mutating func raw(_ text: String) { self.text += text }
 
     /// Everything so far, aligned.
     var aligned: String { TabWriter.align(text) }
 
-    /// As it was written, tabs and all: `rollout history --revision` prints that.
+    /// The text with its tabs, not aligned, as `rollout history --revision` prints it.
     var unaligned: String { text }
 
     // MARK: - Maps
@@ -45,7 +45,7 @@ struct Description {
         for value in values.dropFirst() { line(0, "\t\(value)") }
     }
 
-    /// `key: value` lines; what `apply` remembers is left out, long values are cut.
+    /// `key: value` lines. The last-applied annotation is omitted, and long values are truncated.
     mutating func annotations(_ level: Int = 0, _ map: [String: String]?) {
         let pairs = (map ?? [:]).filter { $0.key != LastApplied.annotation }.sorted {
             $0.key < $1.key
@@ -110,7 +110,7 @@ enum EventAge {
         return firstAge
     }
 
-    /// By the time of the last occurrence.
+    /// Sorts events by the time of their last occurrence.
     static func sorted(_ events: [Value]) -> [Value] {
         func key(_ event: Value) -> String {
             event["lastTimestamp"].string ?? event["series"]["lastObservedTime"].string

@@ -1,6 +1,6 @@
 import API
 
-/// `kubectl describe`: everything about objects, for people.
+/// `kubectl describe`: a detailed, human-readable description of objects.
 enum KubectlDescribe {
     static let spec = CommandSpec(
         "describe", summary: "Show details of a specific resource or group of resources",
@@ -32,7 +32,7 @@ enum KubectlDescribe {
         if let error = KubectlError.all(selection.errors) { throw error }
     }
 
-    /// Objects by name, by selector, or all of a type; a name that is not there may be a prefix.
+    /// Objects by name, by selector, or all of a type. An unknown name is tried as a prefix.
     private static func selection(_ invocation: Invocation) async throws(KubectlError)
         -> (ResourceSelection, isByPrefix: Bool)
     {

@@ -7,16 +7,16 @@ struct EditComplaint {
     /// The fields that are wrong, a line each.
     var details: [String] = []
 
-    /// A server that refused the object's fields.
+    /// The complaint for an object whose fields the server has refused.
     init(invalid info: ResourceInfo, _ details: [String]) {
         head = "\(info.mapping.resourceName) \(info.quotedName) was not valid"
         self.details = details
     }
 
-    /// A file that cannot be read, or names what the server does not serve.
+    /// The complaint for a file that cannot be parsed, or has a kind that is not served.
     init(syntax error: KubectlError) { head = "The edited file had a syntax error: \(error.text)" }
 
-    /// What stands above the objects in every file.
+    /// The comment header above the objects in every file.
     static func header(_ complaints: [EditComplaint]) -> String {
         let introduction = """
             # Please edit the object below. Lines beginning with a '#' will be ignored,
@@ -38,7 +38,7 @@ struct EditComplaint {
 
 /// The text saved by the editor, without comments.
 struct EditedText {
-    /// Without the lines that begin with `#`.
+    /// The text without the lines that begin with `#`.
     let text: String
 
     init(_ bytes: [UInt8]) {
@@ -49,7 +49,7 @@ struct EditedText {
 
     var isEmpty: Bool { text.allSatisfy(\.isWhitespace) }
 
-    /// Whether both say the same; order and quoting do not matter in what can be read.
+    /// Whether both have the same content. If both parse, order and quoting are ignored.
     func says(theSameAs other: EditedText) -> Bool {
         if text == other.text { return true }
         guard let mine = try? Formats.documents(Array(text.utf8)),
@@ -58,7 +58,7 @@ struct EditedText {
         return mine == theirs
     }
 
-    /// Why no server need be asked about it; nil if one must.
+    /// An error that kubectl finds without asking the server; nil if there is none.
     var complaint: String? {
         let values: [Value]
         do { values = try Formats.documents(Array(text.utf8)) } catch {

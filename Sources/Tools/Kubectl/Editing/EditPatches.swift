@@ -47,7 +47,7 @@ struct EditPatches {
 
     /// The patch and its media type.
     ///
-    /// - Throws: If the object would be another one.
+    /// - Throws: If the edit has changed the object's identity, such as its name.
     private static func patch(
         from original: Value, to edited: Value
     ) throws(KubectlError) -> (patch: Value, type: String) {
@@ -69,7 +69,7 @@ struct EditPatches {
         return (.object(patch), type == nil ? MediaType.mergePatch : MediaType.strategicMergePatch)
     }
 
-    /// Says what the server refused, and remembers what follows from it.
+    /// Prints the server's error, and records it in `outcome`.
     private func note(
         _ error: KubectlError, about info: ResourceInfo, _ outcome: inout EditOutcome
     ) async throws(KubectlError) {

@@ -3,7 +3,7 @@ import Simulation
 
 /// What became of the objects in an edited file.
 struct EditOutcome {
-    /// What the server found invalid; the file is opened again with it.
+    /// The server's validation errors. The file is reopened with them.
     var complaints: [EditComplaint] = []
     /// How many objects somebody else had changed, or the server refused for another reason.
     var refused = 0
@@ -19,7 +19,7 @@ struct EditOutcome {
 ///                │          ▼
 ///                └── invalid ── save ──▶ "deployment.apps/web edited"
 /// ```
-/// A file whose contents were not taken stays, and its name is said.
+/// If the changes were not accepted, the file is kept and its path is printed.
 struct EditSession {
     typealias Save = (_ edited: [ResourceInfo]) async throws(KubectlError) -> EditOutcome
 
@@ -33,7 +33,7 @@ struct EditSession {
         self.originals = originals
     }
 
-    /// Lets somebody edit the objects; `save` takes what was edited.
+    /// Lets the user edit the objects, and passes the result to `save`.
     func run(save: Save) async throws(KubectlError) {
         let editor = try FileEditor(invocation)
         let original = form.text(of: originals)
@@ -62,7 +62,7 @@ struct EditSession {
         }
     }
 
-    /// Says where the changes are, if there is a file with them.
+    /// Prints the path of the file with the user's changes, if there is one.
     private func keeping(
         _ path: String?, _ error: KubectlError
     ) async throws(KubectlError) -> KubectlError {
@@ -74,9 +74,9 @@ struct EditSession {
         return error
     }
 
-    // MARK: - What the editor left
+    // MARK: - Processing the edited file
 
-    /// Does as the file says. Returns why it must be opened again; nothing if this is the end.
+    /// Applies the edited file. Returns the reasons to reopen it, or none if the edit is finished.
     private func take(
         _ edited: EditedText, _ original: EditedText, _ path: String, _ save: Save
     ) async throws(KubectlError) -> [EditComplaint] {
@@ -119,7 +119,7 @@ struct EditSession {
             ["<nil>: Invalid value: \"The edited file failed validation\": \(complaint)"])
     }
 
-    /// Objects do not move to another namespace.
+    /// Throws if an edit has changed an object's namespace.
     private func requireNamespace(_ edited: EditedText) throws(KubectlError) {
         let namespace = try invocation.namespace()
         let values = Formats.readable(Array(edited.text.utf8)).values
@@ -131,7 +131,7 @@ struct EditSession {
         }
     }
 
-    /// The edited object with what the file did not show, and with the annotations asked for.
+    /// The edited object with its hidden `managedFields` and the requested annotations.
     private func annotated(_ info: ResourceInfo) -> ResourceInfo {
         var info = info
         let uid = info.object["metadata"]["uid"]

@@ -2,17 +2,17 @@ import API
 import Encoding
 import Simulation
 
-/// The program that edits files for somebody: `$KUBE_EDITOR`, `$EDITOR` or vi.
+/// The user's editor: `$KUBE_EDITOR`, `$EDITOR` or vi.
 ///
-/// Upstream: kubectl pkg/cmd/util/editor/editor.go. A setting with quotes is a line for the shell,
-/// one without is split at its blanks.
+/// Upstream: kubectl pkg/cmd/util/editor/editor.go. A setting with quotes is run by the shell; any
+/// other setting is split at spaces.
 struct FileEditor {
     private let invocation: Invocation
     private let host: any KubectlHost
     private let words: [String]
     private let isShellLine: Bool
 
-    /// - Throws: Where no other program can be run.
+    /// - Throws: If this environment cannot run other programs.
     init(_ invocation: Invocation) throws(KubectlError) {
         guard let host = invocation.environment.host else {
             throw .message("this kubectl runs where no editor can be started")
@@ -31,7 +31,7 @@ struct FileEditor {
         }
     }
 
-    /// Lets somebody edit `bytes` and gives the path of the file.
+    /// Lets the user edit `bytes`, and returns the path of the file.
     ///
     /// - Throws: If the program cannot be started, or fails.
     func open(_ bytes: [UInt8], suffix: String) async throws(KubectlError) -> String {
@@ -62,6 +62,6 @@ struct FileEditor {
         }
     }
 
-    /// A file that is gone already need not be removed.
+    /// Removes a file, and ignores errors such as a missing file.
     func remove(_ path: String) { try? invocation.environment.files.remove(path) }
 }

@@ -1,8 +1,7 @@
 import API
 import Simulation
 
-/// `kubectl edit`: objects of the server as a file in an editor; what changed there goes back as
-/// patches.
+/// `kubectl edit`: opens live objects in an editor, and sends the changes as patches.
 ///
 /// Upstream: kubectl pkg/cmd/util/editor/editoptions.go.
 enum KubectlEdit {
@@ -33,7 +32,7 @@ enum KubectlEdit {
         }
     }
 
-    /// `kubectl create --edit`: each object of the files in an editor before it is made.
+    /// `kubectl create --edit`: opens each object from the files in an editor before creating it.
     static func create(_ selection: ResourceSelection, _ invocation: Invocation)
         async throws(KubectlError)
     {
@@ -52,11 +51,11 @@ enum KubectlEdit {
 /// How objects are written for an editor.
 struct EditForm {
     let isJSON: Bool
-    /// Whether it is told, and can be edited, who manages which field.
+    /// Whether `managedFields` is shown and can be edited.
     let showsManagedFields: Bool
     private let hasWindowsLines: Bool
 
-    /// - Throws: If `-o` asks for a form that nothing can be read back from.
+    /// - Throws: If `-o` names a format that cannot be parsed back.
     init(_ invocation: Invocation) throws(KubectlError) {
         let output = invocation.flags.string("output") ?? ""
         guard ["", "json", "yaml"].contains(output) else {
@@ -85,7 +84,7 @@ struct EditForm {
         return isJSON ? Formats.json(value) : Formats.yaml(value)
     }
 
-    /// The bytes of a file with `text` under what must be said about it. JSON has no comments.
+    /// The file's bytes: the comment header, then `text`. JSON gets no header.
     func file(_ text: String, _ complaints: [EditComplaint]) -> [UInt8] {
         let whole = (isJSON ? "" : EditComplaint.header(complaints)) + text
         return Array((hasWindowsLines ? whole.replacing("\n", with: "\r\n") : whole).utf8)

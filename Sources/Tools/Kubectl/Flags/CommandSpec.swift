@@ -7,7 +7,7 @@ struct CommandSpec: Sendable {
     /// A few words for the list of commands.
     var summary: String
     var flags: [Flag]
-    /// Flags that must be set, in the order in which they are asked for.
+    /// The required flags, in the order in which they are checked.
     var required: [String]
     var subcommands: [CommandSpec]
     /// Nil for a group that does nothing of its own.

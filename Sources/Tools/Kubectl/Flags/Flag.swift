@@ -13,17 +13,17 @@ struct Flag: FlagDefinition {
         case list
         /// One value each time the flag comes.
         case array
-        /// A value that may be left out and then is this one: `--dry-run`, `--cascade`.
+        /// A flag whose value is optional and defaults to this text: `--dry-run`, `--cascade`.
         case optional(String)
     }
 
     /// What setting the flag does.
     enum Treatment: Sendable, Equatable {
-        /// The command reads it and does as upstream does.
+        /// The command reads the flag and behaves as upstream does.
         case actedOn
-        /// It is taken and changes nothing, as there is nothing here that it could change.
+        /// The flag is accepted and ignored, because it can have no effect in the simulation.
         case harmless(because: String)
-        /// It is refused in words that say what to do, except where it states upstream's default.
+        /// The flag is refused with advice, unless its value is upstream's default.
         case refused(because: String, unless: String?)
     }
 
@@ -31,7 +31,7 @@ struct Flag: FlagDefinition {
     var shorthand: Character?
     var kind: Kind
     var treatment = Treatment.actedOn
-    /// What is said when the flag is used all the same.
+    /// The warning that is printed when a deprecated flag is used.
     var deprecation: String?
 
     init(_ kind: Kind, _ name: String, _ shorthand: Character? = nil, deprecation: String? = nil) {
@@ -61,14 +61,14 @@ struct Flag: FlagDefinition {
         Flag(.optional(fallback), name)
     }
 
-    /// This flag, taken without an effect.
+    /// This flag, accepted without any effect.
     func harmless(_ reason: String) -> Flag {
         var flag = self
         flag.treatment = .harmless(because: reason)
         return flag
     }
 
-    /// This flag, refused for any value but `standard`, which for switches is off.
+    /// This flag, refused for any value except `standard`. For a switch, `standard` is false.
     func refused(_ reason: String, unless standard: String? = nil) -> Flag {
         var flag = self
         var standard = standard
@@ -85,7 +85,7 @@ struct Flag: FlagDefinition {
         return text == standard ? nil : "--\(name) is not supported by Kubarium: \(reason)"
     }
 
-    /// What the flag is worth when it is named without a value; nil if it must have one.
+    /// The flag's value if it is given without one; nil if a value is required.
     var valueIfBare: String? {
         switch kind {
         case .bool: "true"

@@ -21,7 +21,7 @@ struct FlagParser {
         init(_ values: FlagValues) { self.values = values }
     }
 
-    /// Reads a command line. `onRead` is told the name of each flag that the command asks for.
+    /// Parses a command line. `onRead` is called with the name of each flag that the command reads.
     func parse(
         _ words: [String], onRead: (@Sendable (String) -> Void)? = nil
     ) throws(KubectlError) -> Result {

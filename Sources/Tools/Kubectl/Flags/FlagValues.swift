@@ -4,12 +4,12 @@ import Simulation
 /// What the flags of one command line were set to.
 struct FlagValues: Sendable {
     private var values: [String: [String]] = [:]
-    /// Told the name of each flag that is asked for, set or not.
+    /// Called with the name of each flag that the command reads, whether it is set or not.
     private let onRead: (@Sendable (String) -> Void)?
 
     init(onRead: (@Sendable (String) -> Void)? = nil) { self.onRead = onRead }
 
-    /// These without the flags in `names`, which mean something else here.
+    /// These values without the flags in `names`, which the command redefines.
     func without(_ names: some Sequence<String>) -> FlagValues {
         var rest = self
         for name in names { rest.values[name] = nil }

@@ -34,7 +34,7 @@ enum KubectlPortForward {
         let addresses = try ListenAddress.parse(invocation.flags.list("address"))
         let forwarder = PortForwarder(
             invocation, host: host, ports: try await connect(to: pod, invocation))
-        // Ctrl-C is how it is meant to end.
+        // Ctrl-C is the normal way to end this command.
         host.endOnInterrupt()
         try await forwarder.run(ports, at: addresses)
     }
@@ -100,7 +100,7 @@ struct PortNames {
                     : "Service \(service.name) does not have a service port \(word)")
         }
         let own = String(port["port"].int ?? 0)
-        // Nothing stands before the pods of a headless Service.
+        // A headless Service does not map ports, so the pod's port is the same.
         if spec["clusterIP"].string == "None" { return (own, own) }
         if let name = port["targetPort"].string {
             return (own, String(try containerPort(named: name)))
@@ -111,7 +111,7 @@ struct PortNames {
 
 /// A port of this machine and the pod's port behind it.
 struct ForwardedPort: Sendable {
-    /// 0 for any that is free.
+    /// The local port; 0 for any free port.
     var local: Int
     var remote: Int
 
@@ -142,7 +142,7 @@ struct ListenAddress: Hashable, Sendable {
     /// `tcp4` or `tcp6`, as Go calls them.
     var network: String { text.contains(":") ? "tcp6" : "tcp4" }
 
-    /// `localhost` stands for both of its addresses, of which one is enough.
+    /// `localhost` means both 127.0.0.1 and ::1. Listening on one of them is enough.
     static func parse(_ words: [String]) throws(KubectlError) -> [ListenAddress] {
         var found: Set<String> = []
         for word in words.isEmpty ? ["localhost"] : words {

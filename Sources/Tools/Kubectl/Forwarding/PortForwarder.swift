@@ -37,7 +37,7 @@ struct PortForwarder {
         throw .message("lost connection to pod")
     }
 
-    /// Opens one port at each address, and says where; also why, if none can be had.
+    /// Listens on one port at each address and prints where, or prints why all addresses failed.
     private func open(
         _ port: ForwardedPort, at addresses: [ListenAddress]
     ) async throws(KubectlError) -> [OpenPort] {
@@ -70,11 +70,11 @@ struct PortForwarder {
 
     private enum Event: Sendable {
         case arrived(any ByteChannel, at: OpenPort)
-        /// A connection is over; with the reason if it never came about.
+        /// A connection has ended. The text is the error if it could not be established.
         case ended(String?)
     }
 
-    /// Takes connections until the task is cancelled, or one fails: then says why.
+    /// Accepts connections until the task is cancelled or one fails. Returns that failure's reason.
     private func serve(_ openPorts: [OpenPort]) async -> String? {
         await withTaskGroup(of: Event.self) { group in
             for openPort in openPorts { group.addTask { await Self.wait(at: openPort) } }
@@ -98,7 +98,7 @@ struct PortForwarder {
         return .arrived(connection, at: openPort)
     }
 
-    /// Carries bytes both ways until the pod has said all; gives the log line of a failure.
+    /// Copies bytes both ways until the pod closes. Returns the log line of a failure.
     private func join(_ connection: any ByteChannel, at openPort: OpenPort) async -> Event {
         defer {
             connection.closeReading()
@@ -140,7 +140,7 @@ enum LogLine {
     static func error(_ text: String, at place: String, _ invocation: Invocation) -> String {
         let time = CivilTime(
             invocation.now, secondsFromUTC: invocation.environment.host?.secondsFromUTC ?? 0)
-        // The date, the time and the fraction stand at fixed places: 2023-03-15T22:10:00.000000.
+        // The date, the time and the fraction are at fixed offsets: 2023-03-15T22:10:00.000000.
         let stamp = Array(time.rfc3339(fractionDigits: 6).utf8)
         func part(_ range: Range<Int>) -> String { String(decoding: stamp[range], as: UTF8.self) }
         let process = String(invocation.environment.host?.processID ?? 0)

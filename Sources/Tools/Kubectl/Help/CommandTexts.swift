@@ -1,8 +1,7 @@
 /// How each command is called, and examples of it, as `--help` shows them.
 ///
-/// The texts are in `Embedded/command-help.txt`.
-/// A line at the margin is the command with what it takes; lines below it are examples, each under a
-/// sentence that says what it does.
+/// The texts are in `Embedded/command-help.txt`. An unindented line is a command's usage; the lines
+/// below it are examples, each under a sentence that says what it does.
 enum CommandTexts {
     struct Entry {
         /// `create quota NAME --hard=...`.
@@ -30,7 +29,7 @@ enum CommandTexts {
         return entries
     }()
 
-    /// The words of a usage line that name the command: those in small letters, from the left.
+    /// The command's name in a usage line: the leading lowercase words.
     private static func path(of usage: Substring) -> String {
         usage.split(separator: " ").prefix { word in
             word.utf8.allSatisfy { 0x61...0x7A ~= $0 || $0 == UInt8(ascii: "-") }

@@ -1,9 +1,9 @@
 /// The description and default value of each flag, as `--help` shows them.
 ///
-/// The texts are in `Embedded/flag-help.txt`.
-/// A flag has one text for all commands. Where it means something else in one command, a line of its
-/// own begins with that command: `patch/type`. A default stands behind `=`; without one it is what the
-/// kind of flag has (`false`, `''`, `[]`, `0`, `0s`).
+/// The texts are in `Embedded/flag-help.txt`. A flag has one text for all commands. Where it means
+/// something else in one command, a line of its own begins with that command: `patch/type`. A
+/// default follows `=`; otherwise it is the zero value of the flag's type (`false`, `''`, `[]`,
+/// `0`, `0s`).
 enum FlagTexts {
     struct Entry {
         var standard: String?
@@ -15,7 +15,7 @@ enum FlagTexts {
         name(of: flag, in: path).flatMap { entries[$0] }
     }
 
-    /// The name of that text in the table: `patch/type`, or `type` if it is that of most commands.
+    /// The key of the flag's text in the table: `patch/type`, or `type` for the general text.
     static func name(of flag: String, in path: String) -> String? {
         var words = path.split(separator: " ")
         while !words.isEmpty {

@@ -111,7 +111,7 @@ enum HelpText {
         }.joined(separator: "\n")
     }
 
-    /// What a flag is for; for one that does nothing here, why.
+    /// A flag's description, or the reason why it has no effect here.
     private static func text(of flag: Flag, _ entry: FlagTexts.Entry?) -> String {
         let text = entry?.text ?? ""
         switch flag.treatment {
@@ -126,7 +126,7 @@ enum HelpText {
 }
 
 extension Flag.Kind {
-    /// What a flag is worth that nobody sets, if its text says nothing else.
+    /// The flag's default value, unless its help text gives another.
     fileprivate var zero: String {
         switch self {
         case .bool: "false"

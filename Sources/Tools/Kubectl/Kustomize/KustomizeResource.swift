@@ -3,7 +3,7 @@ import API
 /// One object of a kustomization, with the names that it has had.
 struct KustomizeResource {
     var value: Value
-    /// Patches may still call it by one of these.
+    /// The object's earlier names, by which patches may still refer to it.
     private(set) var formerNames: [String] = []
     private var formerNamespaces: [String] = []
     /// Whether a hash of its data is appended to its name at the end.
@@ -24,7 +24,7 @@ struct KustomizeResource {
     }
     var isNamespaced: Bool { ResourceCatalog.shared.resource(of: type)?.isNamespaced != false }
 
-    /// As Kustomize's messages have it: `Deployment.v1.apps/web.[noNs]`.
+    /// The ID as Kustomize's messages show it: `Deployment.v1.apps/web.[noNs]`.
     var id: String {
         let version = type.version.isEmpty ? "[noVer]" : type.version
         let group = type.group.isEmpty ? "[noGrp]" : type.group
@@ -43,7 +43,7 @@ struct KustomizeResource {
         }
     }
 
-    /// Whether `other`, a patch or a generated object, stands for this one.
+    /// Whether `other`, a patch or a generated object, refers to this object.
     func isNamed(by other: KustomizeResource) -> Bool {
         type == other.type && names.contains(other.name)
             && (!isNamespaced || other.namespaces.contains(where: namespaces.contains))

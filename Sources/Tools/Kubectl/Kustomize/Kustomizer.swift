@@ -54,7 +54,7 @@ struct Kustomizer {
     let invocation: Invocation
     /// Whether a kustomization may name files outside its own directory.
     private let readsAnywhere: Bool
-    /// Bounds cycles, and bases that multiply.
+    /// A limit that stops cycles and an exponential number of bases.
     private var directoriesLeft = 200
 
     private init(_ invocation: Invocation, readsAnywhere: Bool) {
@@ -71,7 +71,7 @@ struct Kustomizer {
             .joined(separator: "---\n")
     }
 
-    /// A component gets the objects so far as `set`; a base starts with none.
+    /// Builds `folder` on top of `set`: the objects so far for a component, or none for a base.
     private mutating func build(_ folder: String, onto set: ResourceSet) async throws(KubectlError)
         -> ResourceSet
     {

@@ -4,7 +4,7 @@ import API
 struct ResourceSet {
     private(set) var resources: [KustomizeResource] = []
 
-    /// By the member that holds a reference: the field with the name, and the kind that it names.
+    /// By the member that holds a reference: the field with the name, and the referenced kind.
     private static let references: [String: [(field: String, kind: String)]] = {
         var table = [
             "secret": [("secretName", "Secret"), ("name", "Secret")],
@@ -23,7 +23,7 @@ struct ResourceSet {
         for key in ["secretRef", "secretKeyRef", "imagePullSecrets"] {
             table[key] = [("name", "Secret")]
         }
-        // These name the kind themselves.
+        // These references have their own `kind` field.
         for key in ["roleRef", "subjects", "scaleTargetRef"] { table[key] = [("name", "")] }
         return table
     }()
@@ -49,7 +49,7 @@ struct ResourceSet {
         resources += more
     }
 
-    /// Puts generated data into the object of a base.
+    /// Merges generated data into the base's object of the same name, or replaces its data.
     mutating func absorb(_ generated: KustomizeResource, keepsData: Bool) throws(KubectlError) {
         guard let index = resources.firstIndex(where: { $0.isNamed(by: generated) }) else {
             throw .message("id \(generated.id) does not exist; cannot merge or replace")
@@ -61,7 +61,7 @@ struct ResourceSet {
         if !generated.needsHash { resources[index].needsHash = false }
     }
 
-    /// Applies a JSON patch, or a strategic merge patch, which without a target names its own.
+    /// Applies a JSON patch or a strategic merge patch. The latter may name its own target.
     mutating func apply(_ patch: Value, to target: Value?) throws(KubectlError) {
         let named = KustomizeResource(patch)
         let chosen = resources.indices.filter {

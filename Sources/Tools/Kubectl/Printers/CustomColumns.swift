@@ -76,7 +76,7 @@ struct CustomColumns: Sendable {
         return writer.flush()
     }
 
-    /// At commas, but not at those inside brackets or quotes.
+    /// Splits at commas, except inside brackets or quotes.
     private static func split(_ spec: String) -> [String] {
         var parts: [String] = [""]
         var depth = 0

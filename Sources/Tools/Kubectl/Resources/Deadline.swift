@@ -1,9 +1,9 @@
 import API
 import Simulation
 
-/// `--request-timeout`: how long an answer may be waited for.
+/// `--request-timeout`: how long kubectl waits for a response.
 struct Deadline: Sendable {
-    /// Nil waits for ever.
+    /// The time limit; nil for no limit.
     private let limit: Duration?
 
     init(_ limit: Duration?) { self.limit = limit }

@@ -1,13 +1,13 @@
 import API
 import Encoding
 
-/// The text forms of objects: the one place that knows how module API spells them.
+/// Parses and prints objects for kubectl, with the API module's encoders.
 enum Formats {
     struct ParseError: Error, CustomStringConvertible {
         var description: String
     }
 
-    /// The text of a file that somebody wrote, whatever editor saved it.
+    /// Decodes a user's file, in any encoding that editors save.
     static func text(_ file: [UInt8]) -> String { Manifest.text(of: file) }
 
     /// The documents of a manifest, YAML or JSON; empty ones are skipped.
@@ -17,7 +17,7 @@ enum Formats {
         }
     }
 
-    /// The documents before the first that cannot be read, and why that one cannot.
+    /// The documents before the first parse error, and that error.
     static func readable(_ bytes: [UInt8]) -> (values: [Value], failure: String?) {
         let (documents, failure) = Manifest.partial(text(bytes))
         return (documents.map(\.value), failure?.description)

@@ -9,17 +9,17 @@ import Encoding
 
 /// Reads the objects in the files that `-f` names.
 ///
-/// A file that cannot be parsed stops everything; a document whose kind is not served is reported
-/// while the others go on.
+/// A file that cannot be parsed stops everything; a document whose kind is not served is reported,
+/// and the others are still processed.
 struct ManifestReader {
     private let invocation: Invocation
 
     init(_ invocation: Invocation) { self.invocation = invocation }
 
-    /// `toSend` is for commands that send what they read: nothing of a `List` with a mistake is in
-    /// the selection then.
+    /// Set `toSend` if the objects will be sent: a `List` with an invalid item is then left out
+    /// entirely.
     ///
-    /// - Throws: For files that are not there.
+    /// - Throws: If a file does not exist.
     func read(
         _ paths: [String], toSend: Bool = false
     ) async throws(KubectlError) -> ResourceSelection {
@@ -33,7 +33,7 @@ struct ManifestReader {
         return try await read(files, toSend: toSend)
     }
 
-    /// The objects of texts that are there already, each with a name for complaints.
+    /// Reads objects from texts in memory. Each text has a name for error messages.
     func read(
         _ files: [File], toSend: Bool = false
     ) async throws(KubectlError) -> ResourceSelection {
@@ -70,7 +70,7 @@ struct ManifestReader {
         return selection
     }
 
-    /// With `-l`, only the objects whose labels match count.
+    /// With `-l`, keeps only the objects whose labels match.
     private func keepSelected(_ selection: inout ResourceSelection) throws(KubectlError) {
         guard let text = invocation.objectSelector, !text.isEmpty else { return }
         let selector: Selector
@@ -193,7 +193,7 @@ struct ManifestReader {
         let metadata = value["metadata"]
         let name = metadata["name"].string ?? ""
         let given = metadata["namespace"].string ?? ""
-        // With `--local` no server is asked, so any kind will do, and the object gets no namespace.
+        // With `--local` no server is asked, so any kind is accepted, and no namespace is added.
         if invocation.flags.bool("local") {
             let mapping = ResourceMapping(withoutServer: kind, isNamespaced: !given.isEmpty)
             return ResourceInfo(

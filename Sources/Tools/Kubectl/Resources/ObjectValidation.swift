@@ -4,8 +4,7 @@ import Encoding
 /// Checks objects against their types before anything is sent.
 ///
 /// The server checks single objects itself. It never sees a `List`, whose items are sent one by
-/// one:
-/// without this check the first would be there already when the second is refused.
+/// one: without this check, the first item would be created before the second is refused.
 ///
 /// kubectl does not validate custom resources in a `List`; only the server does.
 ///
@@ -22,7 +21,7 @@ struct ObjectValidation {
         check(object, .object(type.name), at: kind.kind, within: "")
     }
 
-    /// `path` is where the value stands, `place` the field that it is the value of, by its type.
+    /// `path` is the value's location, and `place` names its field by the enclosing type.
     private mutating func check(
         _ value: Value, _ type: FieldType, at path: String, within place: String
     ) {
@@ -62,7 +61,7 @@ struct ObjectValidation {
         }
     }
 
-    /// A number is good enough for a text, but not the other way round.
+    /// A number is accepted for a string, but a string is not accepted for a number.
     private mutating func checkScalar(
         _ value: Value, _ type: FieldType, at path: String, within place: String
     ) {

@@ -18,7 +18,7 @@ struct RESTClient: Sendable {
         /// Bytes as any HTTP client gets them.
         case raw
 
-        /// Trees from inside the process, JSON from a real server.
+        /// The `Accept` header: value trees for an in-process server, JSON for a real server.
         var accept: String {
             let parameters: String
             switch self {
@@ -92,13 +92,12 @@ struct RESTClient: Sendable {
         return try await Self.value(of: response)
     }
 
-    /// Opens a watch.
     func watch(
         _ path: String, query: [(String, String)], form: Form = .object
     ) async throws(KubectlError) -> WatchStream {
         var query = query + [("watch", "true")]
         if let limit = config.requestTimeout {
-            // The server ends the watch in time, so that it ends without an error.
+            // Ask the server to end the watch at the timeout, so that it ends without an error.
             let seconds = max(1, (limit.nanoseconds + 999_999_999) / 1_000_000_000)
             query.append(("timeoutSeconds", String(seconds)))
         }
@@ -121,7 +120,7 @@ struct RESTClient: Sendable {
         return headers
     }
 
-    /// Adds who this is, where a certificate does not say it.
+    /// Adds the headers that identify the user, for credentials other than a certificate.
     func authorize(_ headers: inout HTTPHeaders) {
         let token = config.currentToken(in: invocation.environment.files)
         if headers["Authorization"] == nil, let token, !token.isEmpty {
@@ -217,7 +216,7 @@ enum Version {
     static let commit = "bb826b1d48562f110659e64e8ec444327433db95"
     static let platform = "linux/amd64"
 
-    /// Throws, for `--match-server-version`, unless the server is of this very version.
+    /// For `--match-server-version`: throws unless the server has exactly this version.
     ///
     /// Upstream: client-go discovery/helper.go MatchesServerVersion.
     static func requireSame(as server: Value) throws(KubectlError) {

@@ -86,7 +86,7 @@ struct RequestLog {
         try await invocation.printError(Klog.line(.info, at: invocation.now, place, text) + "\n")
     }
 
-    /// As they would be on the wire, and without credentials.
+    /// The headers as they would be sent, with credentials masked.
     private static func lines(_ headers: HTTPHeaders) -> [String] {
         headers.fields.map { name, value in
             let types = value.split(separator: ",").filter { !$0.hasPrefix(MediaType.valueTree) }

@@ -5,12 +5,12 @@ struct ResourceArguments {
     /// One thing to get: a whole resource, or an object of it by name.
     struct Target {
         var mapping: ResourceMapping
-        /// Nil for all objects, or those that the selectors choose.
+        /// The object's name; nil for all objects that the selectors choose.
         var name: String?
     }
 
     var targets: [Target] = []
-    /// Several types were asked for, so that each result must say its type.
+    /// Whether several types were requested, so that each result must show its type.
     var namesSeveralTypes = false
 
     /// For `delete` alone, `--all` is a selector, too. Source: kubectl 1.32.

@@ -28,7 +28,7 @@ struct ResourceInfo: Sendable {
 /// Which objects a command works on, gathered from files or arguments.
 struct ResourceSelection: Sendable {
     var infos: [ResourceInfo] = []
-    /// What could not be found; the rest is done all the same.
+    /// The errors for objects that were not found. The other objects are still processed.
     var errors: [KubectlError] = []
     /// Exactly one object was named, rather than a list.
     var isSingular = false
@@ -60,7 +60,7 @@ extension Invocation {
         return try await selectByArguments(words, orAll: orAll)
     }
 
-    /// `-l`. The `--selector` of `expose` is that of the Service to come.
+    /// The value of `-l`. For `expose` it is nil, because its `--selector` is for the new Service.
     var objectSelector: String? {
         commandPath == "kubectl expose" ? nil : flags.string("selector")
     }
@@ -150,9 +150,9 @@ extension Invocation {
 }
 
 extension RESTClient {
-    /// Makes the object in `info`, which may be the export of another one.
+    /// Creates the object in `info`, which may have been exported from a cluster.
     ///
-    /// An export has a `resourceVersion`, and the server makes no object that has one already.
+    /// An export has a `resourceVersion`, which must be removed before a create.
     ///
     /// Upstream: cli-runtime pkg/resource/helper.go CreateWithOptions.
     func create(
@@ -166,10 +166,10 @@ extension RESTClient {
         return try await value("POST", path, query: query, body: object)
     }
 
-    /// Puts `object` in the place of what is at `path`.
+    /// Replaces the object at `path` with `object`.
     ///
-    /// With a `resourceVersion` it replaces only that version. Without one it replaces the version
-    /// of now: some kinds take no update that names none.
+    /// With a `resourceVersion` it replaces only that version. Without one it uses the current
+    /// version, because some kinds refuse an update without a version.
     ///
     /// Upstream: cli-runtime pkg/resource/helper.go Replace.
     func replace(
@@ -202,7 +202,7 @@ extension RESTClient {
         return items
     }
 
-    /// One page of a list; a bad selector is reported in kubectl's words.
+    /// Fetches one page of a list. An invalid selector gets kubectl's error message.
     func listPage(
         _ mapping: ResourceMapping, _ namespace: String, _ query: [(String, String)],
         _ token: String?, _ form: Form

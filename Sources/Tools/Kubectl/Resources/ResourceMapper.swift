@@ -124,7 +124,7 @@ struct ResourceMapper: Equatable, Sendable {
         let group = parts.dropFirst().joined(separator: ".")
         let named = mappings.indices.filter { mappings[$0].isCalled(parts[0]) }.map { mappings[$0] }
         if group.isEmpty {
-            // A short name must not hide a resource of that very name.
+            // A resource's full name takes precedence over another resource's short name.
             return named.first { $0.resource.resource == parts[0] || $0.singular == parts[0] }
                 ?? named.first
         }

@@ -30,7 +30,7 @@ struct ResourceMapping: Hashable, Sendable {
         ).description
     }
 
-    /// Whether somebody may call this resource `word` (in lower case).
+    /// Whether `word`, in lower case, is one of this resource's names.
     func isCalled(_ word: String) -> Bool {
         word == resource.resource || word == singular || shortNames.contains(word)
             || word.utf8.count == kind.utf8.count && word == kind.lowercased()

@@ -7,7 +7,7 @@ import API
 struct Explanation {
     private let schemas: Object
     private static let root = "#/components/schemas/"
-    /// So many values of an enumeration are shown at a field.
+    /// The maximum number of enum values that are shown for a field.
     private static let shownValues = 4
 
     init(_ schemas: Object) { self.schemas = schemas }
@@ -26,7 +26,7 @@ struct Explanation {
         content(of: schema)["properties"][name]
     }
 
-    // MARK: - Through references
+    // MARK: - Following references
 
     private func reference(_ schema: Value) -> String? {
         let own = schema["$ref"].string
@@ -39,10 +39,10 @@ struct Explanation {
         reference(schema).flatMap { schemas[$0] } ?? schema
     }
 
-    /// The type that has the fields: of a list that of its items, of a map that of its values.
+    /// The type that has the fields: the item type of a list, or the value type of a map.
     private func content(of schema: Value) -> Value {
         var schema = resolved(schema)
-        // A schema is a tree, but a server may send anything.
+        // Limit the depth, because a server may send a cyclic schema.
         for _ in 0..<16 {
             guard let inner = inner(schema) else { break }
             schema = resolved(inner)
@@ -143,7 +143,7 @@ struct Explanation {
         return text
     }
 
-    /// A text in lines of at most 76 characters; its own lines stay apart.
+    /// Wraps a text at 76 characters, and keeps its own line breaks.
     private static func wrapped(_ text: String) -> [String] {
         guard !text.isEmpty else { return [] }
         return text.split(separator: "\n", omittingEmptySubsequences: false).flatMap { line in

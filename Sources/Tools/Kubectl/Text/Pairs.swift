@@ -39,7 +39,7 @@ struct KeyChanges {
     var additions: [(key: String, value: String)] = []
     var removals: [String] = []
 
-    /// Takes the changes off the end of `arguments`; what stands before them names the objects.
+    /// Takes the changes off the end of `arguments`. The words before them name the objects.
     static func split(
         _ arguments: [String], _ what: String
     ) throws(KubectlError) -> (resources: [String], changes: KeyChanges) {

@@ -7,13 +7,13 @@ enum ConnectFailure: Error, Sendable {
     case refused
     case noSuchHost
     case timedOut
-    /// The server's certificate is not one of an authority that is believed.
+    /// The server's certificate is not signed by a trusted CA.
     case untrustedServer
     /// The server's certificate is not for this address.
     case wrongName
-    /// The server does not take this client's certificate, or that it has none.
+    /// The server rejects the client's certificate, or requires one.
     case clientNotAccepted
-    /// What answers speaks no TLS, or something else than was expected.
+    /// The server does not speak TLS, or speaks an unexpected protocol.
     case notTLS
     case other(String)
 
@@ -35,7 +35,7 @@ enum ConnectFailure: Error, Sendable {
         }
     }
 
-    /// BoringSSL tells its reasons by name only.
+    /// Classifies an error by its text, because BoringSSL reports its reasons only by name.
     private init(text: String) {
         if text.contains("CERTIFICATE_VERIFY_FAILED") {
             self = .untrustedServer
@@ -50,7 +50,6 @@ enum ConnectFailure: Error, Sendable {
         }
     }
 
-    /// The error message for the user.
     func sentence(_ address: EtcdAddress) -> String {
         switch self {
         case .refused: "nothing listens at \(address): connection refused"

@@ -7,9 +7,9 @@ import NIOTLS
 import Simulation
 import Synchronization
 
-/// One connection to one member, with TLS done.
+/// One connection to one member, after the TLS handshake.
 ///
-/// gRPC's own client hides why a connection fails; here it is known and can be said.
+/// gRPC's own client hides why a connection fails. This type keeps the reason for error messages.
 final class EtcdConnection: Sendable {
     let address: EtcdAddress
     private let client: GRPCClient<HTTP2ClientTransport.WrappedChannel>
@@ -33,16 +33,15 @@ final class EtcdConnection: Sendable {
     /// Why the member ended a connection that was open, if it said so.
     var farewell: ConnectFailure? { handshake.failure }
 
-    /// Closes the connection, which ends what runs on it.
+    /// Closes the connection, which ends its calls.
     func close() { channel.close(promise: nil) }
 
-    /// Closes the connection as soon as nothing runs on it any more.
+    /// Closes the connection after its current calls have finished.
     func finish() { client.beginGracefulShutdown() }
 
     // MARK: - Opening
 
-    /// Connects, and does TLS if `tls` is not nil; the port of one member among several has to open
-    /// sooner.
+    /// Connects, with TLS unless `tls` is nil. Unless `isOnlyOne`, a shorter connect timeout applies.
     static func open(
         _ address: EtcdAddress, tls: NIOSSLContext?, _ timeouts: EtcdTimeouts, isOnlyOne: Bool,
         on executor: EventLoopExecutor
@@ -54,7 +53,7 @@ final class EtcdConnection: Sendable {
             connection = try await connect(
                 address, tls, timeouts, within: limit, handshake, executor)
         } catch {
-            // A handshake that never began has nobody who waits for it.
+            // The handshake never started, so end it here.
             handshake.end()
             throw ConnectFailure(error)
         }
@@ -65,7 +64,6 @@ final class EtcdConnection: Sendable {
         return connection
     }
 
-    /// Connects and begins with TLS.
     private static func connect(
         _ address: EtcdAddress, _ tls: NIOSSLContext?, _ timeouts: EtcdTimeouts,
         within limit: Duration, _ handshake: Handshake, _ executor: EventLoopExecutor
@@ -116,7 +114,7 @@ final class EtcdConnection: Sendable {
 
     // MARK: - Calls
 
-    /// One request, one answer; `sending` notes whether the member may have heard of it.
+    /// Makes a unary call. `sending` records whether the request may have reached the member.
     func unary<Request, Response>(
         _ method: EtcdMethod<Request, Response>, _ message: Request, _ metadata: Metadata,
         timeout: Duration, _ sending: SendingNote = SendingNote()
@@ -162,7 +160,7 @@ final class SendingNote: Sendable {
 
     var hasBegun: Bool { state.load(ordering: .acquiring) }
 
-    /// `coding`, which is asked for the message's bytes when a stream to the member is open.
+    /// Wraps `coding` to record when the message is encoded, which happens once a stream is open.
     func noting<Message>(_ coding: MessageCoding<Message>) -> MessageCoding<Message> {
         MessageCoding(
             encode: { [self] message in
@@ -198,10 +196,9 @@ final class Handshake: Sendable {
         if isFirst { promise.fail(failure) }
     }
 
-    /// Gives up, if nothing has come of it.
+    /// Fails the handshake if it has not finished yet.
     func end() { fail(ConnectFailure.other("EOF")) }
 
-    /// Waits for the end of the handshake.
     func done(within limit: Duration, of channel: any Channel) async throws {
         let alarm = channel.eventLoop.scheduleTask(
             in: .nanoseconds(limit.nanoseconds)
@@ -212,7 +209,7 @@ final class Handshake: Sendable {
 }
 
 extension Handshake.State {
-    /// Marks the handshake as over; whether it was not before.
+    /// Marks the handshake as finished. Returns false if it was finished already.
     fileprivate mutating func finish() -> Bool {
         defer { isDone = true }
         return !isDone
@@ -223,7 +220,7 @@ extension Handshake.State {
 private final class HandshakeNoter: ChannelInboundHandler {
     typealias InboundIn = Any
     private let handshake: Handshake
-    /// TLS is done for this side, and the other has not said a word since.
+    /// The client has finished its handshake, and the server has sent nothing since.
     private var awaitsFirstWord = false
 
     init(_ handshake: Handshake) { self.handshake = handshake }
@@ -249,7 +246,7 @@ private final class HandshakeNoter: ChannelInboundHandler {
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
-        // The server's alert may be overtaken by the end of the connection.
+        // The connection may be reset before the server's alert arrives.
         let isEnd = (error as? IOError).map { [ECONNRESET, EPIPE].contains($0.errnoCode) } ?? false
         handshake.fail(awaitsFirstWord && isEnd ? ConnectFailure.clientNotAccepted : error)
         context.fireErrorCaught(error)

@@ -4,11 +4,11 @@ import UserFiles
 
 /// An etcd client's certificate and key, and the CAs that it trusts.
 package struct EtcdCredentials: Sendable {
-    /// The authorities that may vouch for etcd; nil for those of the machine.
+    /// The trusted CAs; nil for the system's CAs.
     var authorityPEM: [UInt8]?
     var certificatePEM: [UInt8]?
     var keyPEM: [UInt8]?
-    /// Takes any certificate of the server.
+    /// Whether to accept any server certificate.
     var skipsVerification = false
 
     package static let none = EtcdCredentials()
@@ -17,7 +17,7 @@ package struct EtcdCredentials: Sendable {
 
     /// Reads PEM files; an empty path stands for none.
     ///
-    /// - Throws: A sentence naming the file that cannot be used.
+    /// - Throws: If a file cannot be used. The message names it.
     package init(
         authority: String, certificate: String, key: String, skipsVerification: Bool = false
     ) throws(EtcdGRPCError) {
@@ -57,10 +57,10 @@ package struct EtcdAddress: Sendable, Hashable, CustomStringConvertible {
     package var port: Int
     package var usesTLS: Bool
 
-    /// `https://192.168.2.204:2379`, `http://[::1]:2379`, or `localhost:2379`, which speaks TLS if the
-    /// client has credentials.
+    /// Parses `https://192.168.2.204:2379`, `http://[::1]:2379` or `localhost:2379`. Without a
+    /// scheme, `usesTLSByDefault` applies.
     ///
-    /// - Throws: A sentence for anything else.
+    /// - Throws: If `text` has any other form.
     package init(_ text: String, usesTLSByDefault: Bool = false) throws(EtcdGRPCError) {
         var rest = Substring(text)
         usesTLS = usesTLSByDefault
@@ -81,8 +81,7 @@ package struct EtcdAddress: Sendable, Hashable, CustomStringConvertible {
         self.port = port
     }
 
-    /// A name or number; one of IPv6 stands in brackets, since it has colons itself (RFC 3986
-    /// §3.2.2).
+    /// Parses a host name or an IP address. An IPv6 address is in brackets (RFC 3986 §3.2.2).
     private static func host(_ text: Substring) -> String? {
         if text.hasPrefix("["), text.hasSuffix("]") {
             let number = String(text.dropFirst().dropLast())

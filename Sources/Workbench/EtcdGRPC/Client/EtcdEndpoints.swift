@@ -9,10 +9,10 @@ import NIOSSL
 /// ```
 ///   etcd1 ✕ refused        etcd2 ● in use        etcd3   tried when etcd2 fails
 /// ```
-/// While no member can be reached, a request waits for one, as long as `timeouts` allows. Once it
-/// was sent, only a read is sent again: a write whose answer is lost may have been carried out.
+/// While no member can be reached, a request waits for one, as long as `timeouts` allows. Only reads
+/// are retried after they were sent, because a write without a response may have been applied.
 ///
-/// Lives outside the simulation, and best on `executor`: Swift's own threads may all be busy.
+/// It runs outside the simulation. Call it on `executor`, since Swift's own threads may all be busy.
 ///
 /// Upstream: etcd client/v3/retry_interceptor.go, with gRPC's `WaitForReady`.
 actor EtcdEndpoints {
@@ -25,13 +25,13 @@ actor EtcdEndpoints {
     nonisolated let executor: EventLoopExecutor
     private var current: EtcdConnection?
     private var opening: Task<Result<EtcdConnection, EtcdGRPCError>, Never>?
-    /// Where the next attempt begins.
+    /// The index of the address to try first.
     private var position = 0
-    /// Whether a member was ever reached: if not, the address or the credentials may be wrong, and
-    /// that is said at once.
+    /// Whether any member was ever reached. If not, a failure is reported at once, because the
+    /// address or the credentials may be wrong.
     private var wasReached = false
 
-    /// `tls` serves the addresses that speak it.
+    /// `tls` is used for the addresses that use TLS.
     init(
         _ addresses: [EtcdAddress], tls: NIOSSLContext?, _ timeouts: EtcdTimeouts,
         on loop: any EventLoop
@@ -44,7 +44,7 @@ actor EtcdEndpoints {
 
     /// An open connection; tries each member once.
     ///
-    /// - Throws: A sentence for the member that was tried last.
+    /// - Throws: The error of the member that was tried last.
     func connection() async throws(EtcdGRPCError) -> EtcdConnection {
         if let current, current.isOpen { return current }
         let task = opening ?? Task(executorPreference: executor) { await self.open() }
@@ -72,9 +72,9 @@ actor EtcdEndpoints {
         return .failure(failure)
     }
 
-    /// Leaves a member that does not answer as it should, unless it is the only one.
+    /// Switches to another member after `failure`, unless there is only one.
     ///
-    /// A member that says why it cannot answer may still finish what else runs on the connection.
+    /// If the member returned an error, the other calls on its connection may still finish.
     func abandon(_ connection: EtcdConnection, after failure: EtcdError) {
         switch failure {
         case .unreachable: connection.close()
@@ -94,7 +94,6 @@ actor EtcdEndpoints {
 
     // MARK: - Calls
 
-    /// Sends the request to a member that responds.
     func call<Request, Response>(
         _ method: EtcdMethod<Request, Response>, _ request: Request, _ metadata: Metadata = [:]
     ) async -> Result<Response, EtcdError> {
@@ -124,7 +123,7 @@ actor EtcdEndpoints {
         }
     }
 
-    /// A read that one of several members leaves unanswered is put to the next.
+    /// The timeout of one attempt. With several members it is shorter for a read, which can be retried.
     private func limit<Request, Response>(
         for method: EtcdMethod<Request, Response>, until end: ContinuousClock.Instant
     ) -> Duration {
@@ -132,13 +131,13 @@ actor EtcdEndpoints {
         return method.isRepeatable && count > 1 ? min(left, Defaults.memberTimeoutMax) : left
     }
 
-    /// Waits a moment; false if the request's time is over then.
+    /// Waits before a retry. Returns false if the request's deadline would pass.
     private func pause(before end: ContinuousClock.Instant) async -> Bool {
         guard ContinuousClock.now + Defaults.retryPause < end else { return false }
         return (try? await Task.sleep(for: Defaults.retryPause)) != nil
     }
 
-    /// An error of the connection, with what the member said when it ended it.
+    /// Adds the member's reason for closing the connection to a connection error.
     nonisolated func described(_ error: EtcdError, _ connection: EtcdConnection) -> EtcdError {
         guard case .unreachable = error, let farewell = connection.farewell else { return error }
         if case .other = farewell { return error }

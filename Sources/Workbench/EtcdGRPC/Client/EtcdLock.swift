@@ -12,14 +12,14 @@ import Synchronization
 ///        └─▶ another's key ─┬─ its lease is renewed: refused
 ///                           └─ its lease runs down: the holder has crashed; wait for the end
 /// ```
-/// Works by the real clock and outside the simulation, which stands still while nobody types.
+/// The lock uses real time and runs outside the simulation, whose clock may be stopped.
 ///
-/// - Invariant: A client of the lock asks nothing of etcd while the lease may have ended: this
-///   machine may have slept, and another process may have come meanwhile.
+/// - Invariant: A client of the lock sends no request while the lease may have expired. This
+///   machine may have slept, and another process may have taken the lock.
 package final class EtcdLock: Sendable {
     private struct State {
         var lease: Int64?
-        /// When the lease was known to be good for its whole time.
+        /// When the lease was last granted or renewed.
         var renewed = ContinuousClock.now
         var renewal: Task<Void, Never>?
         var loss: EtcdError?
@@ -34,7 +34,7 @@ package final class EtcdLock: Sendable {
 
     /// A lock at `key` in the etcd whose members are at `addresses`; not taken yet.
     ///
-    /// - Throws: A sentence if the credentials cannot be used.
+    /// - Throws: If the credentials cannot be used.
     package convenience init(
         _ key: Key, addresses: [EtcdAddress], credentials: EtcdCredentials = .none
     ) throws(EtcdGRPCError) {
@@ -62,11 +62,11 @@ package final class EtcdLock: Sendable {
 
     // MARK: - Taking
 
-    /// Takes the lock, unless this object has it already; the cluster's time stands still meanwhile.
+    /// Takes the lock, unless this object holds it already. The cluster's clock is paused meanwhile.
     ///
-    /// Waits for the lease of a holder that has crashed, and then says so in a sentence to `onWait`.
+    /// If the holder has crashed, this waits for its lease to expire, and passes a notice to `onWait`.
     ///
-    /// - Throws: A sentence that says who has it, or why etcd cannot be asked.
+    /// - Throws: If another process holds the lock, or etcd cannot be reached.
     package func take(
         in simulation: Simulation, onWait: @escaping @Sendable (String) -> Void = { _ in }
     ) async throws(EtcdGRPCError) {
@@ -86,9 +86,9 @@ package final class EtcdLock: Sendable {
             if first.lease != other.lease { first = (other.lease, .now) }
             let watched: Duration = ContinuousClock.now - first.seen
             let lease = try await leaseState(of: other.lease)
-            // One that is not renewed has at least the time less since it was first seen; both are
-            // given in whole seconds. Without a lease the key stays until somebody deletes it.
-            // A lease with nothing left may have ended since the key was read; its key goes with it.
+            // Without a renewal, `watched + left` is at most `granted`, plus a second of rounding.
+            // A key without a lease never expires. A lease with no time left may have just expired,
+            // and then its key is gone too.
             let isRenewed = lease.left > .zero && watched + lease.left > lease.granted + .seconds(1)
             guard other.lease != 0, !isRenewed else {
                 throw EtcdGRPCError(
@@ -112,7 +112,7 @@ package final class EtcdLock: Sendable {
         state.withLock { $0.renewal = task }
     }
 
-    /// Puts the key if there is none; else says whose it is, and under which lease.
+    /// Creates the key if it is absent. Otherwise returns its holder and its lease.
     private func acquire() async throws(EtcdGRPCError) -> (holder: String, lease: Int64)? {
         let read = RangeRequest(.key(key))
         if let present = try await ask(EtcdMethods.range, read).keyValues.first {
@@ -156,14 +156,14 @@ package final class EtcdLock: Sendable {
 
     // MARK: - Holding
 
-    /// Renews the lease after a while; false if the lock is given back or lost.
+    /// Waits, then renews the lease. Returns false if the lock was released or lost.
     private func renew() async -> Bool {
         try? await Task.sleep(for: renewal)
         guard !Task.isCancelled, let lease = state.withLock(\.lease) else { return false }
         let now = ContinuousClock.now
         let answer = await endpoints.call(
             EtcdMethods.leaseKeepAlive, IDMessage(UInt64(bitPattern: lease)))
-        // An etcd that does not answer may do so in a moment.
+        // If etcd does not answer, try again at the next renewal.
         guard case .success(let renewal) = answer else { return true }
         if renewal.timeToLive > 0 {
             state.withLock { $0.renewed = now }
@@ -186,7 +186,7 @@ package final class EtcdLock: Sendable {
         while true {
             let (lease, renewed, loss) = state.withLock { ($0.lease, $0.renewed, $0.loss) }
             if let loss { throw loss }
-            // Not taken yet: a look at the etcd is free.
+            // The lock is not taken yet, so requests are allowed.
             if lease == nil { return }
             let now = ContinuousClock.now
             if now - renewed < .seconds(seconds) { return }
@@ -197,7 +197,7 @@ package final class EtcdLock: Sendable {
 
     // MARK: - Giving back
 
-    /// Gives the lock back; the next process can take it at once.
+    /// Releases the lock, so that the next process can take it at once.
     package func release() async {
         let (lease, renewal) = state.withLock { state in
             defer {
@@ -215,7 +215,7 @@ package final class EtcdLock: Sendable {
 
     private static let heldUntilExit = Mutex<[EtcdLock]>([])
 
-    /// Gives the lock back when the program ends with `exit`; after a crash its lease ends by itself.
+    /// Releases the lock when the program calls `exit`. After a crash, the lease expires by itself.
     package func releaseAtExit() {
         let isFirst = Self.heldUntilExit.withLock { locks in
             locks.append(self)

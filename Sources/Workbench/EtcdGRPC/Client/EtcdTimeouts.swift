@@ -4,14 +4,14 @@
 ///   request ├─ no member reachable ─┼─ asked, no answer yet ─┤      at most `request` in all
 /// ```
 package struct EtcdTimeouts: Sendable {
-    /// For the answer to one request, with the time until a member can be reached.
+    /// The timeout of one request, including the wait for a reachable member.
     package var request: Duration
-    /// For a member's TLS handshake; also for its port to open, if it is the only one.
+    /// The timeout of the TLS handshake. With only one member, also the timeout for connecting.
     package var dial: Duration
     /// After how much silence a connection is tested, and how long the test may take.
     package var keepaliveTime: Duration
     package var keepaliveTimeout: Duration
-    /// For a member with which a watch can go on.
+    /// How long a broken watch waits for a member on which it can resume.
     package var watch: Duration
 
     package init(
@@ -25,14 +25,14 @@ package struct EtcdTimeouts: Sendable {
         self.keepaliveTimeout = keepaliveTimeout
     }
 
-    /// That of an API server, which carries its clients over a restart of etcd.
+    /// The timeouts of an API server. They are long enough to outlast a restart of etcd.
     package static let ofServer = EtcdTimeouts(
         request: Defaults.requestTimeout, dial: Defaults.dialTimeout,
         keepaliveTime: Defaults.keepaliveTime, keepaliveTimeout: Defaults.keepaliveTimeout,
         watch: Defaults.watchResumeMax)
 
-    /// That of etcdctl, by the values of its flags `--command-timeout`, `--dial-timeout`,
-    /// `--keepalive-time` and `--keepalive-timeout`; its watches wait for as long as it takes.
+    /// The timeouts of etcdctl, from its flags `--command-timeout`, `--dial-timeout`,
+    /// `--keepalive-time` and `--keepalive-timeout`. Its watches wait without a limit.
     package static func ofCommand(
         timeout: Duration, dial: Duration, keepaliveTime: Duration, keepaliveTimeout: Duration
     ) -> EtcdTimeouts {

@@ -6,15 +6,14 @@ import Simulation
 /// ```
 ///   put /a, revision 7 ──answered──▶ time held ──── event of revision 7 ────▶ time goes on
 /// ```
-/// Between the two, real time passes; without this, an hour of the cluster's time might too, and
-/// its controllers would act on what they had changed long ago. What others write comes when it
-/// comes.
+/// Real time passes between a write and its event. Without the pause, an hour of simulated time could
+/// pass too, and controllers would act on stale data. Other clients' writes are not waited for.
 final class OwnWrites: Sendable {
     private struct Watched {
         var range: KeyRange
         /// The revision up to which events have come.
         var seen: Int64 = 0
-        /// The revision that time waits for; 0 if it does not wait.
+        /// The revision that the clock waits for; 0 if it is not waiting.
         var awaited: Int64 = 0
     }
     private struct State {
@@ -38,7 +37,7 @@ final class OwnWrites: Sendable {
         return state.value.nextID
     }
 
-    /// Says that the watch has had all events up to `revision`.
+    /// Records that the watch has received all events up to `revision`.
     func saw(_ revision: Int64, on id: Int) {
         guard var watched = state.value.watches[id] else { return }
         watched.seen = max(watched.seen, revision)
@@ -55,7 +54,7 @@ final class OwnWrites: Sendable {
 
     // MARK: - Writes
 
-    /// Holds time for what a transaction has changed.
+    /// Pauses the clock until the watches have delivered the changes of a transaction.
     func note(_ request: TransactionRequest, _ response: TransactionResponse) {
         let keys = Self.changedKeys(request, response)
         for (id, watched) in state.value.watches
@@ -66,7 +65,7 @@ final class OwnWrites: Sendable {
         }
     }
 
-    /// A watch that is broken must not stop the world.
+    /// Resumes the clock after a timeout, so that a broken watch cannot stop the cluster forever.
     private func giveUpInTime(_ id: Int, _ revision: Int64) {
         Task.detached { [self] in
             try? await Task.sleep(for: Defaults.ownWriteMax)

@@ -11,8 +11,8 @@ package import Simulation
 ///                      ▲                                                          │
 ///                      └────────── RemoteWatch ◀──────────────────────────────────┘
 /// ```
-/// The cluster's time stands still while an answer is under way, and after a write until the own
-/// watches show it (`OwnWrites`), so that the cluster sees a store without latency at any pace.
+/// The cluster's clock is paused during a request, and after a write until the cluster's watches
+/// show it (`OwnWrites`). So the cluster sees a store without latency at any pace.
 ///
 /// Differs: leases in a real etcd expire by the wall clock, not by the cluster's clock.
 package final class RemoteEtcd: EtcdService {
@@ -20,7 +20,7 @@ package final class RemoteEtcd: EtcdService {
     let endpoints: EtcdEndpoints
     let metadata: Metadata
     let ownWrites: OwnWrites
-    /// What has to be held for as long as this client is used.
+    /// The lock that must be held while this client is used.
     private let lock: EtcdLock?
 
     private init(
@@ -34,11 +34,11 @@ package final class RemoteEtcd: EtcdService {
         self.lock = lock
     }
 
-    /// A client of the members at `addresses`; connects with the first question.
+    /// A client of the members at `addresses`. It connects at the first request.
     ///
-    /// With a `lock` every question fails once another process has taken that over.
+    /// With a `lock`, every request fails after another process has taken the lock.
     ///
-    /// - Throws: A sentence if the credentials cannot be used.
+    /// - Throws: If the credentials cannot be used.
     package convenience init(
         simulation: Simulation, addresses: [EtcdAddress], credentials: EtcdCredentials = .none,
         timeouts: EtcdTimeouts = .ofServer, lock: EtcdLock? = nil
@@ -48,12 +48,12 @@ package final class RemoteEtcd: EtcdService {
             OwnWrites(simulation), lock)
     }
 
-    /// Its keys may be others' as well.
+    /// Other clients may also write to this etcd.
     package var isShared: Bool { true }
 
-    /// Connects now, so that what is wrong with it can be said at the start.
+    /// Connects now, so that connection problems are reported at start-up.
     ///
-    /// - Throws: A sentence that says why no member can be asked.
+    /// - Throws: If no member can be reached. The message says why.
     package func connect() async throws(EtcdGRPCError) {
         let outcome = await simulation.outside(on: endpoints.executor) {
             [endpoints] () async -> Result<Void, EtcdGRPCError> in
@@ -63,7 +63,7 @@ package final class RemoteEtcd: EtcdService {
             } catch { return .failure(error) }
         }
         try outcome.get()
-        // That a member refuses this client's certificate shows only with the first question.
+        // A rejected client certificate is noticed only at the first request.
         do { _ = try await status() } catch {
             if case .unreachable(let why) = error { throw EtcdGRPCError(why) }
         }
@@ -79,7 +79,7 @@ package final class RemoteEtcd: EtcdService {
         return RemoteEtcd(simulation, endpoints, metadata, ownWrites, lock)
     }
 
-    /// Puts a question; the cluster's time stands still meanwhile.
+    /// Sends a request. The cluster's clock is paused until the response arrives.
     private func call<Request, Response>(
         _ method: EtcdMethod<Request, Response>, _ request: Request
     ) async throws(EtcdError) -> Response {
@@ -133,7 +133,7 @@ package final class RemoteEtcd: EtcdService {
 
     @discardableResult
     package func keepLeaseAlive(_ id: Int64) async throws(EtcdError) -> LeaseRenewal {
-        // A stream of one question is a call like any other.
+        // LeaseKeepAlive is a streaming RPC, but with one message it works like a unary call.
         let renewal = try await call(
             EtcdMethods.leaseKeepAlive, IDMessage(UInt64(bitPattern: id)))
         guard renewal.timeToLive > 0 else { throw .leaseNotFound }
@@ -258,7 +258,7 @@ package final class RemoteEtcd: EtcdService {
 }
 
 extension EtcdEndpoints {
-    /// - Throws: A sentence if the credentials cannot be used.
+    /// - Throws: If the credentials cannot be used.
     init(
         _ addresses: [EtcdAddress], _ credentials: EtcdCredentials, _ timeouts: EtcdTimeouts
     ) throws(EtcdGRPCError) {

@@ -14,7 +14,7 @@ final class RemoteWatch: KeyValueWatch {
     private struct State {
         var failure: EtcdError?
         var isOver = false
-        /// The pump outside; cancelled with the watch.
+        /// The task outside the simulation that reads the stream. It is cancelled with the watch.
         var pump: Task<Void, Never>?
         var requests: AsyncStream<WatchStreamRequest>.Continuation?
     }
@@ -82,7 +82,7 @@ final class RemoteWatch: KeyValueWatch {
         etcd.simulation.removeOutsideSource()
     }
 
-    /// Takes what came; waits while the reader is far behind.
+    /// Queues a response, and waits while the reader is far behind.
     private func deliver(_ response: WatchResponse) async {
         responses.send(response)
         let last = response.events.last?.keyValue.modRevision
@@ -110,8 +110,8 @@ final class RemoteWatch: KeyValueWatch {
                 confirmation.yield(failure)
                 return await conclude(failure, entrance)
             }
-            // What was confirmed once is worth some timeouts; before, each member is asked once, and
-            // once more the one whose old connection may just have ended.
+            // A confirmed watch is retried until its timeout. An unconfirmed one tries each member
+            // once, plus one attempt in case the first connection was stale.
             let now = ContinuousClock.now
             if await position.takeProgress() || failingSince == nil { failingSince = now }
             let isLost = failingSince.map { now - $0 > etcd.endpoints.timeouts.watch } ?? false
@@ -130,7 +130,7 @@ final class RemoteWatch: KeyValueWatch {
         try? await entrance.ask { [self] () throws(EtcdError) in finish(isQuiet ? nil : failure) }
     }
 
-    /// Reads from one member until that ends; says why it did.
+    /// Reads from one member until the stream ends, and returns the reason.
     private func readOnce(
         _ entrance: SimulationEntrance, _ position: WatchPosition,
         _ confirmation: AsyncStream<EtcdError?>.Continuation
@@ -164,7 +164,7 @@ final class RemoteWatch: KeyValueWatch {
             }
             return .unreachable("the stream has ended")
         } catch {
-            // The stream was ended by us; others still talk over the connection.
+            // We cancelled the stream. Keep the connection, because other calls use it.
             if Task.isCancelled { return .cancelled }
             let failure = etcd.endpoints.described(EtcdError(error), connection)
             if failure.isOfTheConnection {
@@ -191,12 +191,12 @@ private actor WatchPosition {
         } else if !response.isCreated {
             request.startRevision = max(request.startRevision, response.header.revision + 1)
         } else if request.startRevision == 0 {
-            // etcd may have taken up the watch before the write of this revision.
+            // The watch may have started before this revision was written, so include it.
             request.startRevision = response.header.revision
         }
     }
 
-    /// Whether anything came since the last time this was asked.
+    /// Whether any response has arrived since the last call.
     func takeProgress() -> Bool {
         defer { hasMoved = false }
         return hasMoved
@@ -204,7 +204,6 @@ private actor WatchPosition {
 }
 
 extension EtcdError {
-    /// Why etcd has cancelled a watch.
     fileprivate init(cancelled response: WatchStreamResponse) {
         if response.compactRevision != 0 {
             self = .compacted(compactRevision: response.compactRevision)

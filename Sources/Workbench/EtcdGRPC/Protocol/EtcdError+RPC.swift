@@ -10,7 +10,7 @@ extension RPCError {
 }
 
 extension EtcdError {
-    /// What an RPC failed with: etcd's error, or gRPC's own in the words of Go's client.
+    /// Converts the error of an RPC to etcd's error, or to gRPC's error with the wording of Go's client.
     init(_ error: any Error) {
         switch error {
         case let error as EtcdError: self = error
@@ -31,7 +31,7 @@ extension EtcdError {
         }
     }
 
-    /// Whether another member, or the same one a moment later, may know better: nothing was decided.
+    /// Whether the error is a timeout or unavailability, so that a retry or another member may succeed.
     ///
     /// Upstream: etcd client/v3/retry.go `isSafeRetryImmutableRPC`.
     var isOfTheConnection: Bool { self == .timeout || grpcCode == .unavailable }

@@ -4,7 +4,7 @@ import NIOCore
 /// An error in serving or reaching etcd, with a message for the user.
 package struct EtcdGRPCError: Error, Sendable, CustomStringConvertible {
     package var description: String
-    /// The same in the words of Go's gRPC, for those who print what etcdctl prints.
+    /// The same error in the wording of Go's gRPC, for output that imitates etcdctl.
     package var goText: String
 
     package init(_ description: String) {

@@ -9,7 +9,7 @@ struct EtcdMethod<Request: Sendable, Response: Sendable>: Sendable {
     let descriptor: MethodDescriptor
     var request: MessageCoding<Request>
     let response: MessageCoding<Response>
-    /// Whether the same question may be put to another member when the first gave no answer.
+    /// Whether the request may be retried on another member if the first one did not answer.
     let isRepeatable: Bool
 
     /// `name` is `KV/Range`, without the package.
@@ -88,7 +88,7 @@ enum EtcdMethods {
     static let roleGet = EtcdMethod<NameMessage, RolePermissions>.read("Auth/RoleGet")
     static let roleList = EtcdMethod<EmptyMessage, NameList>.read("Auth/RoleList")
 
-    /// `Auth/UserAdd` and its kin: one type of request, whose fields depend on the method.
+    /// `Auth/UserAdd` and similar methods. They share one request type, whose fields depend on the method.
     static func auth(_ method: AuthMethod) -> EtcdMethod<AuthChange, HeaderMessage> {
         let name = "\(method)"
         let coding = MessageCoding<AuthChange>(

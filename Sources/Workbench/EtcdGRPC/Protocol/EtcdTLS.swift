@@ -3,14 +3,14 @@ import PKI
 
 /// The two ends of mutual TLS between etcd and its clients.
 enum EtcdTLS {
-    /// BoringSSL offers Ed25519, of which the cluster's own keys are, only to those who ask for it.
+    /// BoringSSL enables Ed25519, which the cluster's keys use, only if it is listed explicitly.
     private static let algorithms: [SignatureAlgorithm] = [
         .ecdsaSecp256R1Sha256, .ed25519, .ecdsaSecp384R1Sha384, .ecdsaSecp521R1Sha512,
         .rsaPssRsaeSha256, .rsaPssRsaeSha384, .rsaPssRsaeSha512, .rsaPkcs1Sha256,
         .rsaPkcs1Sha384, .rsaPkcs1Sha512,
     ]
 
-    /// A server that takes clients with a certificate of one of `authorities` (DER) only.
+    /// A server context that accepts only client certificates signed by one of `authorities` (DER).
     ///
     /// - Throws: NIOSSL's error if certificate or key cannot be read.
     static func serverContext(
@@ -23,7 +23,7 @@ enum EtcdTLS {
         var settings = TLSConfiguration.makeServerConfiguration(
             certificateChain: chain, privateKey: .privateKey(key))
         settings.minimumTLSVersion = .tlsv12
-        // A client that can speak both is no client of gRPC.
+        // Prefer HTTP/1.1, because a client that offers it is not a gRPC client.
         settings.applicationProtocols = offersHTTP1 ? ["http/1.1", "h2"] : ["h2"]
         settings.certificateVerification = .noHostnameVerification
         settings.trustRoots = .certificates(

@@ -6,11 +6,11 @@ import NIOCore
 ///   bytes ──▶ PING ✕ answered here
 ///             HEADERS, DATA, ... ──▶ NIOHTTP2Handler
 /// ```
-/// A peer written with grpc-go measures its bandwidth by a ping after each message that it gets.
-/// nio-http2 takes more than 200 control frames in 30 seconds for an attack and ends the connection,
-/// so that a client would lose etcd after its hundredth request in a row.
+/// A grpc-go peer measures its bandwidth by sending a ping after each message. nio-http2 treats
+/// more than 200 control frames in 30 seconds as an attack and closes the connection. Without this
+/// handler, a client would lose its connection after about a hundred quick requests.
 ///
-/// **Bound** While the peer does not read, pings are passed on, and counted.
+/// While the peer does not read, pings are passed on and counted, so that answers cannot pile up.
 final class PingAnswerer: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     typealias InboundOut = ByteBuffer
@@ -39,15 +39,15 @@ struct PingFilter {
     private static let acknowledged: UInt8 = 1
     private static let pingSize = 8
 
-    /// What has come and cannot be judged yet: less than a frame's head, or than a ping.
+    /// Received bytes that are still too few to classify: a partial frame header or a partial ping.
     private var held = ByteBuffer()
-    /// Bytes of the present frame that are passed on as they come.
+    /// How many bytes of the current frame remain to be passed on unchanged.
     private var passing: Int
 
     /// A client's side of the stream begins with a preface of its own.
     init(behindPreface: Bool) { passing = behindPreface ? Self.prefaceSize : 0 }
 
-    /// What of all that has come is to be passed on, and the frames that answer the rest.
+    /// Splits the input into the bytes to pass on, and the answers to the pings that were removed.
     mutating func take(
         _ bytes: ByteBuffer, canAnswer: Bool
     ) -> (passed: ByteBuffer, answers: ByteBuffer) {
@@ -80,7 +80,7 @@ struct PingFilter {
         return (passed, answers)
     }
 
-    /// Bytes of the frame that `held` begins with; nil if its head is not whole.
+    /// The size of the first frame in `held`; nil if its header is incomplete.
     private var frameSize: Int? {
         guard held.readableBytes >= Self.headSize,
             let high: UInt8 = held.getInteger(at: held.readerIndex),

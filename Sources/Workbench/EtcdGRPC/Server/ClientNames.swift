@@ -6,8 +6,8 @@ import Synchronization
 
 /// The common name of the client certificate on each connection.
 ///
-/// gRPC tells a service the address of the other end and not its certificate; so the name is noted
-/// when TLS is done, and looked up by the address.
+/// gRPC gives a service the peer's address but not its certificate. So the name is recorded after
+/// the TLS handshake, and looked up by the address.
 final class ClientNames: Sendable {
     private let names = Mutex<[String: String]>([:])
 
@@ -55,7 +55,7 @@ final class HandshakeObserver: ChannelInboundHandler {
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) {
-        // Bad TLS, or none: there is nobody to tell.
+        // The TLS handshake has failed, so no error can be sent to the client.
         context.close(promise: nil)
     }
 }

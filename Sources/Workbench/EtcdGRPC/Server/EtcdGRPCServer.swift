@@ -20,13 +20,13 @@ package final class EtcdGRPCServer: Sendable {
     package let port: Int
     private let serving: Task<Void, Never>
 
-    /// Listens on `port`, 0 for any that is free, shows `identity`, and takes clients with a
-    /// certificate of one of `authorities` (DER) only.
+    /// Listens on `port` (0 for any free port), presents `identity`, and accepts only client
+    /// certificates signed by one of `authorities` (DER).
     ///
-    /// `service` is asked for, in the simulation, with every request; `members` are where a list of
-    /// members leads. `pages` answers clients of HTTP/1.1.
+    /// `service` is called in the simulation for every request. `members` has the real addresses
+    /// for member lists. `pages` answers HTTP/1.1 clients.
     ///
-    /// - Throws: A sentence if the port or the identity cannot be used.
+    /// - Throws: If the port or the identity cannot be used.
     package init(
         simulation: Simulation, identity: Identity, authorities: [[UInt8]], port: Int,
         members: ServedMembers = ServedMembers(), pages: PlainAnswer.Source? = nil,

@@ -36,7 +36,7 @@ extension EtcdRPCService {
         }
     }
 
-    /// Each message renews one lease; of one that has ended the answer is a time to live of 0.
+    /// Each message renews one lease. The answer for an expired lease has a time to live of 0.
     private func registerKeepAlive(_ router: inout RPCRouter<some ServerTransport>) {
         let method = EtcdMethods.leaseKeepAlive
         router.registerHandler(
@@ -64,7 +64,7 @@ extension EtcdRPCService {
         }
     }
 
-    /// Requests and answers go their own ways, until the client leaves.
+    /// Requests and responses flow independently until the client disconnects.
     private func registerWatch(_ router: inout RPCRouter<some ServerTransport>) {
         let method = EtcdMethods.watch
         router.registerHandler(
@@ -87,7 +87,7 @@ extension EtcdRPCService {
                                 await session.handle(message)
                             }
                         }
-                        // A client that has said all still listens.
+                        // A client that has closed its sending side still receives events.
                         try await context.cancellation.cancelled
                     }
                     group.addTask {

@@ -21,7 +21,7 @@ struct EtcdRPCService: RegistrableRPCService {
 
     /// The etcd service, acting with the caller's identity.
     ///
-    /// Order: Called in the simulation.
+    /// Call this in the simulation.
     func acting(as caller: EtcdCaller) -> any EtcdService { service().acting(as: caller) }
 
     /// Upstream: etcd server/auth/store.go `AuthInfoFromCtx`, `AuthInfoFromTLS`.

@@ -5,12 +5,12 @@ import NIOSSL
 
 /// Accepts connections on 127.0.0.1 with mutual TLS.
 struct LoopbackListener: HTTP2ServerTransport.ListenerFactory {
-    /// Every connection is on this one.
+    /// The event loop of all connections.
     let loop: any EventLoop
     let tls: NIOSSLContext
     let names: ClientNames
     let port: Int
-    /// Gets the port on which it listens, or why it cannot.
+    /// Completed with the listening port, or with the error of binding it.
     let bound: EventLoopPromise<Int>
     let entrance: SimulationEntrance
     let pages: PlainAnswer.Source?

@@ -1,10 +1,10 @@
 import Etcd
 import Synchronization
 
-/// Under which real address each member is served.
+/// The real address at which each member is served.
 ///
-/// In its own world a member is at `https://192.168.2.204:2379`. A list of members sends real clients
-/// there (`etcdctl endpoint status --cluster`), so what leaves over gRPC names the real ports.
+/// Inside the simulation, a member has an address such as `https://192.168.2.204:2379`. Real clients connect to
+/// the addresses in a member list (`etcdctl endpoint status --cluster`), so gRPC responses name the real ports.
 package final class ServedMembers: Sendable {
     private let addresses = Mutex<[UInt64: String]>([:])
 

@@ -26,7 +26,7 @@ struct SimulationEntrance: Sendable {
                 if !isAdmitted { continuation.resume(returning: .failure(.cancelled)) }
             }
         } onCancel: {
-            // Only the simulation's own thread may touch what a cancelled task waits for.
+            // Cancel inside the simulation, because only its thread may touch the task's state.
             simulation.inject { visit.cancel() }
         }
         return try result.get()

@@ -9,19 +9,17 @@ import Simulation
 ///   handle(create) ──▶ EtcdService.watch ──▶ pump ─┼──▶ queue ──▶ nextResponses ──▶ the client
 ///   handle(cancel)                                ─┘
 /// ```
-/// A pump puts nothing into a queue that is full, so that a slow client costs the bounded buffers
-/// of its watches and nothing else.
+/// A pump waits while the queue is full, so a slow client uses only the bounded buffers of its own watches.
 ///
 /// Upstream: etcd server/etcdserver/api/v3rpc/watch.go.
 final class WatchSession: Sendable {
-    /// The id of an answer that is about no watch.
+    /// The watch ID of a response that belongs to no watch.
     private static let noWatch: Int64 = -1
 
     private struct State {
         var watches: [Int64: any KeyValueWatch] = [:]
         var pumps: [Int64: Task<Void, Never>] = [:]
         var nextID: Int64 = 0
-        /// Why the whole stream has to end.
         var failure: EtcdError?
     }
     private let state: Confined<State>
@@ -59,9 +57,9 @@ final class WatchSession: Sendable {
         }
     }
 
-    /// What is to be sent next: all that waits, one at least; nil once the session is closed.
+    /// Waits for a response, and returns all queued responses; nil once the session is closed.
     ///
-    /// - Throws: `.unavailable` when nobody leads any more, if the client wants to know.
+    /// - Throws: `.unavailable` if the client requires a leader and there is none.
     func nextResponses() async throws(EtcdError) -> [WatchStreamResponse]? {
         let first: WatchStreamResponse?
         do { first = try await queue.next() } catch { throw .cancelled }
@@ -164,7 +162,7 @@ final class WatchSession: Sendable {
 }
 
 extension WatchStreamResponse {
-    /// The same events in messages that a client with gRPC's usual limit can take.
+    /// Splits the events into messages that fit gRPC's default size limit.
     fileprivate func fragments() -> [WatchStreamResponse] {
         var pieces: [WatchStreamResponse] = []
         var piece = self

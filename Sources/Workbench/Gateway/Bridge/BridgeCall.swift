@@ -5,7 +5,7 @@ import Simulation
 /// The gateway's end of one call through a session's bridge: a watch, a log, a command or a connection.
 final class BridgeCall: ByteSource, ByteSink {
     private struct State {
-        /// Unit: bytes in `outputs`.
+        /// The total size of `outputs`. Unit: bytes.
         var backlog = 0
         var unread: ArraySlice<UInt8> = []
         var isStarted = false
@@ -30,7 +30,7 @@ final class BridgeCall: ByteSource, ByteSink {
 
     func submit(_ input: CallInput) { if !outputs.isFinished { onInput(input) } }
 
-    /// The session does not wait for a client, so one that has stopped reading loses its call.
+    /// Queues an output. The session never waits, so the call ends if the client stops reading.
     func take(_ output: CallOutput) {
         if case .end = output { return end() }
         outputs.send(output)
@@ -69,7 +69,7 @@ final class BridgeCall: ByteSource, ByteSink {
 
     // MARK: - Commands
 
-    /// The gateway does not tell if a handshake fails.
+    /// Ends the call if it has not started in time, since the gateway does not report a failed handshake.
     func leave(unlessStartedWithin limit: Duration) {
         simulation.spawn("bridge handshake") { [self] in
             try? await simulation.sleep(for: limit)
@@ -141,7 +141,7 @@ final class BridgeCall: ByteSource, ByteSink {
 }
 
 extension CallOutput {
-    /// Unit: bytes of a stream.
+    /// The size of the stream data in this output. Unit: bytes.
     fileprivate var size: Int {
         switch self {
         case .bytes(let bytes), .errorBytes(let bytes): bytes.count

@@ -10,7 +10,7 @@ import Synchronization
 final class BridgeCalls: ClientBridge {
     private let simulation: Simulation
     private let driver: RealTimeDriver
-    /// DER of the only certificate that is let in. TLS has proved that its sender holds the key.
+    /// The only accepted client certificate, as DER. TLS has verified that the client holds its key.
     private let admitted: [UInt8]
     private let inputs = Mutex<ArraySlice<ClientInput>>([])
     /// What the session's thread has asked for, in order.
@@ -105,7 +105,7 @@ final class BridgeCalls: ClientBridge {
         APIResponse(status: status.code, body: .value(status.value.withKindFirst))
     }
 
-    /// Each connection is a call of its own, since a tunnel does not tell when it ends.
+    /// Each connection is a separate call, because the end of a tunnel is not reported.
     private struct Ports: PodPorts {
         let calls: BridgeCalls
         let request: OutsideRequest

@@ -9,8 +9,8 @@ import Simulation
 ///   sockets ─▶ GatewayListener ─▶ BridgeCalls ── inputs ──▶ the session's thread
 ///              a simulation of its own, at the wall's pace
 /// ```
-/// The gateway waits for clients and follows their pace. It does so in an empty simulation, so that the
-/// session's own depends on nothing but the inputs.
+/// The gateway waits for clients in real time. It uses a separate, empty simulation for that, so
+/// that the session's simulation depends only on the inputs.
 package struct BridgeServer {
     package let bridge: any ClientBridge
     /// `https://127.0.0.1:PORT`.
@@ -19,15 +19,15 @@ package struct BridgeServer {
     package let context: String
     private let listener: GatewayListener
     private let hasStopped = DispatchSemaphore(value: 0)
-    /// Gives the user's context back, and then runs its argument. A second caller waits for the first, so that
-    /// neither ends the process while the other has locked the file.
+    /// Restores the user's kubeconfig context, then runs its argument. A second caller waits for
+    /// the first, so that the process does not exit while the file is locked.
     private let withdraw: @Sendable (() -> Void) -> Void
-    /// They give the user's context back if a signal ends the process.
+    /// Signal handlers that restore the user's context before the process exits.
     private let signals: [any DispatchSourceSignal]
 
-    /// Listens on a free port of 127.0.0.1, and adds credentials that no other run has to the kubeconfig at `path`.
+    /// Listens on a free port of 127.0.0.1, and adds credentials for this run only to the kubeconfig at `path`.
     ///
-    /// - Throws: A sentence if the file is no kubeconfig, or cannot be written.
+    /// - Throws: If the file is not a kubeconfig, or cannot be written.
     package init(kubeconfig path: String) throws(GatewayError) {
         let file = KubeconfigFile(path: path)
         try file.check()
@@ -81,7 +81,7 @@ package struct BridgeServer {
         }
     }
 
-    /// Gives the user's context back, ends the watches in order, and closes the socket.
+    /// Restores the user's context, ends the watches cleanly, and closes the socket.
     package func close() {
         withdraw { for source in signals { source.cancel() } }
         listener.endStreams(listener.driver.stop)

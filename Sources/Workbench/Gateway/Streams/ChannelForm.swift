@@ -11,7 +11,7 @@ import Encoding
 /// Upstream: kubernetes apimachinery/pkg/util/remotecommand/constants.go,
 /// apiserver/pkg/util/wsstream/conn.go.
 struct ChannelForm: Sendable {
-    /// What a subprotocol says beyond the framing.
+    /// The encoding and the version of each subprotocol.
     private static let all: [String: ChannelForm] = [
         "": ChannelForm(isBase64: false, version: 1),
         "channel.k8s.io": ChannelForm(isBase64: false, version: 1),
@@ -20,11 +20,11 @@ struct ChannelForm: Sendable {
         "v4.base64.channel.k8s.io": ChannelForm(isBase64: true, version: 4),
         "v5.channel.k8s.io": ChannelForm(isBase64: false, version: 5),
     ]
-    /// What a client of exec or attach may ask for.
+    /// The subprotocols for exec and attach.
     static let ofCommands = all.keys.sorted()
-    /// What a client of port-forward may ask for.
+    /// The subprotocols for port-forward.
     static let ofPorts = ["", "v4.base64.channel.k8s.io", "v4.channel.k8s.io"]
-    /// The number that announces the end of the stream whose number follows.
+    /// A message on this stream closes the stream whose number is its payload.
     static let endOfStream: UInt8 = 255
 
     let isBase64: Bool
@@ -40,10 +40,10 @@ struct ChannelForm: Sendable {
         self = form
     }
 
-    /// Whether the client can tell the end of its standard input.
+    /// Whether the client can signal the end of its standard input.
     var tellsEnds: Bool { version >= 5 }
 
-    /// Whether the last message is a `Status`; the oldest form knows only texts of errors.
+    /// Whether the last message is a `Status`. Older versions send only an error text.
     var hasStatus: Bool { version >= 4 }
 
     func message(_ stream: UInt8, _ bytes: [UInt8]) -> [UInt8] {

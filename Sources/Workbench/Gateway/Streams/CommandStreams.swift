@@ -23,7 +23,7 @@ struct CommandStreams: Sendable {
 
     /// Runs the command to its end, or until the client leaves.
     func run() async {
-        // Something comes at once, so that the client knows that it is connected.
+        // Send an empty message first, so that the client knows that it is connected.
         let first = command.stdout ? Stream.output : command.stderr ? Stream.error : Stream.status
         guard await port.send(form.message(first, [])) else { return }
         let session: RemoteSession
@@ -41,7 +41,7 @@ struct CommandStreams: Sendable {
         await port.close()
     }
 
-    /// A stream that nobody asked for is read all the same: the command must not stand still.
+    /// Also drain a stream that the client did not request, or the command would block.
     private func pump(_ source: BytePipe, _ isWanted: Bool, _ stream: UInt8) async {
         defer { source.closeReading() }
         while let bytes = try? await source.read(upTo: Defaults.streamReadBytes) {
@@ -68,7 +68,7 @@ struct CommandStreams: Sendable {
         session.abandon()
     }
 
-    /// `{"Width":80,"Height":24}`
+    /// Parses a resize message such as `{"Width":80,"Height":24}`.
     private static func size(_ bytes: [UInt8]) -> TerminalSize? {
         guard let value = try? JSONParser.parse(bytes),
             let columns = value["Width"].int, let rows = value["Height"].int,

@@ -2,7 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// Ports of a pod over a WebSocket in the older way: two streams for each port that the query names.
+/// The older WebSocket protocol for port-forward: two streams for each port in the query.
 ///
 /// ```
 ///   ?ports=80&ports=443      0: data of 80   1: errors of 80   2: data of 443   3: errors of 443
@@ -35,7 +35,7 @@ struct PortChannels: Sendable {
         return numbers
     }
 
-    /// Carries until the client leaves or every connection has ended.
+    /// Forwards data until the client disconnects or every connection has ended.
     func run() async {
         for (index, number) in numbers.enumerated() {
             let bytes = [UInt8(number & 0xff), UInt8(number >> 8)]
@@ -82,8 +82,8 @@ struct PortLink: Sendable {
     let number: Int
     let input: BytePipe
 
-    /// Carries until the server has ended, or `send` says that the client has; gives what the
-    /// client should be told if there was no connection.
+    /// Forwards data until the server closes, or `send` returns false. Returns an error message for
+    /// the client if the connection could not be opened.
     func run(_ send: @Sendable ([UInt8]) async -> Bool) async -> String? {
         let connection: any ByteChannel
         do { connection = try await ports.connect(to: number) } catch { return error.message }
@@ -92,7 +92,7 @@ struct PortLink: Sendable {
         let isTLS = Confined<Bool?>(simulation, nil)
         let upload = simulation.spawn("port input") {
             while let bytes = try? await input.read(upTo: Defaults.streamReadBytes) {
-                // A handshake record of TLS, and in it a ClientHello.
+                // Detect a TLS handshake record that contains a ClientHello.
                 isTLS.value =
                     isTLS.value ?? (bytes.starts(with: [22, 3]) && bytes.dropFirst(5).first == 1)
                 if isTLS.value == true { break }

@@ -3,7 +3,7 @@ import NIOWebSocket
 
 /// Carries the messages of a port as plain bytes, without WebSocket's frames: for SPDY.
 ///
-/// What arrives comes to the port in any pieces.
+/// Incoming bytes are delivered to the port in arbitrary pieces.
 final class ByteStreamHandler: ChannelDuplexHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundIn = WebSocketFrame
@@ -25,7 +25,7 @@ final class ByteStreamHandler: ChannelDuplexHandler {
         context.write(wrapOutboundOut(unwrapOutboundIn(data).data), promise: promise)
     }
 
-    /// The client closes once it has read all ends; it gets a moment for that.
+    /// The client closes after it has read the end of all streams, so give it a moment.
     func triggerUserOutboundEvent(
         context: ChannelHandlerContext, event: Any, promise: EventLoopPromise<Void>?
     ) {

@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// Ports of a pod through SPDY frames inside a WebSocket: what stock kubectl's port-forward speaks.
+/// Port-forward as SPDY frames inside a WebSocket, the protocol that the real kubectl uses.
 ///
 /// ```
 ///   kubectl opens two streams for each connection that it takes, with one requestID:
@@ -41,7 +41,7 @@ final class PortTunnel: Sendable {
         state = Confined(simulation, State())
     }
 
-    /// Carries until the client leaves.
+    /// Forwards data until the client disconnects.
     func run() async {
         port.whenGone { self.closeStreams() }
         while let bytes = await port.receive() {
@@ -108,7 +108,7 @@ final class PortTunnel: Sendable {
         }
     }
 
-    /// The stream with the same number that is of the other kind.
+    /// The other stream of the same request: the error stream for a data stream, and the reverse.
     private func partner(of id: UInt32, _ stream: Stream) -> (UInt32, Stream)? {
         state.value.streams.filter {
             $0.value.requestID == stream.requestID && $0.value.isData != stream.isData
@@ -118,7 +118,7 @@ final class PortTunnel: Sendable {
     private func carry(_ number: Int, data: UInt32, error: UInt32, _ input: BytePipe) async {
         let link = PortLink(simulation: simulation, ports: ports, number: number, input: input)
         let failure = await link.run { bytes in
-            // What was reset is not sent any more.
+            // Stop sending after the stream has been reset.
             guard self.state.value.streams[data] != nil else { return false }
             return await self.send(.data(id: data, bytes: bytes, isFinal: false))
         }

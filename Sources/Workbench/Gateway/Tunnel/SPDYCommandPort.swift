@@ -1,7 +1,7 @@
 import API
 import Simulation
 
-/// The streams of a command as SPDY's streams: what client-go's older executor speaks.
+/// Carries a command's streams over SPDY, the protocol of client-go's older executor.
 ///
 /// ```
 ///   client                                     here, as in ChannelForm v5
@@ -10,7 +10,7 @@ import Simulation
 ///   DATA 3 FIN                           ───▶  ff 00
 ///   DATA 5 "hi"                          ◀───  01 68 69
 /// ```
-/// The client opens one stream for each thing that it wants, and one, `error`, for how it ended.
+/// The client opens each standard stream that it needs, and the stream `error` for the exit status.
 ///
 /// Upstream: client-go tools/remotecommand/v4.go, pkg/kubelet `cri/streaming/remotecommand`.
 final class SPDYCommandPort: MessagePort {
@@ -19,7 +19,7 @@ final class SPDYCommandPort: MessagePort {
         var writer = SPDYWriter()
         /// The streams that are open: `[number of the stream in a message: SPDY's id]`.
         var streams: [UInt8: UInt32] = [:]
-        /// Messages that came with an earlier one.
+        /// Messages that have been parsed but not received yet.
         var inbox: [[UInt8]] = []
     }
     private static let kinds = ["stdin", "stdout", "stderr", "error", "resize"]
@@ -68,7 +68,7 @@ final class SPDYCommandPort: MessagePort {
 
     // MARK: - Frames
 
-    /// Reads what comes next; false if nothing will, or nothing that makes sense.
+    /// Reads the next frames. Returns false if the connection has ended or the data is invalid.
     private func takeFrames() async -> Bool {
         guard let bytes = await port.receive() else { return false }
         let frames: [SPDYFrame]

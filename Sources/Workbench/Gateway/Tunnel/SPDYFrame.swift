@@ -1,4 +1,4 @@
-/// A frame of SPDY/3.1, as far as port-forward speaks it.
+/// A SPDY/3.1 frame. Only the frame types that Kubernetes' streams use are supported.
 ///
 /// ```
 ///   control   1 | version 3 | type     flags | length     what the type has
@@ -14,7 +14,7 @@ enum SPDYFrame: Hashable, Sendable {
     case goAway
     case data(id: UInt32, bytes: [UInt8], isFinal: Bool)
 
-    /// Why the other end cannot be understood.
+    /// Why the peer's data cannot be parsed.
     enum Failure: Error, Hashable, Sendable {
         case tooLarge
         case malformed
@@ -30,9 +30,9 @@ enum SPDYFrame: Hashable, Sendable {
     }
     static let headBytes = 8
     static let finalFlag: UInt8 = 1
-    /// The status of a stream that there is no room for.
+    /// The reset status for a stream that exceeds the limit of streams.
     static let refusedStream: UInt32 = 3
-    /// The status of a stream whose headers say nothing that makes sense.
+    /// The reset status for a stream with invalid headers.
     static let protocolError: UInt32 = 1
 }
 
@@ -42,12 +42,12 @@ struct SPDYHeader: Hashable, Sendable {
     var value: String
 }
 
-/// Reads frames from bytes that come in any pieces.
+/// Parses frames from bytes that arrive in arbitrary pieces.
 struct SPDYReader: Sendable {
     private var pending: [UInt8] = []
     private var headers = SPDYHeaderReader()
 
-    /// Takes more bytes and gives the frames that are whole now.
+    /// Adds bytes, and returns the frames that are now complete.
     mutating func read(_ bytes: [UInt8]) throws(SPDYFrame.Failure) -> [SPDYFrame] {
         pending += bytes
         var frames: [SPDYFrame] = []
@@ -64,7 +64,7 @@ struct SPDYReader: Sendable {
         return frames
     }
 
-    /// Nil for a frame that asks for nothing.
+    /// Parses one frame; nil for a frame that can be ignored.
     private mutating func frame(_ start: Int, _ end: Int) throws(SPDYFrame.Failure) -> SPDYFrame? {
         let body = start + SPDYFrame.headBytes
         let isFinal = pending[start + 4] & SPDYFrame.finalFlag != 0

@@ -11,10 +11,10 @@ import Encoding
 struct SPDYHandshake: Sendable {
     static let upgrade = "SPDY/3.1"
     private static let field = "X-Stream-Protocol-Version"
-    /// What both sides will speak inside of the streams.
+    /// The negotiated version of the stream protocol.
     let version: String
 
-    /// The client's order decides.
+    /// Chooses the client's first protocol version that is among `offered`.
     ///
     /// - Throws: 400 or 403 if nothing is agreed on.
     init(_ request: APIRequest, offered: [String]) throws(Status) {
@@ -35,7 +35,6 @@ struct SPDYHandshake: Sendable {
         version = agreed
     }
 
-    /// The header fields of the answer 101.
     var headers: [(String, String)] {
         [("Connection", "Upgrade"), ("Upgrade", Self.upgrade), (Self.field, version)]
     }

@@ -1,11 +1,11 @@
 import Encoding
 
-/// The header fields of SPDY's streams: one zlib stream for all of a connection, which begins with
-/// a dictionary that both ends know and is flushed behind each block.
+/// The header compression of SPDY. All header blocks of a connection share one zlib stream, which
+/// uses a preset dictionary and is flushed after each block.
 ///
 /// Source: SPDY Protocol draft 3.1, section 2.6.10; RFC 1950.
 enum SPDYHeaders {
-    /// Words that are likely in headers, each with its length before it, and then some texts.
+    /// The preset dictionary: common header words, each preceded by its length, and then some texts.
     static let dictionary: [UInt8] = {
         var bytes: [UInt8] = []
         for word in words {
@@ -20,9 +20,9 @@ enum SPDYHeaders {
     /// Deflate with a window of 32 KiB, and a dictionary.
     static let streamHead: [UInt8] = [0x78, 0xbb]
     static let dictionaryFlag: UInt8 = 0x20
-    /// Unit: bytes that deflate can look back.
+    /// The size of deflate's window. Unit: bytes.
     static let windowBytes = 32_768
-    /// Unit: bytes that the fields of one stream may have.
+    /// The maximum size of one stream's headers. Unit: bytes.
     static let blockBytesMax = 65_536
     static let fieldsMax = 200
 
@@ -103,8 +103,7 @@ struct SPDYHeaderReader: Sendable {
     }
 }
 
-/// Writes blocks of fields, in stored blocks of deflate: nothing is compressed, and anyone who
-/// expects compression can read it.
+/// Writes header blocks as uncompressed (stored) deflate blocks, which every zlib reader accepts.
 struct SPDYHeaderWriter: Sendable {
     private var hasBegun = false
 
@@ -120,7 +119,7 @@ struct SPDYHeaderWriter: Sendable {
             block = SPDYHeaders.streamHead + SPDYWriter.big(SPDYHeaders.dictionaryID)
             hasBegun = true
         }
-        // An empty block behind it is what a flush leaves; readers wait for it.
+        // Append the empty block that a zlib flush writes, because readers wait for it.
         return block + Self.stored(plain) + Self.stored([])
     }
 

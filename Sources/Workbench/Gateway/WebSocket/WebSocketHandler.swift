@@ -1,7 +1,7 @@
 import NIOCore
 import NIOWebSocket
 
-/// Puts the frames of one WebSocket together to messages for its port, and answers pings.
+/// Assembles the frames of one WebSocket into messages for its port, and answers pings.
 ///
 /// ```
 ///            text, binary                 goodbye of either side          its answer, or too late
@@ -12,7 +12,7 @@ final class WebSocketHandler: ChannelDuplexHandler {
     typealias OutboundIn = WebSocketFrame
     typealias OutboundOut = WebSocketFrame
     private let port: WebSocketPort
-    /// The parts so far of a message in several frames.
+    /// The fragments of the current message that have arrived so far.
     private var fragments: [UInt8]?
     private var isClosing = false
 
@@ -44,7 +44,7 @@ final class WebSocketHandler: ChannelDuplexHandler {
         let isContinuation = frame.opcode == .continuation
         guard isContinuation == (fragments != nil) else { return close(context, .protocolError) }
         var message = fragments ?? []
-        fragments = nil  // The parts have one owner while they grow.
+        fragments = nil  // Avoids a copy of the fragments when they grow.
         message += frame.unmaskedData.readableBytesView
         guard message.count <= Defaults.messageBytesMax else {
             return close(context, .messageTooLarge)

@@ -19,10 +19,10 @@ struct WebSocketHandshake: Sendable {
     private static let salt = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11"
     /// The value of `Sec-WebSocket-Accept`.
     let accept: String
-    /// What was agreed on; empty if the client asked for none.
+    /// The negotiated subprotocol; empty if the client asked for none.
     let subprotocol: String
 
-    /// `offered` are the subprotocols, the client's order decides; empty stands for none at all.
+    /// Chooses the client's first subprotocol that is among `offered`. An empty string means none.
     init(_ request: APIRequest, offered: [String]) throws(Refusal) {
         guard request.method == "GET" else { throw Refusal(405, "bad method") }
         let words = Self.words(request.headers.all("Connection").joined(separator: ","))
@@ -46,7 +46,6 @@ struct WebSocketHandshake: Sendable {
         accept = Base64.encode(Digest.sha1.bytes(of: Array((key + Self.salt).utf8)))
     }
 
-    /// The header fields of the answer 101.
     var headers: [(String, String)] {
         var fields = [
             ("Upgrade", "websocket"), ("Connection", "Upgrade"), ("Sec-WebSocket-Accept", accept),

@@ -15,7 +15,7 @@ final class WebSocketPort: Sendable {
     private let client: ResponseChannel
     private let opcode: WebSocketOpcode
     private let inbox: Mailbox<[UInt8]>
-    /// Unit: bytes in the inbox, with something for each message.
+    /// The size of the inbox, plus `messageOverhead` for each message. Unit: bytes.
     private let inboxBytes: Confined<Int>
 
     /// `isText` says in which kind of frames messages are sent.
@@ -51,12 +51,12 @@ final class WebSocketPort: Sendable {
         return true
     }
 
-    /// Ends the connection in order, after what was sent.
+    /// Closes the connection cleanly, after the pending messages.
     func close() {
         client.pipeline?.triggerUserOutboundEvent(CloseOrder(code: .normalClosure), promise: nil)
     }
 
-    /// Sets the task that starts when the client leaves; at once if it has.
+    /// Sets an action to run when the client disconnects, or at once if it already has.
     func whenGone(_ action: @escaping @Sendable () -> Void) { client.whenGone(action) }
 
     // MARK: - For the connection
@@ -69,10 +69,9 @@ final class WebSocketPort: Sendable {
         inbox.send(message)
     }
 
-    /// Marks the end of the client's input.
     func endInput() { inbox.finish() }
 
-    /// Makes the tasks that wait for room look again.
+    /// Wakes the tasks that wait until the connection is writable.
     func wakeWriters() { client.wakeWriters() }
 }
 

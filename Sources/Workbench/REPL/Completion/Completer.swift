@@ -1,7 +1,7 @@
 import Kubectl
 import Userland
 
-/// Completes the word at the cursor, as the shell in front and kubectl would read it.
+/// Completes the word at the cursor, using the syntax of the foreground shell and of kubectl.
 ///
 /// It is pure: what it knows of files, programs and the cluster comes from a `CompletionContext`.
 ///
@@ -92,7 +92,7 @@ package struct Completer {
         return typed.partial.hasPrefix("-") ? [] : files(typed.partial)
     }
 
-    /// The next word of a program's own commands; nil if it has none.
+    /// Returns the subcommands that can follow the words `rest`; nil if `program` has no subcommands.
     private func subcommands(of program: String, _ rest: [String]) -> [String]? {
         let paths = context.subcommands(of: program).map { $0.split(separator: " ") }
         guard !paths.isEmpty else { return nil }

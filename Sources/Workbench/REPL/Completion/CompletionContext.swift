@@ -16,11 +16,11 @@ package protocol CompletionContext {
     /// What is in a folder, sorted; nothing if it cannot be read.
     func entries(of folder: String) -> [CompletionEntry]
 
-    /// What the shell puts in a word's place when a command begins with it.
+    /// Returns the expansion of the shell alias `word`, or nil if `word` is not an alias.
     func alias(_ word: String) -> String?
 
-    /// What may follow a program's name, for those that have words of their own: `clock` has
-    /// `pace real`.
+    /// Returns the subcommands of `program`. A subcommand may have several words, such as
+    /// `pace real` for `clock`.
     func subcommands(of program: String) -> [String]
 
     /// The cluster as kubectl sees it from here.

@@ -18,7 +18,7 @@ struct TypedWords: Equatable {
     private(set) var quote: Character?
     /// Whether a redirection wants a file here.
     private(set) var isRedirection = false
-    /// The words behind the cursor, up to the command's end.
+    /// The words after the cursor, up to the command's end.
     private(set) var after: [String] = []
 
     /// Words that can come before a command's name.

@@ -44,7 +44,7 @@ package final class PipedSession {
             terminal = labSession.session.terminal(name)
             if terminal.hasEnded { break }
             enter(line, at: name)
-            // When a lab's shell has ended, the session before it may have come back.
+            // Leaving a lab's shell may have restored the previous session. If so, keep reading.
             let isBack = labSession.session.existingTerminal(name) !== terminal
             if terminal.hasEnded, name.isEmpty, !isBack { break }
         }

@@ -19,7 +19,7 @@ final class ProcessSnapshots<Mark, Message: Codable> {
         let mark: Mark
         let process: pid_t
         let socket: Int32
-        /// The processor time that a replay would need to get there. Unit: microseconds.
+        /// The processor time that a replay needs to reach this snapshot. Unit: microseconds.
         let work: Int
     }
 
@@ -30,7 +30,7 @@ final class ProcessSnapshots<Mark, Message: Codable> {
     /// The work that was done before `start`. Unit: microseconds.
     private var work = 0
 
-    /// What each snapshot was taken at, oldest first.
+    /// The mark of each snapshot, oldest first.
     var marks: [Mark] { snapshots.map(\.mark) }
 
     /// Restarts the count of work, because `undo` would not replay the work done so far.
@@ -39,7 +39,7 @@ final class ProcessSnapshots<Mark, Message: Codable> {
     /// Whether replaying the time since the last snapshot would keep the learner waiting.
     var isDue: Bool { Duration.microseconds(clock() - start) >= Defaults.snapshotInterval }
 
-    /// Takes a snapshot and returns nil; returns again with the message of each `restore`.
+    /// Takes a snapshot, and returns nil. After a `restore`, returns again in the snapshot with the message.
     func take(at mark: Mark) -> Message? {
         work += clock() - start
         defer { countFromNow() }
@@ -71,7 +71,7 @@ final class ProcessSnapshots<Mark, Message: Codable> {
         _exit(0)
     }
 
-    /// Returns nil in the prompt, and in the copy the message that wakes it.
+    /// Forks a snapshot. Returns nil in the prompt. The snapshot waits, and returns the message that wakes it.
     private func leaveCopy(at mark: Mark) -> Message? {
         guard let ends = Sockets.pair() else { return nil }
         let isCopy = SnapshotKeeper.forkSibling()
@@ -99,11 +99,11 @@ final class ProcessSnapshots<Mark, Message: Codable> {
         return message
     }
 
-    /// A snapshot whose stream ends without a message exits.
+    /// Ends the snapshot at `index` by closing its stream without a message.
     private func end(_ index: Int) {
         let socket = snapshots.remove(at: index).socket
         shutdown(socket, Int32(SHUT_WR))
-        // Its memory counts until it is gone.
+        // Wait until the snapshot has exited, because it uses memory until then.
         var byte: UInt8 = 0
         while recv(socket, &byte, 1, 0) < 0, errno == EINTR {}
         close(socket)

@@ -16,9 +16,9 @@ final class SessionSnapshots {
 
     private struct Message: Codable {
         let rewind: Rewind
-        /// Typed lines stay in the line editor's history, although they are taken back.
+        /// The typed lines, which stay in the line editor's history even if `undo` reverts them.
         let typed: [String]
-        /// The lines that were pasted behind the `undo`.
+        /// The lines that were pasted after the `undo`.
         let pasted: [String]
     }
 

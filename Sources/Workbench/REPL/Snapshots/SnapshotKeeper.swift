@@ -51,7 +51,7 @@ package enum SnapshotKeeper {
             while middle > 0, waitpid(middle, nil, 0) < 0, errno == EINTR {}
             return false
         }
-        // The system gives an orphan to the keeper.
+        // Fork again and exit, so that the kernel makes the keeper the new process's parent.
         let parent = getpid()
         if OwnProcess.makeCopy() != 0 { _exit(0) }
         while getppid() == parent { usleep(1000) }
@@ -73,7 +73,7 @@ package enum SnapshotKeeper {
     private static func keep(_ first: pid_t, successors: Int32, _ settings: TerminalSettings)
         -> Never
     {
-        // The keys reach all processes of the job, and are meant for the prompt.
+        // Ignore keyboard signals, which reach the whole job but are meant for the prompt.
         for number in [SIGINT, SIGQUIT, SIGTSTP] { signal(number, SIG_IGN) }
         var prompt = first
         while true {

@@ -8,7 +8,7 @@ import PodNetwork
 import Settings
 import Simulation
 
-/// From the API server's flags to its configuration, with upstream's messages.
+/// Converts the API server's flags to its configuration. Errors have upstream's wording.
 ///
 /// Upstream: kubernetes cmd/kube-apiserver/app/options/validation.go, pkg/kubeapiserver/options.
 extension APIServerComponent {
@@ -184,7 +184,8 @@ extension APIServerComponent {
         return AuditLog(policy) { try? process.files.append(file, $0) }
     }
 
-    /// Parses the YAML file at `path`. Messages begin with `context`, and `reading` if it cannot be read.
+    /// Parses the YAML file at `path`. Error messages begin with `context`, followed by `reading`
+    /// if the file cannot be read.
     private func parse<Parsed>(
         _ path: String, context: String, reading: String, _ parse: (Value) throws -> Parsed
     ) throws -> Parsed {

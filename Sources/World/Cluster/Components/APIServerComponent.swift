@@ -27,7 +27,7 @@ struct APIServerComponent: Component {
 
     private var cluster: Cluster { start.cluster }
 
-    /// The machine from which it calls kubelets and webhooks.
+    /// The network of the machine from which the API server calls kubelets and webhooks.
     private var host: NetworkNamespace { start.process.network.host ?? start.process.network }
 
     func run() async throws {
@@ -52,14 +52,14 @@ struct APIServerComponent: Component {
         await start.log(.info, "server.go:150", "Version: \(start.version)")
         let etcd = try await connect(etcdClient)
         var store: any KeyValueStore = etcd.clusterService
-        // The client of an external group finds the way to a member for each request.
+        // With external etcd members, the client chooses a route for each request instead.
         if let route = etcd.route, cluster.etcdGroup?.isStacked != false {
             store = ConnectedStore(base: store, route: route)
         }
         let server = APIServerProcess(
             simulation: cluster.simulation,
             store: cluster.topology.isStacked
-                ? PatientStore(base: store, simulation: cluster.simulation) : store,
+                ? RetryingStore(base: store, simulation: cluster.simulation) : store,
             configuration: configuration, kubelets: kubelets,
             webhooks: cluster.webhooks.calling(from: host),
             traces: cluster.sharedTraces)
@@ -94,7 +94,7 @@ struct APIServerComponent: Component {
         for fields in UnsimulatedFields.all {
             server.registry.onNewSpec(of: fields.resource) {
                 [notes = cluster.settingNotes] object in
-                // What Kubarium's own manifests have there is no news for a learner.
+                // Kubarium's own manifests also use such fields; do not report those to the learner.
                 if ["kube-system", "csi"].contains(object["metadata"]["namespace"]) { return }
                 for name in fields.used(by: object) { notes.announce(name, of: fields.kind) }
             }
@@ -137,7 +137,7 @@ struct APIServerComponent: Component {
         return nil
     }
 
-    /// Tries with gRPC's back-off.
+    /// Connects to etcd, and retries with gRPC's back-off.
     private func connect(_ dialer: EtcdDialer) async throws -> EtcdPort {
         let simulation = cluster.simulation
         let deadline = simulation.now.advanced(by: Defaults.etcdDialTimeout)
@@ -150,14 +150,14 @@ struct APIServerComponent: Component {
         throw ClusterError("context deadline exceeded")
     }
 
-    /// - Throws: When etcd has started anew, and is no longer the one that `first` was.
+    /// - Throws: When etcd has restarted and is unreachable or has different data than `first`.
     private func follow(_ first: EtcdPort, _ dialer: EtcdDialer, for server: APIServerProcess)
         async throws
     {
         while true {
             try await cluster.etcdStarts.wait()
             guard let port = await dial(dialer) else {
-                // The member that has started may be another node's.
+                // The etcd member that has started may be on another node.
                 if cluster.topology.isStacked { continue }
                 throw ClusterError("lost the connection to etcd")
             }
@@ -199,7 +199,7 @@ final class ServingCertificate: Sendable {
         loaded = Confined(simulation, (Self.text(start), identity.chain))
     }
 
-    /// DER, leaf first. Files that are no pair leave the last good certificate in place.
+    /// DER, leaf first. If the certificate and key files do not match, the last valid chain is kept.
     var chain: [[UInt8]] {
         TypedWork.apart {
             let text = Self.text(start)

@@ -9,18 +9,18 @@ import Settings
 import Simulation
 import Userland
 
-/// A program of the cluster's own, whose flags a `SettingTable` declares.
+/// A program of the cluster itself, such as `kube-scheduler`. A `SettingTable` declares its flags.
 protocol Component: Sendable {
     static var table: SettingTable { get }
     init(_ start: ComponentStart)
     /// Runs until the task is cancelled.
     ///
-    /// - Throws: Why it ends before that.
+    /// - Throws: If the component fails before it is cancelled.
     func run() async throws
 
-    /// The least that it needs to start; a lower limit gets it killed. Unit: bytes.
+    /// The memory needed to start. With a lower limit the container is killed. Unit: bytes.
     static var leastMemory: Int { get }
-    /// The words that are read as flags.
+    /// The arguments to parse as flags.
     static func words(of process: Process, in cluster: Cluster) -> [String]
     /// What `--version` prints.
     static func versionText(_ version: String) -> String
@@ -41,7 +41,7 @@ extension Component {
     }
 }
 
-/// Ends a component with a line that is whole already.
+/// An error that ends a component and logs `line` without further formatting.
 struct ComponentExit: Error {
     let line: String
     var status: Int32 = 1
@@ -50,7 +50,7 @@ struct ComponentExit: Error {
 /// Runs a component as a container's program.
 struct ComponentRunner<Kind: Component>: Program {
     let cluster: Cluster
-    /// That of the image.
+    /// The version of the image.
     let version: String
 
     func run(_ process: Process) async -> Int32 {
@@ -99,7 +99,8 @@ struct ComponentStart: Sendable {
         await write(Klog.line(severity, at: process.simulation.now, source, text))
     }
 
-    /// Tells the log and the prompt which settings are not simulated. Order: After the file is added.
+    /// Reports the settings that are not simulated, in the log and at the prompt. Call it after the
+    /// configuration file has been added to `settings`.
     ///
     /// - Throws: For a setting that is refused.
     func announceUnsimulated() async throws {
@@ -112,7 +113,7 @@ struct ComponentStart: Sendable {
 
     // MARK: - Files
 
-    /// - Throws: Go's message, after `context`.
+    /// - Throws: Go's error message, prefixed with `context`.
     func read(_ path: String, context: String = "") throws(ClusterError) -> String {
         do throws(FileError) {
             let bytes = try process.files.read(process.resolve(path))
@@ -138,7 +139,7 @@ struct ComponentStart: Sendable {
         }
     }
 
-    /// DER of the certificates in the file that `flag` names; none without the flag.
+    /// The DER certificates in the file that `flag` names; empty if the flag is not set.
     func authorities(_ flag: String, context: String = "") throws(ClusterError) -> [[UInt8]] {
         guard let path = settings.text(flag) else { return [] }
         let found = PEM.decode(try read(path, context: context), type: "CERTIFICATE")
@@ -181,7 +182,7 @@ struct ComponentStart: Sendable {
         }
     }
 
-    /// Listens where `--bind-address` and `--secure-port` say.
+    /// Listens on the address of `--bind-address` and the port of `--secure-port`.
     func listenSecurely(on port: Int) throws(ClusterError) -> Listener {
         let address = settings.text("--bind-address").flatMap { IPv4Address($0) } ?? .any
         guard (1...65_535).contains(port) else {

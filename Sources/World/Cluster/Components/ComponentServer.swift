@@ -16,15 +16,15 @@ import Simulation
 ///   /healthz (/livez /readyz)     anybody
 ///   /metrics /metrics/slis        users that the API server authorizes to `get` that path
 /// ```
-/// kubeadm lets them listen on 127.0.0.1 only: they are asked on the host itself or through
-/// `kubectl port-forward`.
+/// kubeadm binds these ports to 127.0.0.1, so they are reachable only from the host itself or
+/// through `kubectl port-forward`.
 ///
 /// Upstream: kubernetes cmd/kube-scheduler/app/server.go, cmd/kube-controller-manager/app/serve.go.
 struct ComponentServer: Sendable {
     private let start: ComponentStart
     /// Nil for `--secure-port=0`.
     private let listener: Listener?
-    /// Those that ask the API server who a client is, and what it may do.
+    /// The clients that ask the API server to authenticate and to authorize a caller.
     private let clients: (authentication: KubeClient?, authorization: KubeClient?)
     private let clientAuthorities: [[UInt8]]
     private let started: SimulatedInstant
@@ -57,7 +57,7 @@ struct ComponentServer: Sendable {
         listener = port == 0 ? nil : try start.listenSecurely(on: port)
     }
 
-    /// Answers as long as `work` goes on. `reports` are the checks of `/healthz` and the like.
+    /// Serves requests while `work` runs. `reports` returns the checks of `/healthz` and similar paths.
     func serve(
         reports: @escaping @Sendable () -> [Report],
         metrics: @escaping @Sendable () -> [MetricFamily], during work: () async throws -> Void

@@ -6,8 +6,8 @@ import Simulation
 /// Requests of one controller under its own service account, as
 /// `kube-controller-manager --use-service-account-credentials` makes them.
 ///
-/// The account is created and its token asked for with the manager's own identity, at the first
-/// request; a new token is asked for when the old one has little left or is refused.
+/// At the first request, the manager's own identity creates the account and requests a token. The
+/// token is renewed when it is about to expire or has been rejected.
 final class ControllerCredentials: APITransport, Sendable {
     private let account: String
     private let base: any APITransport

@@ -41,7 +41,7 @@ struct ControllerManagerComponent: Component {
                 lease: settings.text("--leader-elect-resource-name") ?? component.name,
                 component: component.name, host: start.process.network.name, releasesLease: false),
             start.process, client: manager, isWanted: settings.bool("--leader-elect") ?? true,
-            farewell: ("controllermanager.go:343", "\"leaderelection lost\""))
+            lossMessage: ("controllermanager.go:343", "\"leaderelection lost\""))
         try await server.serve(
             reports: { [("healthz", [(name: "leaderElection", isOK: true)])] },
             metrics: { component.metrics + [counter.metrics, election.metrics] },
@@ -124,7 +124,7 @@ struct ControllerManagerComponent: Component {
             })
     }
 
-    /// What nodes get for their pods: the first blocks of `--cluster-cidr` that no Service is in.
+    /// The pod CIDRs for nodes: the first blocks of `--cluster-cidr` outside the Service range.
     private func podRanges() throws -> [String] {
         let text = settings.text("--cluster-cidr") ?? ""
         guard text.contains("/"), let block = IPv4Block(text) else {

@@ -120,7 +120,7 @@ struct EtcdComponent: Component {
         }
     }
 
-    /// - Throws: When the member is no longer one of its cluster.
+    /// - Throws: When this member has been removed from the etcd cluster.
     private func waitForRemoval(of disk: Int) async throws {
         let checks = Routine(cluster.simulation, .check, every: .seconds(1))
         repeat {
@@ -134,7 +134,7 @@ struct EtcdComponent: Component {
 
     // MARK: - Ports
 
-    /// The certificates that the flags beginning with `prefix` name; nil without them.
+    /// The TLS settings from the flags that begin with `prefix`; nil if those flags are not set.
     private func tls(_ prefix: String, requiresClients: Bool = false) throws -> EtcdTLS? {
         let identity = try start.identity(prefix + "cert-file", prefix + "key-file")
         let authorities = try start.authorities(prefix + "trusted-ca-file")
@@ -187,7 +187,7 @@ struct EtcdComponent: Component {
         }
         await HTTPServer(simulation, tls: options) { request, connection in
             let chain = connection.tlsSession?.peerCertificateChain ?? []
-            // A client without a good certificate gets no answer.
+            // A client without a valid certificate gets no response.
             do { _ = try tls?.name(ofClient: chain, now: simulation.now) } catch {
                 return HTTPResponse(status: 0)
             }
@@ -197,7 +197,7 @@ struct EtcdComponent: Component {
 
     // MARK: - Data
 
-    /// A directory that has data knows its members; only a new one takes them from the flags.
+    /// Only a new data directory takes its members from the flags; an existing one has them stored.
     private func checkMembers(_ name: String, isNew: Bool) throws {
         let own = settings.list("--initial-advertise-peer-urls") ?? ["http://localhost:2380"]
         guard let list = settings.text("--initial-cluster"), isNew else { return }
@@ -218,7 +218,7 @@ struct EtcdComponent: Component {
         }
     }
 
-    /// The machine, if this is the member of a stacked etcd that the others find there.
+    /// The node of this process, if the process is a stacked etcd member on the host network.
     private var stackedNode: ClusterNode? {
         guard cluster.stackedEtcd != nil, let node = cluster.node(start.process.network.name),
             node.network === start.process.network
@@ -265,7 +265,7 @@ struct EtcdComponent: Component {
         }
     }
 
-    /// Keeps the store's data in its own directories, and then gives it those of `snapshot`.
+    /// Saves the store's data in its current data directories, then loads `snapshot` into the store.
     private func replaceStore(by snapshot: [UInt8]?) throws {
         if let snapshot { _ = try SnapshotStatus(of: snapshot) }
         let own = try cluster.store.snapshotFile()

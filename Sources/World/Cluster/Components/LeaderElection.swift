@@ -15,16 +15,16 @@ struct LeaderElection: Sendable {
     private let configuration: LeaderElector.Configuration
     private let elector: LeaderElector?
     /// What is logged when leadership is lost, with its place in upstream's code.
-    private let farewell: (source: String, text: String)
+    private let lossMessage: (source: String, text: String)
 
     init(
         _ configuration: LeaderElector.Configuration, _ process: Process, client: KubeClient,
         isWanted: Bool,
-        farewell: (source: String, text: String)
+        lossMessage: (source: String, text: String)
     ) {
         self.process = process
         self.configuration = configuration
-        self.farewell = farewell
+        self.lossMessage = lossMessage
 
         elector =
             isWanted
@@ -34,7 +34,7 @@ struct LeaderElection: Sendable {
             : nil
     }
 
-    /// Whether it has reached the API server, and waits until another is gone.
+    /// Whether this process has reached the API server and waits for another leader's lease to end.
     var isWaiting: Bool { elector?.isFollower ?? false }
 
     var metrics: MetricFamily {
@@ -47,7 +47,7 @@ struct LeaderElection: Sendable {
 
     /// Runs `work` until the process ends.
     ///
-    /// - Throws: When the lease is lost: the process must end, since another may work already.
+    /// - Throws: When the lease is lost. The process must exit, since a new leader may be active.
     func run(_ work: @escaping @Sendable () async -> Void) async throws(ComponentExit) {
         guard let elector else { return await work() }
         if configuration.releasesLease {
@@ -58,6 +58,7 @@ struct LeaderElection: Sendable {
         }
         guard await elector.run(work) == .lost else { return }
         throw ComponentExit(
-            line: Klog.line(.error, at: process.simulation.now, farewell.source, farewell.text))
+            line: Klog.line(
+                .error, at: process.simulation.now, lossMessage.source, lossMessage.text))
     }
 }

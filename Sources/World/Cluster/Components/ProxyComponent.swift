@@ -11,7 +11,7 @@ import Simulation
 /// Upstream: kubernetes cmd/kube-proxy/app/server.go.
 struct ProxyComponent: Component {
     static let table = SettingTable.proxy
-    /// The last version that has mode userspace.
+    /// The last version of kube-proxy that has the userspace mode.
     static let oldVersion = "v1.25.16"
     let start: ComponentStart
 
@@ -24,7 +24,7 @@ struct ProxyComponent: Component {
         let host = start.process.network
         guard host.host == nil else { throw ClusterError("kube-proxy needs hostNetwork: true") }
         if let path = start.settings.text("--config") {
-            // The file replaces the flags.
+            // With a configuration file, the corresponding flags are ignored.
             start.settings.dropFlagsForFields()
             for name in try add(start.read(path, context: "failed complete: "), to: &start.settings)
             {

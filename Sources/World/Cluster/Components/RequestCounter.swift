@@ -22,7 +22,7 @@ final class RequestCounter: Sendable {
 
     var metrics: MetricFamily { family.value }
 
-    /// A way to the server whose requests are counted.
+    /// Wraps `transport` so that its requests are counted.
     func counting(_ transport: any APITransport) -> any APITransport {
         CountedTransport(base: transport, counter: self)
     }

@@ -36,7 +36,7 @@ struct SchedulerComponent: Component {
                 component: configuration.profiles[0].name, host: host, releasesLease: true),
             start.process, client: client,
             isWanted: settings.bool("leaderElection.leaderElect") ?? true,
-            farewell: ("server.go:319", "\"Leaderelection lost\""))
+            lossMessage: ("server.go:319", "\"Leaderelection lost\""))
         try await server.serve(
             reports: { Self.reports(isSynced: election.isWaiting || component.isReady) },
             metrics: { component.metrics + [counter.metrics, election.metrics] },

@@ -3,23 +3,23 @@ import Kubeadm
 import Machine
 import Simulation
 
-/// What the owner of a cluster has to know about its data folder.
+/// Saving a cluster to its data folder, and restoring it.
 extension Cluster {
     /// Writes the changed files and images to the data folder; does nothing without one.
     ///
-    /// Returns a sentence if it cannot write. The cluster saves by itself whenever its simulation
-    /// pauses, so call this to learn the result, and after changing files from outside.
+    /// Returns an error message if writing fails. The cluster also saves automatically whenever its
+    /// simulation pauses. Call this to get the result, or after changing files from outside.
     package func saveDisks() -> String? {
         do { try disks?.save() } catch { return error.description }
         return nil
     }
 
-    /// Sets who is told when the cluster's own saves begin to fail. Order: After `boot`.
+    /// Sets the handler that is called when automatic saves start to fail. Call it after `boot`.
     package func onSaveFailure(_ report: @escaping @Sendable (String) -> Void) {
         disks?.onFailure(report)
     }
 
-    /// Adds what the data folder holds to the machines, and keeps it up to date from now on.
+    /// Restores the machines' files from the data folder, and turns on automatic saving.
     func restoreDisks(from directory: String) throws(ClusterError) {
         let kept = try KeptDisks(directory: directory, self)
         disks = kept

@@ -18,8 +18,8 @@ import UserFiles
 /// etcd's lock on the folder keeps other processes out.
 ///
 /// **Invariants**
-/// 1. A commit is whole or absent after a kill or a power cut (SQLite's rollback journal).
-/// 2. A file that is refused is not changed.
+/// 1. After a kill or a power cut, a commit is either complete or absent (SQLite's journal).
+/// 2. A file that is rejected as damaged or too new is not modified.
 final class DiskFile: Sendable {
     /// One row, without its store.
     struct Row {
@@ -31,9 +31,9 @@ final class DiskFile: Sendable {
     /// One change of the rows.
     enum Edit {
         case set(store: String, Row)
-        /// Drops the parts of a name from `part` on.
+        /// Deletes the rows of `name` whose part number is `from` or higher.
         case drop(store: String, name: String, from: Int = 0)
-        /// Drops a path and all below it.
+        /// Deletes the rows of a path and of everything below it.
         case dropTree(store: String, path: String)
     }
 
@@ -51,7 +51,7 @@ final class DiskFile: Sendable {
         path = "\(directory)/\(Self.name)"
         do {
             if !FileManager.default.fileExists(atPath: path) {
-                // Written whole, so that an empty file is always damage and never a beginning.
+                // The file is created atomically, so an empty file always means damage.
                 try PrivateFolder(directory).write(try Self.emptyDatabase(), to: Self.name)
             }
             database = try SQLiteDatabase(path: path)
@@ -74,9 +74,9 @@ final class DiskFile: Sendable {
         }
     }
 
-    /// Gives all rows to `body`, by store, and in each sorted by name and part.
+    /// Passes all rows to `body`, grouped by store and sorted by name and part.
     ///
-    /// - Throws: A sentence that names the file if it is damaged or newer, or if `body` throws.
+    /// - Throws: If the file is damaged or from a newer release, or if `body` throws.
     func load(_ body: ([String: [Row]]) throws -> Void) throws(ClusterError) {
         do {
             try body(
@@ -116,9 +116,9 @@ final class DiskFile: Sendable {
         return stores
     }
 
-    /// Makes all edits, or none.
+    /// Applies all edits in one transaction.
     ///
-    /// - Throws: A sentence that names the file.
+    /// - Throws: If writing fails. The message names the file.
     func commit(_ edits: [Edit]) throws(ClusterError) {
         guard !edits.isEmpty else { return }
         do {
@@ -167,7 +167,7 @@ final class DiskFile: Sendable {
 
     // MARK: - Saying what is wrong
 
-    /// Rows that Kubarium cannot have written.
+    /// An error for rows whose content is invalid.
     struct Damage: Error, CustomStringConvertible {
         let description: String
 

@@ -7,7 +7,7 @@ import Simulation
 /// Part 0 describes the path. A file's content follows in blocks, so that appending to a log or
 /// changing a page of a database writes only those blocks.
 enum FileRows {
-    /// The numbers are stored.
+    /// The raw values are stored on disk and must not change.
     private enum Kind: UInt64 {
         case absent = 0
         case directory = 1
@@ -16,7 +16,7 @@ enum FileRows {
         case link = 4
     }
 
-    /// The edits of the rows in `store` for those of an overlay.
+    /// Converts the edits of an overlay to edits of the rows in `store`.
     static func edits(_ changes: [FileOverlay.Edit], in store: String) -> [DiskFile.Edit] {
         changes.flatMap { change -> [DiskFile.Edit] in
             switch change {

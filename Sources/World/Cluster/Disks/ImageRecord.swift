@@ -5,14 +5,14 @@ import Machine
 /// An image without its files, as a `DiskFile` stores it.
 struct ImageRecord: WireMessage {
     var reference: ImageReference
-    /// The built-in image that it is, or was made from.
+    /// The built-in image that this image is, or is based on.
     var base: ImageReference?
-    /// Nil for a built-in image, which each release brings itself.
+    /// Nil for a built-in image, because each release includes those.
     var own: Own?
 
-    /// What a user's image has of its own.
+    /// The data that only an image built by a user has.
     struct Own: WireMessage {
-        /// The number under which its files are stored, as differences from those of `base`.
+        /// The number of the layer that holds the image's files, as differences from `base`.
         var layer: Int
         var digest: String
         var sizeBytes: Int

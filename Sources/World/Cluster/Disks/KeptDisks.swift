@@ -10,12 +10,12 @@ import Simulation
 ///   start:   what a fresh cluster lays out  +  the rows of machines.db  ──▶  the machines
 ///   later:   what has changed since the last save  ──▶  one commit
 /// ```
-/// Only differences are stored, so a later release brings its own programs, and the rows of a machine
-/// that `--nodes` leaves out wait for its return.
+/// Only the differences from a fresh cluster are stored, so a later release can update the
+/// programs. If `--nodes` leaves out a machine, its rows are kept for a later start.
 ///
 /// **Invariants**
-/// 1. A save is one moment of the whole cluster: it runs between two jobs, and is one commit.
-/// 2. A save takes no simulated time, draws no random number, and counts as no read of a file.
+/// 1. A save is a consistent snapshot of the cluster: it runs between two jobs, as one commit.
+/// 2. A save takes no simulated time, draws no random number, and does not count as reading a file.
 ///
 /// Differs: a restart on `--data-dir` loses the journal of services
 /// and the containers of `docker`; a real reboot keeps them.
@@ -33,8 +33,8 @@ final class KeptDisks: Sendable {
         var onFailure: (@Sendable (String) -> Void)?
     }
 
-    /// What a reboot empties: the kernel's directories and tmpfs, the sockets of CSI drivers, and the
-    /// addresses of sandboxes that are gone.
+    /// The directories that are empty after a reboot: kernel file systems, tmpfs, the sockets of
+    /// CSI drivers, and the IP allocations of old sandboxes.
     private static let volatile: Set = [
         "/dev", "/proc", "/run", "/sys", "/var/run", "/var/lib/kubelet/plugins_registry",
         "/var/lib/cni/networks",
@@ -46,9 +46,9 @@ final class KeptDisks: Sendable {
     private let registry: ImageRegistry
     private let state: Confined<State>
 
-    /// Opens the file in `directory`, and adds what it holds to the fresh machines and the registry.
+    /// Opens the file in `directory`, and applies its content to the fresh machines and the registry.
     ///
-    /// - Throws: A sentence that names the file if it cannot be used.
+    /// - Throws: If the file cannot be used. The message names the file.
     init(directory: String, _ cluster: Cluster) throws(ClusterError) {
         file = try DiskFile(directory: directory)
         machines = cluster.machines
@@ -74,10 +74,10 @@ final class KeptDisks: Sendable {
         }
     }
 
-    /// Whether a machine has started with other files than those of a fresh cluster.
+    /// Whether any machine started with files that differ from those of a fresh cluster.
     var hasChangedFiles: Bool { state.value.hasChangedFiles }
 
-    /// Gives the pods from before the reboot their logs and volumes. Order: After `Reboot.recallPods`.
+    /// Restores the pods' logs and volumes after a reboot. Call it after `Reboot.recallPods`.
     func restorePods() throws(ClusterError) {
         var next = state.value
         for index in machines.indices {
@@ -91,9 +91,9 @@ final class KeptDisks: Sendable {
 
     /// Writes what has changed since the last save.
     ///
-    /// - Throws: A sentence; the next save then writes these changes, too.
+    /// - Throws: If writing fails. The next save then includes these changes.
     func save() throws(ClusterError) {
-        // A copy, which becomes the state only after the commit.
+        // Work on a copy, so that the state changes only if the commit succeeds.
         var next = state.value
         var edits: [DiskFile.Edit] = []
         for (index, node) in machines.enumerated()
@@ -112,7 +112,7 @@ final class KeptDisks: Sendable {
         state.value = next
     }
 
-    /// Saves if something has changed since the last call, and reports the first of several failures.
+    /// Saves if something has changed since the last call. Repeated failures are reported only once.
     func checkpoint() {
         let count = changeCount
         guard
@@ -126,7 +126,7 @@ final class KeptDisks: Sendable {
         }
     }
 
-    /// Sets who is told when `checkpoint` fails.
+    /// Sets the handler that is called when `checkpoint` fails.
     func onFailure(_ report: @escaping @Sendable (String) -> Void) {
         state.value.onFailure = report
     }

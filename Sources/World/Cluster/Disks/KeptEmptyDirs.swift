@@ -2,7 +2,7 @@ import Kubelet
 import Machine
 import Simulation
 
-/// Follows the `emptyDir` volumes of one node's pods, for the rows of `DiskFile`.
+/// Tracks changes to the `emptyDir` volumes of one node's pods, and stores them in `DiskFile` rows.
 ///
 /// Each pod has a store of its own, whose rows are like those of a machine's files. A volume with
 /// `medium: Memory` is not kept.
@@ -10,9 +10,9 @@ struct KeptEmptyDirs: Sendable {
     private let prefix: String
     private let node: ClusterNode
     private let empty: FileSystem
-    /// The stored files by the pods' uids, until `restore` has given them to the pods.
+    /// The stored files by pod UID. Nil after `restore` has copied them to the pods.
     private var waiting: [String: [(path: String, record: FileRecord)]]?
-    /// By the uids of the pods that may have rows.
+    /// Keyed by the UID of each pod that may have rows.
     private var overlays: [String: FileOverlay] = [:]
 
     /// - Throws: If the rows are damaged.
@@ -28,7 +28,7 @@ struct KeptEmptyDirs: Sendable {
         waiting = records
     }
 
-    /// Gives the pods from before the reboot their files. Order: After `Reboot.recallPods`.
+    /// Restores the pods' files after a reboot. Call it after `Reboot.recallPods`.
     mutating func restore() throws(FileError) {
         let stored = waiting.take() ?? [:]
         // The next `update` drops the rows of the pods that are gone.
@@ -52,7 +52,7 @@ struct KeptEmptyDirs: Sendable {
         node.podDirectories.emptyDirs.filter { !$0.files.isUnused }
     }
 
-    /// Returns the edits that bring the rows up to date; none before `restore`.
+    /// Returns the edits that bring the rows up to date. Before `restore`, the result is empty.
     mutating func update() -> [DiskFile.Edit] {
         guard waiting == nil else { return [] }
         let pods = usedPods

@@ -5,59 +5,59 @@ import Simulation
 
 /// The images of the registry, of each node's runtime and of `docker`, as rows of a `DiskFile`.
 ///
-/// A built-in image is stored by its name. The files of any other are a layer: their differences
-/// from the built-in image that it was made from. Images that share their files share the layer.
+/// A built-in image is stored by name only. The files of any other image are stored as a layer: the
+/// differences from its built-in base image. Images with the same files share a layer.
 struct KeptImages {
-    /// What the rows say about one `ImageStore`.
-    private struct Shelf {
+    /// The stored state of one `ImageStore`.
+    private struct StoreRows {
         /// The store's `imageChangeCount` at the last update.
         var changeCount: Int?
-        /// The digests of the images that a fresh cluster has there; they need no row.
+        /// The digests of the images that this store has in a fresh cluster. They need no rows.
         var preloaded: [ImageReference: String] = [:]
         /// Each row's value and layer, by the image's name.
         var rows: [String: (value: [UInt8], layer: Int?)] = [:]
     }
 
-    private static let shelfPrefix = "images of "
+    private static let storePrefix = "images of "
     private static func store(ofLayer number: Int) -> String { "layer \(number)" }
 
     private let registry: ImageRegistry
     private let simulation: Simulation
-    /// Also those of machines that this run does not have, so that their layers stay.
-    private var shelves: [String: Shelf] = [:]
+    /// Includes the machines that are absent in this run, so that their layers are not deleted.
+    private var stores: [String: StoreRows] = [:]
     /// The files of the layers that this run has restored or stored.
     private var layers: [Int: FileSystem] = [:]
 
-    /// Reads which rows there are; changes no store.
+    /// Indexes the stored rows. No image store is changed.
     init(
         _ rows: [String: [DiskFile.Row]], registry: ImageRegistry, _ simulation: Simulation
     ) throws {
         self.registry = registry
         self.simulation = simulation
-        for (store, rows) in rows where store.hasPrefix(Self.shelfPrefix) {
-            let owner = String(store.dropFirst(Self.shelfPrefix.count))
+        for (store, rows) in rows where store.hasPrefix(Self.storePrefix) {
+            let owner = String(store.dropFirst(Self.storePrefix.count))
             for row in rows {
                 let layer = try ImageRecord(wireBytes: row.value).own?.layer
-                shelves[owner, default: Shelf()].rows[row.name] = (row.value, layer)
+                stores[owner, default: StoreRows()].rows[row.name] = (row.value, layer)
             }
         }
     }
 
     /// Whether an image of `owner` is stored.
-    func hasImages(of owner: String) -> Bool { shelves[owner]?.rows.isEmpty == false }
+    func hasImages(of owner: String) -> Bool { stores[owner]?.rows.isEmpty == false }
 
     /// Adds the stored images of `owner` to its fresh `store`.
     mutating func restore(
         _ store: any ImageStore, of owner: String, from rows: [String: [DiskFile.Row]]
     ) throws {
-        shelves[owner, default: Shelf()].preloaded = store.storedImages.mapValues(\.digest)
-        for row in rows[Self.shelfPrefix + owner] ?? [] {
+        stores[owner, default: StoreRows()].preloaded = store.storedImages.mapValues(\.digest)
+        for row in rows[Self.storePrefix + owner] ?? [] {
             guard let name = ImageReference(row.name),
                 let image = try image(ImageRecord(wireBytes: row.value), rows)
             else { continue }
             store.store(image, under: name)
         }
-        shelves[owner]?.changeCount = store.imageChangeCount
+        stores[owner]?.changeCount = store.imageChangeCount
     }
 
     /// Nil for a built-in image that this release does not have.
@@ -85,15 +85,15 @@ struct KeptImages {
 
     /// Whether `store` is unchanged since the last `update` or `restore`. O(1).
     func isCurrent(with store: any ImageStore, of owner: String) -> Bool {
-        shelves[owner]?.changeCount == store.imageChangeCount
+        stores[owner]?.changeCount == store.imageChangeCount
     }
 
     /// Returns the edits that bring the rows of `owner` up to date with its `store`.
     mutating func update(to store: any ImageStore, of owner: String) -> [DiskFile.Edit] {
         var edits: [DiskFile.Edit] = []
-        let old = shelves[owner] ?? Shelf()
-        let place = Self.shelfPrefix + owner
-        var shelf = Shelf(changeCount: store.imageChangeCount, preloaded: old.preloaded)
+        let old = stores[owner] ?? StoreRows()
+        let place = Self.storePrefix + owner
+        var shelf = StoreRows(changeCount: store.imageChangeCount, preloaded: old.preloaded)
         for (reference, image) in store.storedImages.sorted(by: { "\($0.key)" < "\($1.key)" })
         where old.preloaded[reference] != image.digest {
             let name = reference.description
@@ -107,7 +107,7 @@ struct KeptImages {
         for name in old.rows.keys.sorted() where shelf.rows[name] == nil {
             edits.append(.drop(store: place, name: name))
         }
-        shelves[owner] = shelf
+        stores[owner] = shelf
         let released = Set(old.rows.values.compactMap(\.layer))
             .subtracting(shelf.rows.values.compactMap(\.layer))
         for number in released.isEmpty ? [] : released.subtracting(usedLayers).sorted() {
@@ -117,7 +117,7 @@ struct KeptImages {
         return edits
     }
 
-    private var usedLayers: [Int] { shelves.values.flatMap { $0.rows.values.compactMap(\.layer) } }
+    private var usedLayers: [Int] { stores.values.flatMap { $0.rows.values.compactMap(\.layer) } }
 
     /// Adds the rows of the image's layer to `edits` if the layer is new.
     private mutating func record(of image: Image, _ edits: inout [DiskFile.Edit]) -> ImageRecord {

@@ -1,13 +1,13 @@
 import ContainerRuntime
 
-/// Follows the logs of one node's containers, for the rows of `DiskFile`.
+/// Tracks the logs of one node's containers, and stores them in `DiskFile` rows.
 ///
 /// A row has the container's id as its name, and holds the lines that were new at one save. The row's
 /// `part` is the number of its first entry. A save therefore writes only the added lines.
 struct KeptLogs: Sendable {
     private let store: String
     private let runtime: NodeRuntime
-    /// The stored lines by container id, until `restore` has given them to the runtime.
+    /// The stored lines by container ID. Nil after `restore` has copied them to the runtime.
     private var waiting: [String: [UInt8]]?
     /// The numbers of the entries that are stored, by container id.
     private var stored: [String: Range<Int>] = [:]
@@ -21,7 +21,7 @@ struct KeptLogs: Sendable {
         waiting = lines
     }
 
-    /// Gives the containers from before the reboot their logs. Order: After `Reboot.recallPods`.
+    /// Restores the containers' logs after a reboot. Call it after `Reboot.recallPods`.
     mutating func restore() {
         for (id, lines) in waiting ?? [:] {
             let log = runtime.log(id)
@@ -31,7 +31,7 @@ struct KeptLogs: Sendable {
         waiting = nil
     }
 
-    /// Returns the edits that bring the rows up to date; none before `restore`.
+    /// Returns the edits that bring the rows up to date. Before `restore`, the result is empty.
     mutating func update() -> [DiskFile.Edit] {
         guard waiting == nil, changeCount != runtime.logChangeCount else { return [] }
         changeCount = runtime.logChangeCount

@@ -2,7 +2,8 @@ import Etcd
 import PodNetwork
 import Simulation
 
-/// An API server's connection to one etcd. While a packet rule or a cut blocks it, requests and events wait.
+/// An API server's connection to one etcd. While a packet rule or a partition blocks it, requests
+/// and events wait.
 struct ConnectedStore: KeyValueStore {
     let base: any KeyValueStore
     let route: SimulatedNetwork.Route
@@ -35,7 +36,7 @@ struct ConnectedStore: KeyValueStore {
         return try await base.grantLease(timeToLive: timeToLive, id: id)
     }
 
-    /// - Throws: `.timeout` if the connection is still blocked when the request's time is over.
+    /// - Throws: `.timeout` if the connection is still blocked after `Defaults.requestLimit`.
     private func waitUntilOpen() async throws(EtcdError) {
         let network = route.namespace.network
         let deadline = network.simulation.now.advanced(by: Defaults.requestLimit)
@@ -47,7 +48,7 @@ struct ConnectedStore: KeyValueStore {
     }
 }
 
-/// Holds each response back until the connection carries packets.
+/// A watch that delays each response while the connection is blocked.
 private struct ConnectedWatch: KeyValueWatch {
     let base: any KeyValueWatch
     let route: SimulatedNetwork.Route

@@ -10,7 +10,8 @@ import Simulation
 ///   member/wal/… alone             live: its data are those of `Cluster.store`
 ///   neither                        empty
 /// ```
-/// The cluster has one store. Before that takes other data, its own go into the live directories.
+/// The cluster has only one store. Before the store loads other data, its current data is written
+/// to the live directories as a snapshot.
 ///
 /// The file `member/snap/db` of a running etcd shows the size 0. Reading it gives a snapshot.
 struct EtcdDirectory {
@@ -18,50 +19,51 @@ struct EtcdDirectory {
     let path: String
 
     private static let log = "/member/wal/0000000000000000-0000000000000000.wal"
-    /// What holds no data directory, or is made when it is read.
+    /// Directories that `live(in:)` skips: they hold no etcd data, or are generated when read.
     private static let unsearched: Set = ["/dev", "/proc", "/run", "/sys", "/var/log/pods"]
     private var database: String { path + "/member/snap/db" }
 
-    /// Whether etcd has never used it.
+    /// Whether etcd has never used this directory.
     var isEmpty: Bool { !hasSnapshot && !files.exists(path + Self.log) }
     var isLive: Bool { !hasSnapshot && !isEmpty }
     private var hasSnapshot: Bool { ((try? files.stat(database))?.size ?? 0) > 0 }
 
-    /// Nil if it is empty or live.
+    /// The snapshot in this directory; nil if the directory is empty or live.
     func snapshot() throws(FileError) -> [UInt8]? { hasSnapshot ? try files.read(database) : nil }
 
-    /// Makes it a directory with the data of `snapshot`.
+    /// Stores `snapshot` as the data of this directory.
     func write(_ snapshot: [UInt8]) throws(FileError) {
         try markAsLive()
         try files.write(database, snapshot, mode: 0o600)
     }
 
-    /// Makes it live.
+    /// Marks this directory as live: its data is that of `Cluster.store`.
     func markAsLive() throws(FileError) {
         try files.makeDirectory(path + "/member/snap", withParents: true, mode: 0o700)
         if files.exists(database) { try files.remove(database) }
         if !files.exists(path + Self.log) { try files.put(path + Self.log, "", mode: 0o600) }
     }
 
-    /// Makes it live, so that a copy of it has the data that `store` has then.
+    /// Marks this directory as live, and makes reading `member/snap/db` return a snapshot of `store`.
     func show(_ store: EtcdMember) throws(FileError) {
         try markAsLive()
         try files.addGenerated(database, mode: 0o600) { (try? store.snapshotFile()) ?? [] }
     }
 
-    /// The number of the disk that `StackedEtcd` has for it.
+    /// The number of the `StackedEtcd` disk that this directory refers to.
     var disk: Int? { files.text(path + Self.log).flatMap { Int($0) } }
 
     func setDisk(_ number: Int) throws(FileError) {
         try files.put(path + Self.log, "\(number)", mode: 0o600)
     }
 
-    /// Notes with which members the snapshot in it was restored. Shape: as `--initial-cluster`.
+    /// Records the members that the snapshot was restored with, in the format of `--initial-cluster`.
     func setRestoredMembers(_ list: String) throws(FileError) {
         try files.put(path + Self.log, list, mode: 0o600)
     }
 
-    /// Those members; `own` alone if the restore did not name it. Nil unless the directory has a snapshot.
+    /// The members that the snapshot was restored with, or `[own]` if they do not include `own`.
+    /// Nil if the directory has no snapshot.
     func restoredMembers(like own: EtcdConfiguration) -> [EtcdConfiguration]? {
         guard hasSnapshot else { return nil }
         let members = own.members(in: files.text(path + Self.log) ?? "")
@@ -84,7 +86,7 @@ struct EtcdDirectory {
 }
 
 extension EtcdConfiguration {
-    /// The members that the value of `--initial-cluster` names, in the cluster of this one.
+    /// Parses a value of `--initial-cluster` into members of the same cluster as this member.
     func members(in list: String) -> [EtcdConfiguration] {
         list.parts(between: ",").compactMap { $0.splitOnce("=") }.map { name, url in
             EtcdConfiguration(

@@ -4,7 +4,7 @@ package import Etcd
 package import PodNetwork
 import Userland
 
-/// What etcd answers to plain HTTP: health, version, metrics, and keys as JSON.
+/// Serves etcd's plain HTTP endpoints: health, version, metrics, and the JSON API for keys.
 ///
 /// Upstream: etcd server/etcdserver/api/etcdhttp.
 /// Differs: of etcd's JSON gateway there are only `/v3/kv/range`, `/v3/kv/put` and `/v3/kv/deleterange`,
@@ -14,7 +14,7 @@ package struct EtcdHTTP: Sendable {
     private let hasKeys: Bool
     private let needsQuorum: Bool
 
-    /// `hasKeys` on a port for clients; `needsQuorum` for a member that can have peers.
+    /// Set `hasKeys` for a client port, and `needsQuorum` for a member that can have peers.
     package init(service: any EtcdService, hasKeys: Bool, needsQuorum: Bool = false) {
         self.service = service
         self.hasKeys = hasKeys
@@ -136,7 +136,7 @@ package struct EtcdHTTP: Sendable {
         ]
     }
 
-    /// `code` is gRPC's.
+    /// `code` is the gRPC status code, and `status` the HTTP status.
     private static func refusal(_ message: String, _ code: Int64, _ status: Int) -> HTTPResponse {
         .json(["code": .int(code), "message": .string(message)], status: status)
     }

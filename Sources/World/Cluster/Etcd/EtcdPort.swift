@@ -9,11 +9,11 @@ import Simulation
 /// What a client port of etcd offers: clients in the cluster call the service, without gRPC.
 struct EtcdPort: Sendable {
     var service: any EtcdService
-    /// What an API server uses: for a member of a group, the whole group.
+    /// The service that an API server uses. For a member of a group, this is the whole group.
     var clusterService: any EtcdService
     /// Nil for a port without TLS.
     var tls: EtcdTLS?
-    /// Differs between two starts if the second has other data.
+    /// Identifies the data. It changes if etcd restarts with different data.
     var dataNumber = 0
     /// The route on which a client has reached the port; `EtcdDialer` sets it.
     var route: SimulatedNetwork.Route?
@@ -22,12 +22,12 @@ struct EtcdPort: Sendable {
 /// The certificates of a port of etcd.
 struct EtcdTLS: Sendable {
     var chain: [[UInt8]]
-    /// DER of the CAs of which a client must have a certificate; nil if it needs none.
+    /// The DER CAs that a client certificate must be signed by; nil if clients need no certificate.
     var clientAuthorities: [[UInt8]]?
 
     /// The common name of a client.
     ///
-    /// - Throws: The alert that it gets.
+    /// - Throws: The TLS alert that the client receives.
     func name(ofClient chain: [[UInt8]], now: SimulatedInstant) throws(ClusterError) -> String? {
         guard let clientAuthorities else { return nil }
         if chain.isEmpty { throw ClusterError("certificate required") }
@@ -45,9 +45,8 @@ struct EtcdTLS: Sendable {
 struct EtcdDialer: Sendable {
     let cluster: Cluster
     let process: Process
-    /// The client's own certificate.
     var chain: [[UInt8]] = []
-    /// DER of the CAs that it trusts; nil if it takes any server.
+    /// The DER CAs that the client trusts; nil if it accepts any server certificate.
     var authorities: [[UInt8]]? = []
 
     /// How gRPC begins its message about a connection that could not be opened.
@@ -55,9 +54,9 @@ struct EtcdDialer: Sendable {
         "transport: Error while dialing: dial tcp \(hostAndPort): "
     }
 
-    /// The etcd at `HOST:PORT`, and what it calls this client.
+    /// Connects to the etcd at `HOST:PORT`. Returns its port and the name in the client's certificate.
     ///
-    /// - Throws: gRPC's words.
+    /// - Throws: gRPC's error message.
     func dial(_ hostAndPort: String, usesTLS: Bool) throws(ClusterError) -> (
         port: EtcdPort, caller: String?
     ) {

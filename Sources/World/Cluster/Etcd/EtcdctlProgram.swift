@@ -19,7 +19,8 @@ package struct EtcdctlProgram: Program {
         self.version = version
     }
 
-    /// What the master's `.bashrc` exports. kubeadm sets none of them, so a flag wins over these values.
+    /// The variables that the master's `.bashrc` exports. kubeadm does not set them, so a flag
+    /// overrides these values.
     package static func presets(_ topology: Topology) -> [(name: String, value: String)] {
         [
             ("ETCDCTL_ENDPOINTS", topology.etcdClientURLs.joined(separator: ",")),
@@ -46,16 +47,16 @@ package struct EtcdctlProgram: Program {
         to endpoint: EtcdEndpoint, _ process: Process
     ) async throws(EtcdConnectionError) -> any EtcdService {
         var dialer = EtcdDialer(cluster: cluster, process: process)
-        // Without any file there is no TLS configuration that the flag could change.
+        // Skipping verification has an effect only if at least one TLS file is given.
         let takesAny = endpoint.skipsVerification && Self.hasFiles(endpoint)
         dialer.authorities = takesAny ? nil : try pem(endpoint.cacert, process)
         dialer.chain = try pem(endpoint.cert, process)
         if let remote = ServerAddress(endpoint.hostAndPort)?.endpoint(in: process.files) {
-            // The real client dials all endpoints at once, so a machine that does not answer holds up no other.
+            // The real client dials all endpoints in parallel, so a silent one must not delay the rest.
             if Self.isSilent(remote, for: process) {
                 throw .unreachable(EtcdDialer.dialing(endpoint.hostAndPort) + "i/o timeout")
             }
-            // The connection takes its time; `dial` says what has become of it.
+            // Connect only to simulate the delay. `dial` below determines the result.
             try? await process.network.connect(to: remote).close()
         }
         do {
@@ -71,7 +72,7 @@ package struct EtcdctlProgram: Program {
         return false
     }
 
-    /// The endpoint's scheme decides; without one, whether there are files for TLS.
+    /// The endpoint's scheme decides. Without a scheme, TLS is used if TLS files are given.
     ///
     /// Upstream: etcd client/v3/internal/endpoint/endpoint.go `translateEndpoint`.
     private static func usesTLS(_ endpoint: EtcdEndpoint) -> Bool {
@@ -104,7 +105,7 @@ package struct EtcdutlProgram: Program {
 
     package func run(_ process: Process) async -> Int32 {
         let machine = ProcessMachine(process: process)
-        // Only a stacked etcd can have other members.
+        // The `--initial-*` flags are simulated only for a stacked etcd, which can have other members.
         for flag in process.arguments.map({ String($0.prefix { $0 != "=" }) })
         where flag.hasPrefix("--initial-") && !isStacked
             || flag == "--initial-cluster-token"
@@ -134,7 +135,7 @@ extension ProcessMachine: EtcdutlCommand.Directories {
         }
     }
 
-    /// A snapshot has no free pages, so there is nothing to give back.
+    /// A snapshot has no free pages, so defragmenting it changes nothing.
     func defragment(_ directory: String) throws(EtcdError) {
         if EtcdDirectory(files: process.files, path: process.resolve(directory)).isEmpty {
             throw .disk("etcd: there are no data in \(directory)")

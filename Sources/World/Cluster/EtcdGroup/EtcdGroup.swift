@@ -12,7 +12,7 @@ import Simulation
 /// ```
 /// kubeadm calls this an external etcd: each member has a machine of its own, and the manifest of
 /// kube-apiserver names their addresses. The members of a stacked etcd are the static pods of the
-/// control-plane nodes; `StackedEtcd` seats them here as they start.
+/// control-plane nodes; `StackedEtcd` adds them to this group as they start.
 ///
 /// Differs: the machines of an external etcd have no files and no login; their disks are in memory, or
 /// folders in `--data-dir`.
@@ -22,18 +22,18 @@ package final class EtcdGroup: Sendable {
         var host: Topology.EtcdHost
         var member: EtcdMember
         var network: NetworkNamespace
-        /// Tells apart the clusters that were founded on the same machines.
+        /// Distinguishes etcd clusters that were created on the same machines.
         var lineage = 0
     }
 
-    /// An event of a member: news about the group, or the death of its process.
+    /// An event of a member: a change that it reports about the group, or the exit of its process.
     package enum Event: Sendable {
         case news(MemberNews)
         case death
     }
 
     private struct State {
-        /// Order: by address.
+        /// Sorted by address.
         var seats: [Seat] = []
         var listeners: [String: [Listener]] = [:]
         var observer: (@Sendable (_ member: String, Event) -> Void)?
@@ -42,12 +42,12 @@ package final class EtcdGroup: Sendable {
     /// Whether its members are pods.
     package let isStacked: Bool
     private let state: Confined<State>
-    let wires: PeerWires
+    let wires: PeerNetworkTransport
 
-    /// Each member keeps its data in a folder of `directory`, or in memory; nil if the topology has
-    /// no machines for it.
+    /// Each member stores its data in a folder of `directory`, or in memory. Returns nil if the
+    /// topology has neither etcd machines nor a stacked etcd.
     ///
-    /// - Throws: If the directory cannot be used, with a sentence that says why.
+    /// - Throws: If the directory cannot be used. The message says why.
     init?(
         _ topology: Topology, _ network: SimulatedNetwork, directory: String?
     ) throws(ClusterError) {
@@ -58,7 +58,7 @@ package final class EtcdGroup: Sendable {
         }
         let simulation = network.simulation
         let state = Confined(simulation, State())
-        let wires = PeerWires(network)
+        let wires = PeerNetworkTransport(network)
         let configurations = topology.etcdConfigurations
         for (host, configuration) in zip(topology.etcdHosts, configurations) {
             let member: EtcdMember
@@ -80,7 +80,7 @@ package final class EtcdGroup: Sendable {
 
     var seats: [Seat] { state.value.seats }
 
-    /// Makes a member the one of its machine.
+    /// Adds a member to the group. It replaces any other member on the same machine.
     func take(_ seat: Seat) {
         state.value.seats = (seats.filter { $0.host.name != seat.host.name } + [seat]).sorted {
             $0.host.address < $1.host.address
@@ -88,7 +88,6 @@ package final class EtcdGroup: Sendable {
         wires.add(seat.member, on: seat.network, lineage: seat.lineage)
     }
 
-    /// Forgets the member of a machine.
     func vacate(_ name: String) {
         state.value.seats.removeAll { $0.host.name == name }
         wires.remove(from: name)
@@ -100,10 +99,10 @@ package final class EtcdGroup: Sendable {
         state.value.observer?(name, event)
     }
 
-    /// The world in which the members' data began.
+    /// The seed and the start time of the simulation that created the members' data.
     var origin: DiskOrigin? { seats.first?.member.origin }
 
-    /// Ends all members and lets go of their directories, as when the program ends.
+    /// Stops all members and unlocks their directories, as when the program exits.
     package func close() { for seat in seats { seat.member.close() } }
 
     /// Order: `etcd1`, `etcd2` and so on.
@@ -112,7 +111,7 @@ package final class EtcdGroup: Sendable {
     /// In the order of `names`.
     var members: [EtcdMember] { seats.map(\.member) }
 
-    /// Tells `observer` of all that happens from now on.
+    /// Sets `observer` to be called for every later event of a member.
     package func observe(_ observer: @escaping @Sendable (_ member: String, Event) -> Void) {
         state.value.observer = observer
     }
@@ -120,10 +119,9 @@ package final class EtcdGroup: Sendable {
     /// The latest elections, writes and faults.
     package var record: RaftRecord { wires.record.value }
 
-    /// The members and the cuts between them, as they are now.
+    /// The current state of the members, and the partitions between them.
     package var presentState: RaftRecord.State { wires.state }
 
-    /// The member at one of the machines' addresses.
     func seat(at address: IPv4Address) -> Seat? { seats.first { $0.host.address == address } }
 
     package func member(_ name: String) -> EtcdMember? { seat(name)?.member }
@@ -144,10 +142,9 @@ package final class EtcdGroup: Sendable {
 
     // MARK: - Life
 
-    /// Starts all members.
     func start() throws(ClusterError) { for name in names { try start(name) } }
 
-    /// Starts the process of a member, on what its disk has; one that runs goes on.
+    /// Starts a member with the data on its disk. Does nothing if the member is running.
     ///
     /// - Throws: If its ports are taken or its data cannot be used.
     package func start(_ name: String) throws(ClusterError) {
@@ -164,7 +161,7 @@ package final class EtcdGroup: Sendable {
         wires.note(.start(name))
     }
 
-    /// Takes connections: requests and messages go as whole values, beside them.
+    /// Accepts connections and closes them. Requests and messages are passed as values instead.
     private func greet(_ listener: Listener) {
         network.simulation.spawn("etcd port") {
             while let connection = try? await listener.accept() { connection.close() }

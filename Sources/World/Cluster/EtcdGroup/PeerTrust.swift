@@ -38,7 +38,7 @@ final class PeerTrust: Sendable {
         state = Confined(simulation, State())
     }
 
-    /// Call it when a member starts, and with nil when it ends.
+    /// Call this with the port when a member starts, and with nil when the member stops.
     func setPort(_ port: Port?, of member: UInt64) {
         state.value.ports[member] = port
         state.value.connected = state.value.connected.filter { !$0.includes(member) }

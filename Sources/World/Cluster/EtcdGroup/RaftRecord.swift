@@ -3,18 +3,18 @@ import Simulation
 
 /// The latest elections, writes and faults of an `EtcdGroup`, for the film of `draw raft`.
 ///
-/// Members repeat heartbeats and requests for votes all the time. So between two faults the record
-/// keeps only the first of equal messages. Nothing in the cluster reads it.
+/// Members constantly repeat heartbeats and vote requests, so a repeated message is recorded only
+/// once between two faults. Nothing in the cluster reads this record.
 package struct RaftRecord: Sendable {
     /// A message between two members, by their names.
     package struct Message: Hashable, Sendable {
         package let sender: String
         package let receiver: String
-        /// Of entries, only those that are no routine.
+        /// For `.entries`, routine entries (`isRoutine`) are left out.
         package let purpose: PeerMessage.Purpose
         package let term: UInt64
         package let hasArrived: Bool
-        /// The entries in the log of the receiver that it has replaced.
+        /// The entries in the receiver's log that this message has overwritten.
         package let overwritten: [LogLine]
     }
 
@@ -31,7 +31,7 @@ package struct RaftRecord: Sendable {
     package struct State: Sendable {
         /// By name. A member that is down is missing.
         package let members: [String: MemberDetails]
-        /// Shape: a sender, and the members that its packets do not reach.
+        /// For each sender, the members that its packets do not reach.
         let cuts: [String: [String]]
 
         /// Whether the network lets the packets of `sender` through to `receiver`.
@@ -44,7 +44,7 @@ package struct RaftRecord: Sendable {
     package struct Entry: Sendable {
         /// Numbers grow in the order in which entries are added.
         package let number: Int
-        /// Entries of the `History` with a lower id happened before it.
+        /// `History` entries with a lower ID happened before this event.
         package let historyMark: Int
         package let event: Event
         package let state: State
@@ -56,7 +56,7 @@ package struct RaftRecord: Sendable {
     package private(set) var entries: [Entry] = []
     /// The messages since the last fault.
     private var known: Set<Message> = []
-    /// By member, the index of the last recorded entry that it has got and not yet confirmed.
+    /// For each member, the index of the last recorded entry that it has received but not confirmed.
     private var unconfirmed: [String: UInt64] = [:]
 
     /// The message as it is to be recorded; nil if it is routine or a repetition.
@@ -86,7 +86,7 @@ package struct RaftRecord: Sendable {
         return known.insert(news).inserted ? news : nil
     }
 
-    /// Whether such a heartbeat has arrived since the last fault, so that another one is a repetition.
+    /// Whether the same heartbeat has already arrived since the last fault.
     func hasHeartbeat(from sender: String, to receiver: String, term: UInt64) -> Bool {
         known.contains(
             Message(
@@ -96,7 +96,7 @@ package struct RaftRecord: Sendable {
 
     mutating func add(_ event: Event, at historyMark: Int, _ state: State) {
         if case .message = event {} else { known = [] }
-        // One `partition` cuts many ways.
+        // One `partition` command blocks several links. Record them as a single event.
         if event == .networkChange, entries.last?.event == event { entries.removeLast() }
         if entries.count >= Self.entriesMax { entries.removeFirst(Self.entriesMax / 4) }
         entries.append(
@@ -112,7 +112,7 @@ extension LogLine {
         "compact_rev_key",
     ]
 
-    /// Whether it writes no key, or one that the cluster writes all the time by itself.
+    /// Whether the entry writes no key, or a key that the cluster itself updates constantly.
     package var isRoutine: Bool {
         key.map { key in Self.routineKeys.contains(where: key.hasPrefix) } ?? true
     }

@@ -15,17 +15,17 @@ import Simulation
 /// Differs: a copy of a stacked member's data directory is a backup
 /// only while that member is alone, and on another machine.
 final class StackedEtcd: Sendable {
-    /// The members that were told to begin together.
+    /// The members that were configured to start one etcd cluster together.
     private struct Lineage {
         let founders: [EtcdConfiguration]
         var begun: Set<UInt64> = []
     }
 
     private struct State {
-        /// Every member that has been made; a data directory has its index.
+        /// Every member that has been created. A data directory stores an index into this array.
         var disks: [EtcdGroup.Seat] = []
         var lineages: [Lineage] = []
-        /// Disks that have had peers.
+        /// The disks whose member has had peers.
         var shared: Set<Int> = []
     }
 
@@ -38,7 +38,7 @@ final class StackedEtcd: Sendable {
         state = Confined(group.network.simulation, State())
     }
 
-    /// Gives the control-plane nodes of a ready cluster the data directories of one cluster.
+    /// Creates data directories on the control-plane nodes, as members of one etcd cluster.
     func found(on nodes: [ClusterNode], directory path: String) throws {
         let founders = nodes.map {
             Topology.etcdConfiguration(of: .init(name: $0.plan.name, address: $0.plan.address))
@@ -52,7 +52,7 @@ final class StackedEtcd: Sendable {
 
     /// The member for `directory`, and the number of its disk. `initial` is `--initial-cluster`.
     ///
-    /// - Throws: etcd's last words.
+    /// - Throws: The error that etcd logs before it exits.
     func open(
         _ directory: EtcdDirectory, as own: EtcdConfiguration, initial: [EtcdConfiguration],
         joins: Bool, on node: ClusterNode
@@ -92,7 +92,7 @@ final class StackedEtcd: Sendable {
         group.report(.death, of: seat.host.name)
     }
 
-    /// Whether the member of `disk`, or one that it reaches, knows that it has been removed.
+    /// Whether the member of `disk` was removed, according to itself or to a reachable member.
     func isRemoved(_ disk: Int) -> Bool {
         let own = state.value.disks[disk]
         return reached(from: own.network).contains {
@@ -153,7 +153,7 @@ final class StackedEtcd: Sendable {
         else {
             throw ClusterError("error validating peerURLs: member count is unequal")
         }
-        // The leader believes that this member has the entries that it has once confirmed.
+        // This member has run before and lost its data, but the leader assumes that it has its log.
         guard entry.name.isEmpty else {
             throw ComponentExit(
                 line:

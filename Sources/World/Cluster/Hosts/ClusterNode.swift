@@ -18,7 +18,7 @@ import Userland
 /// ```
 package final class ClusterNode: Sendable {
     package let plan: Topology.Node
-    /// Whether the learner's terminals are on it.
+    /// Whether the learner's terminals run on this machine.
     package let holdsTerminal: Bool
     /// The host, for programs that run on it.
     package let machine: SimulatedMachine
@@ -35,7 +35,7 @@ package final class ClusterNode: Sendable {
         var boots: Int
     }
 
-    /// A machine that is off. `containers` has the programs of images.
+    /// Creates a machine that is powered off. `containers` holds the programs of container images.
     init(
         _ plan: Topology.Node, in topology: Topology, machine: SimulatedMachine,
         images: ImageRegistry,
@@ -56,7 +56,7 @@ package final class ClusterNode: Sendable {
             hardware: machine.hardware)
         configuration.processes = machine.processes
         if topology.isBare {
-            // The last series that does not tell the kubelet its cgroup driver.
+            // 1.7 is the last containerd series that does not report its cgroup driver to the kubelet.
             configuration.version = "1.7.28"
             machine.network.isForwarding = { [kernel = HostKernel(machine.files)] in
                 TypedWork.apart { kernel.value(of: HostKernel.forwarding) == "1" }
@@ -77,18 +77,17 @@ package final class ClusterNode: Sendable {
     /// The host's own network.
     package var network: NetworkNamespace { machine.network }
 
-    /// The kubelet, while one runs.
     var kubelet: KubeletProcess? {
         get { state.value.kubelet }
         set { state.value.kubelet = newValue }
     }
 
-    /// Whether the running kubelet has another cgroup driver than the runtime.
+    /// Whether the running kubelet and the runtime use different cgroup drivers.
     package var hasCgroupConflict: Bool {
         kubeletCgroupDriver.map { runtime.cgroupDriver ?? $0 != $0 } ?? false
     }
 
-    /// That of the running kubelet.
+    /// The cgroup driver of the running kubelet.
     var kubeletCgroupDriver: NodeRuntime.CgroupDriver? {
         get { state.value.kubeletCgroupDriver }
         set { state.value.kubeletCgroupDriver = newValue }
@@ -109,7 +108,7 @@ package final class ClusterNode: Sendable {
             + "rpc error: code = Unimplemented desc = unknown service runtime.v1.RuntimeService"
     }
 
-    /// Whether its HAProxy has a server for new connections; nil if none is installed.
+    /// Whether HAProxy on this machine has a backend for new connections; nil without HAProxy.
     package var passesConnectionsOn: Bool? {
         guard services.names.contains("haproxy") else { return nil }
         return network.sockets.contains { socket in
@@ -118,7 +117,7 @@ package final class ClusterNode: Sendable {
         }
     }
 
-    /// Whether it has the manifest of an API server, by which kubeadm tells a control-plane node.
+    /// Whether this machine has the API server's manifest, which marks a control-plane node for kubeadm.
     package var hostsControlPlane: Bool {
         TypedWork.apart { files.exists(ControlPlanePods.directory + "/kube-apiserver.yaml") }
     }
@@ -130,7 +129,7 @@ package final class ClusterNode: Sendable {
         services.journal.entries().filter { $0.unit == unit }.map(\.text)
     }
 
-    /// Made when `docker` first runs.
+    /// The Docker engine, which is created when `docker` first runs.
     var docker: DockerEngine {
         let engine = state.value.docker ?? DockerEngine(on: machine, beside: runtime)
         state.value.docker = engine
@@ -145,7 +144,7 @@ package final class ClusterNode: Sendable {
         state.value.docker?.hasImage(name) ?? false
     }
 
-    /// How often the machine was started before this time.
+    /// The number of earlier boots of this machine.
     var bootCount: Int { state.value.boots }
 
     /// Whether the machine has power.

@@ -22,10 +22,10 @@ struct HostFactory {
     private var hostPrograms = SystemPrograms.common
     private let containerPrograms: ProgramCatalog
 
-    /// What the catalog calls `gpg`, which only hosts with repositories have.
+    /// The catalog's name for `gpg`. Only hosts with package repositories have this program.
     static let dearmor = "gpg-dearmor"
 
-    /// The programs of hosts that need their machine or their cluster.
+    /// The host programs that need access to their machine or to the cluster.
     private static var programs: [String: HostProgram.Maker] {
         var programs: [String: HostProgram.Maker] = [:]
         for (name, make) in NodePrograms.all {
@@ -82,7 +82,7 @@ struct HostFactory {
         }
     }
 
-    /// The machine of `plan`, switched off. Unless `isMember`, kubeadm has not been run on it.
+    /// Creates the machine of `plan`, powered off. `isMember` says whether kubeadm has set it up.
     func make(_ plan: Topology.Node, network: NetworkNamespace, isMember: Bool) throws
         -> ClusterNode
     {
@@ -137,7 +137,7 @@ struct HostFactory {
     }
 }
 
-/// A program that is made for the machine on which it starts.
+/// A program that is created at each start, for the machine on which it runs.
 private struct HostProgram: Program {
     typealias Maker = @Sendable (Cluster, ClusterNode) -> any Program
 

@@ -28,7 +28,7 @@ struct HostFiles {
         configuration = KubeadmConfiguration(topology)
     }
 
-    /// The installed system that all hosts begin with, with files for `programs`.
+    /// The initial file system of all hosts, with an executable for each of `programs`.
     func system(programs: [String]) throws(FileError) -> FileSystem {
         let files = FileSystem(simulation)
         try files.install(
@@ -65,7 +65,7 @@ struct HostFiles {
         return files
     }
 
-    /// Writes what kubeadm has left on a machine that is in the cluster.
+    /// Writes the files that kubeadm leaves on a machine that has joined the cluster.
     func writeMember(_ node: Topology.Node, to files: FileSystem) throws {
         let setup = setup(of: node, files)
         let authority = pki.authority.certificatePEM
@@ -163,7 +163,7 @@ struct HostFiles {
         if let tokens = topology.tokenFile {
             try files.put(ControlPlanePods.tokenFile, tokens, mode: 0o600)
         }
-        // The kubelet would make them, and a data folder would then count the machine as changed.
+        // If the kubelet created these later, a data folder would record the machine as changed.
         for path in ControlPlanePods.hostDirectories {
             try files.makeDirectory(path, withParents: true)
         }

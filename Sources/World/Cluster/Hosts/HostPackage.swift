@@ -4,13 +4,13 @@ import Machine
 import Simulation
 import Userland
 
-/// A package that brings more than its program: a service, its configuration, other programs.
+/// A package that installs more than one program file, such as a service and its configuration.
 enum HostPackage: String {
     case containerd, kubelet, kubeadm, haproxy
     /// Docker's package of containerd.
     case dockerContainerd = "containerd.io"
 
-    /// Adds its files. Returns the service that is to run from now on, if any.
+    /// Installs the package's files. Returns the service to start, if there is one.
     @discardableResult
     func install(in files: FileSystem) throws(FileError) -> String? {
         func keep(_ path: String, _ text: String) throws(FileError) {

@@ -55,7 +55,7 @@ struct KubeletCredentials: Sendable {
         }
     }
 
-    /// Gets a new certificate whenever four fifths of the last one's life are over, and shows it.
+    /// Renews the client certificate after 80% of its lifetime, and makes `client` use the new one.
     ///
     /// Upstream: kubernetes client-go/util/certificate/certificate_manager.go.
     func rotate(_ client: KubeClient) async {

@@ -95,7 +95,7 @@ struct KubeletProgram: Program {
         -> NodeRuntime.CgroupDriver
     {
         let name = settings.text("cgroupDriver") ?? "cgroupfs"
-        // A runtime that tells its driver makes the setting irrelevant.
+        // If the runtime reports its cgroup driver, the kubelet's own setting is ignored.
         if let driver = NodeRuntime.CgroupDriver(rawValue: name)
             ?? (node.runtime.cgroupDriver == nil ? .systemd : nil)
         {
@@ -108,7 +108,7 @@ struct KubeletProgram: Program {
     /// With two cgroup drivers on one machine, systemd now and then removes the cgroups of running pods.
     ///
     /// Differs: on a node with two cgroup drivers, all pods are stopped together, at a fixed interval, whichever side has `cgroupfs`.
-    private func sufferCgroupConflict() async {
+    private func simulateCgroupConflict() async {
         while (try? await cluster.simulation.sleep(for: Defaults.cgroupConflictPeriod)) != nil {
             for sandbox in node.runtime.podSandboxes(ofPod: nil) where node.hasCgroupConflict {
                 await node.runtime.stopPodSandbox(sandbox.id)
@@ -136,7 +136,7 @@ struct KubeletProgram: Program {
         defer { node.kubelet = nil }
         await withTaskGroup(of: Void.self) { tasks in
             tasks.addTask { await rotate() }
-            if node.runtime.cgroupDriver != nil { tasks.addTask { await sufferCgroupConflict() } }
+            if node.runtime.cgroupDriver != nil { tasks.addTask { await simulateCgroupConflict() } }
             tasks.addTask {
                 await HTTPServer(cluster.simulation) { _, _ in .health(isHealthy: true, "ok") }
                     .serve(health)

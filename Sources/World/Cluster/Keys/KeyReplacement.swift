@@ -6,14 +6,15 @@ import Machine
 import PKI
 import Simulation
 
-/// Replaces the keys that follow from the seed in the files and objects of a stored cluster that has a secret.
+/// Replaces the keys derived from the seed with keys derived from the cluster's secret, in the
+/// files and objects of a stored cluster.
 ///
 /// A cluster writes its own certificates at each start, but not into files that a user or kubeadm has
-/// changed, such as `~/.kube/config` after `kubectl config set-context`. Such files and a few objects
-/// still hold what the seeded authorities have signed, and the cluster no longer trusts those.
+/// changed, such as `~/.kube/config` after `kubectl config set-context`. Such files and a few objects still
+/// hold certificates from the CAs that were derived from the seed, and the cluster no longer trusts those.
 ///
-/// - Invariant: A second replacement changes nothing. So it runs at each start, and completes one
-///   that a crash has interrupted.
+/// - Invariant: The replacement is idempotent. It runs at each start, which also completes a
+///   replacement that a crash has interrupted.
 struct KeyReplacement: Sendable {
     private typealias Authorities = (seeded: CertificateAuthority, current: CertificateAuthority)
 
@@ -27,7 +28,7 @@ struct KeyReplacement: Sendable {
 
     private let authorities: [Authorities]
     private let seededAccountKey: SignedTokenKey
-    /// Those for the authorities' certificates and keys, and for the service account key.
+    /// The substitutions for the CAs' certificates and keys, and for the service account key.
     private let rootSubstitutions: Substitutions
     private let simulation: Simulation
 
@@ -56,9 +57,9 @@ struct KeyReplacement: Sendable {
 
     // MARK: - Files
 
-    /// Rewrites those of a machine's restored files that hold a seeded key or certificate.
+    /// Rewrites each restored file of a machine that holds a key or certificate derived from the seed.
     ///
-    /// A certificate is issued again for a new key, if its present key is on the same machine.
+    /// A certificate is reissued with a new key if its current key is on the same machine.
     func apply(to files: FileSystem, restored: [(path: String, record: FileRecord)]) throws {
         var texts: [(path: String, text: String)] = []
         for (path, record) in restored {
@@ -119,8 +120,8 @@ struct KeyReplacement: Sendable {
                 if !data.isEmpty { outdated.append((map, data)) }
             }
         }
-        // A bootstrap token does not show where it came from. So the tokens are replaced as long as one of these
-        // ConfigMaps holds a seeded authority, and the ConfigMaps are updated afterwards.
+        // A bootstrap token does not show whether it was derived from the seed. So replace the tokens
+        // if one of these ConfigMaps still holds an old CA, and update the ConfigMaps only afterwards.
         if !outdated.isEmpty { try await replaceBootstrapTokens(client) }
         for (map, data) in outdated { try await patch(map, data: data, client) }
     }

@@ -15,7 +15,7 @@ enum SecretStorage {
 
     /// The stored secret; nil if the cluster has none yet.
     ///
-    /// - Throws: A sentence if the secret is damaged or cannot be read.
+    /// - Throws: If the secret is damaged or cannot be read.
     func read() throws(ClusterError) -> ClusterSecret? {
         let bytes: [UInt8]?
         do {

@@ -17,7 +17,7 @@ enum EtcdDownloads {
             answer: answerOfStore),
     ]
 
-    /// The gap of a request for a release whose programs are those of another.
+    /// The `Gap` to report if the requested release is served with the programs of another version.
     static func gap(at address: String) -> Gap? {
         guard address.hasPrefix(page),
             let release = EtcdRelease(asset: address.parts(between: "/").last ?? ""),
@@ -26,7 +26,7 @@ enum EtcdDownloads {
         return .version(address: address, delivered: release.delivered)
     }
 
-    /// Knows a release's assets by their paths, and only says where they are.
+    /// Answers for github.com: redirects a request for a release asset to the object store.
     @Sendable
     private static func answerOfPage(_ request: HTTPRequest) -> HTTPResponse {
         let path = request.target.prefix { $0 != "?" }
@@ -48,7 +48,7 @@ enum EtcdDownloads {
             ]))
     }
 
-    /// Hands out the asset itself.
+    /// Answers for the object store: returns the asset.
     @Sendable
     private static func answerOfStore(_ request: HTTPRequest) -> HTTPResponse {
         let path = String(request.target.prefix { $0 != "?" })

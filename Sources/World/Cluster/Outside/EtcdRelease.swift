@@ -7,29 +7,29 @@ import Simulation
 /// is one line that names it (`Executable`). Its texts are our own. The archive of another release from 3.4 to 3.6 has the
 /// programs of 3.5.2, or for 3.6 those of 3.6.8.
 package struct EtcdRelease: Sendable {
-    /// `3.5.2`.
+    /// For example `3.5.2`.
     let version: String
-    /// The version of its programs.
+    /// The version of the programs in the archive, which may differ from `version`.
     let delivered: String
-    /// `linux-amd64`.
+    /// For example `linux-amd64`.
     let platform: String
     private let released: SimulatedInstant
 
-    /// The releases that can be had, and when each was made. Unit: seconds since 1970.
+    /// The available releases and their dates. Unit: seconds since 1970.
     private static let releases: [String: Int64] = [
         "3.5.2": 1_643_733_876, "3.6.8": 1_770_910_200,
     ]
     /// Sorted.
     package static var versions: [String] { releases.keys.sorted() }
     private static let platforms = ["linux-amd64", "linux-arm64"]
-    /// What these machines are.
+    /// The platform of the simulated machines.
     private static let ownPlatform = "linux-amd64"
     /// The user ID of the files in etcd's release archives. No simulated user has it.
     private static let builder = 528_287
     /// The group ID of the files in etcd's release archives.
     private static let builders = 89_939
 
-    /// The release that a file `etcd-v3.5.2-linux-amd64.tar.gz` is of; nil if there is none.
+    /// Parses a file name such as `etcd-v3.5.2-linux-amd64.tar.gz`; nil if there is no such release.
     init?(asset: String) {
         guard let match = asset.wholeMatch(of: /etcd-v(3\.([4-6])\.[1-3]?[0-9])-(.+)\.tar\.gz/),
             Self.platforms.contains(String(match.3))
@@ -40,7 +40,7 @@ package struct EtcdRelease: Sendable {
         released = SimulatedInstant(secondsSinceEpoch: Self.releases[delivered] ?? 0)
     }
 
-    /// The same, if it belongs to the release with this tag (`v3.5.2`).
+    /// Like `init(asset:)`, but also nil if the asset does not belong to `tag`, such as `v3.5.2`.
     init?(tag: String, asset: String) {
         self.init(asset: asset)
         guard tag == "v\(version)" else { return nil }
@@ -49,7 +49,6 @@ package struct EtcdRelease: Sendable {
     private var directory: String { "etcd-v\(version)-\(platform)" }
     var assetName: String { directory + ".tar.gz" }
 
-    /// The archive, compressed.
     var archive: [UInt8] {
         var members = [member("", kind: .directory, mode: 0o755)]
         let readings = [
@@ -66,7 +65,7 @@ package struct EtcdRelease: Sendable {
         return Gzip.compress(TarArchive(members: members).bytes)
     }
 
-    /// What a program's file holds; on another machine than it was made for, no program at all.
+    /// The content of a program's file. A file for another platform cannot be executed.
     private func program(_ name: String) -> String {
         let suffix = platform == Self.ownPlatform ? "" : "-\(platform)"
         return "#!program \(name)-\(delivered)\(suffix)\n"

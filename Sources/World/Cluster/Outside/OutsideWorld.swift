@@ -8,14 +8,14 @@ import PublicFiles
 import Simulation
 import Userland
 
-/// What lies beyond the cluster: the router that resolves names, and a few hosts of the Internet.
+/// The network outside the cluster: a router that resolves names, and a few Internet hosts.
 ///
 /// ```
 ///   master, pods ──▶ 192.168.2.1   name server of the machine room (pods: behind CoreDNS)
 ///                ──▶ github.com:443 ──302──▶ objects.githubusercontent.com:443
 /// ```
-/// Connections to it are like any others of the simulated network: they take time, they can be cut
-/// (`Cluster/network`), and TLS shows certificates of the public authority.
+/// Connections to these hosts behave like all simulated connections: they have latency, and they
+/// can be blocked (`Cluster/network`). Their TLS certificates come from the public CA.
 ///
 /// Differs: without `--online` or `--mirror`, the simulated Internet serves only etcd releases and our own
 /// manifests, repositories and charts, which `docs/reference/material.md` lists.
@@ -25,7 +25,7 @@ final class OutsideWorld: Sendable {
         var name: String
         var aliases: [String] = []
         var address: IPv4Address
-        /// Unit: time for one way, beyond the machine room's own.
+        /// The one-way latency, in addition to that of the local network. Unit: simulated time.
         var distance: Duration
         var answer: @Sendable (HTTPRequest) -> HTTPResponse
     }
@@ -35,12 +35,12 @@ final class OutsideWorld: Sendable {
     private let hosts: [Host]
     private let addOns: [AddOn]
     let realFiles: Confined<(any RealFiles)?>
-    /// The certificates of the hosts that only `realFiles` has.
+    /// The certificates of the hosts that exist only in `realFiles`.
     private let realSites: Confined<[String: Identity]>
-    /// The targets for which k8s.io has sent a client to kubernetes.io.
+    /// The request targets that k8s.io has redirected to kubernetes.io.
     private let redirected: Confined<Set<String>>
 
-    /// A site with what it needs to be reached.
+    /// A site with its network namespace and its certificate.
     private struct Host: Sendable {
         var site: Site
         var namespace: NetworkNamespace
@@ -85,7 +85,7 @@ final class OutsideWorld: Sendable {
 
     /// Starts the name server and the hosts' web servers.
     ///
-    /// - Throws: If a port is taken: the world was started before.
+    /// - Throws: If a port is in use, which means that `start` was called before.
     func start() throws(ClusterError) {
         do {
             try router.answerDatagrams(at: Endpoint(.any, 53)) { [self] datagram, _ in
@@ -103,7 +103,7 @@ final class OutsideWorld: Sendable {
         } catch { throw ClusterError("the outside world cannot start: \(error.text)") }
     }
 
-    /// A real file comes before a stand-in, but not before something that Kubarium simulates.
+    /// A real file replaces a stand-in or a 404, but not a file that Kubarium simulates.
     private func answer(_ request: HTTPRequest, at site: Site, for work: TypedWork?) -> HTTPResponse
     {
         let gaps = simulation.gaps
@@ -175,7 +175,8 @@ final class OutsideWorld: Sendable {
                 labels.last)
     }
 
-    /// The server of `PublicSite` also answers for each host of which the asking command can get real files.
+    /// Resolves `name` to the server of `PublicSite` if the current command may download real files
+    /// from that host.
     private func addresses(ofRealSite name: String) -> [IPv4Address]? {
         guard
             realFiles.value?.hasSite(name, looksPublic: Self.isPublic(name), for: TypedWork.current)

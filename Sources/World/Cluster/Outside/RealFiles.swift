@@ -1,11 +1,11 @@
 package import Simulation
 
-/// Real files that the simulated Internet serves in place of its own, or where it has none.
+/// Real files that the simulated Internet serves in place of stand-ins or missing files.
 ///
-/// `work` is the typed command that asks; it is nil for the cluster's own requests.
+/// `work` is the typed command that sends the request; it is nil for the cluster's own requests.
 package protocol RealFiles: Sendable {
-    /// Whether a host that the simulated Internet lacks is to exist for `work`.
-    /// `looksPublic` says whether the name has the form of one on the Internet.
+    /// Whether `work` may reach a host that the simulated Internet does not have. `looksPublic`
+    /// says whether the name looks like a public domain name.
     func hasSite(_ name: String, looksPublic: Bool, for work: TypedWork?) -> Bool
 
     /// The content of `https://ADDRESS`; nil if `work` gets no real file.

@@ -2,13 +2,13 @@ import API
 import APIServer
 import Encoding
 
-/// Decides which requests may go to somebody's real cluster: those that can change only one namespace.
+/// Allows a request to a real cluster only if it can change nothing outside one namespace.
 struct NamespaceGuard {
     let namespace: String
 
-    /// They reach into a container or a node, whatever their method is.
+    /// Subresources that give access to a container or a node, with any HTTP method.
     private static let streams: Set<String> = ["attach", "exec", "portforward", "proxy"]
-    /// They are questions that are sent with POST, and nothing is stored.
+    /// Resources that are sent with POST but only ask a question and store nothing.
     private static let reviews: Set<GroupResource> = [
         GroupResource(group: "authentication.k8s.io", resource: "selfsubjectreviews"),
         GroupResource(group: "authorization.k8s.io", resource: "selfsubjectaccessreviews"),
@@ -25,7 +25,7 @@ struct NamespaceGuard {
     /// Why `request` must not be sent; nil if it may.
     func refusal(of request: APIRequest) -> Status? {
         let info = RequestInfo(request)
-        // A server or a proxy before it may read such a path in another way.
+        // The server, or a proxy in front of it, might interpret an unusual path differently.
         let isPlain =
             request.path.hasPrefix("/") && !info.path.contains("//") && !info.path.contains("%")
             && !request.path.utf8.contains { $0 <= 32 || $0 == 127 || "?#\\".utf8.contains($0) }

@@ -1,7 +1,7 @@
 package import API
 package import Simulation
 
-/// A namespace of a real Kubernetes cluster, in which a lab is done in place of a simulated cluster.
+/// A namespace of a real Kubernetes cluster, which a lab uses instead of a simulated cluster.
 package struct RealCluster: Sendable {
     /// The server's URL.
     package let server: String
@@ -9,7 +9,7 @@ package struct RealCluster: Sendable {
     /// The server's `gitVersion`.
     package let version: String
     let wallClock: @Sendable () -> SimulatedInstant
-    /// A way to the server from a simulation. It adds the credentials, which the session never holds.
+    /// Creates a transport to the server. The transport adds the credentials; the session never has them.
     let connect: @Sendable (Simulation) -> any APITransport
 
     package init(
@@ -24,7 +24,7 @@ package struct RealCluster: Sendable {
         self.connect = connect
     }
 
-    /// What kubectl on the master reads: the server and the namespace.
+    /// The kubeconfig for kubectl on the master. It names the server and the namespace.
     var kubeconfig: String {
         YAMLWriter.write(
             [

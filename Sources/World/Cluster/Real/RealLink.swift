@@ -2,7 +2,7 @@ package import API
 import APIServer
 import Simulation
 
-/// All that a session sends to a `RealCluster` passes here.
+/// The transport for all requests from a session to a `RealCluster`.
 ///
 /// ```
 ///   kubectl, helm, goals ──▶ NamespaceGuard ──▶ the real server ──▶ an effect of the typed command
@@ -13,7 +13,7 @@ package final class RealLink: APITransport {
     private let transport: any APITransport
     private let loss: Confined<String?>
 
-    /// What an effect calls the real cluster's own namespace `default`.
+    /// The name under which effects record the real cluster's `default` namespace.
     package static let realDefault = "(default)"
 
     /// How often a server that has not answered is asked again.
@@ -29,7 +29,7 @@ package final class RealLink: APITransport {
     /// Why the server has not answered the last request; nil if it has.
     package var lostBecause: String? { loss.value }
 
-    /// Where an object is that a lab places in `namespace`.
+    /// Maps a namespace that a lab names to the namespace in the real cluster.
     package func namespace(for namespace: String) -> String {
         namespace == "default" ? cluster.namespace : namespace
     }
@@ -38,7 +38,7 @@ package final class RealLink: APITransport {
         if let refusal = NamespaceGuard(namespace: cluster.namespace).refusal(of: request) {
             return APIResponse(status: refusal.code, body: .value(refusal.value))
         }
-        // The prompt waits for each look at a goal, so these do not wait for a server that is away.
+        // Goal checks block the prompt, so they fail at once while the server is unreachable.
         if Peek.isActive, let reason = loss.value { throw .unreachable(reason) }
         var response: APIResponse
         do { response = try await transport.send(request) } catch {
@@ -64,12 +64,12 @@ package final class RealLink: APITransport {
         }
     }
 
-    /// Does for goals what the simulated API server does.
+    /// Reports the request as an effect for goals, as the simulated API server does.
     private func report(_ request: APIRequest, status: Int) {
         guard let work = TypedWork.current else { return }
         let info = RequestInfo(request)
         var effect = Effect.Request(request, info, status: status, of: work)
-        // Goals call the lab's namespace `default`, so the real one of that name is none of theirs.
+        // In goals, `default` means the lab's namespace, so the real `default` gets another name.
         effect.namespace =
             ["default": Self.realDefault, cluster.namespace: "default"][info.namespace]
             ?? info.namespace

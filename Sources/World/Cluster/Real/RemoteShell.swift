@@ -2,10 +2,10 @@ import API
 import Encoding
 import Simulation
 
-/// Joins a shell in a real container, which has a tty, to a session's terminal, which reads whole lines.
+/// Connects a shell with a tty in a real container to a session's line-based terminal.
 ///
-/// The unfinished last line of the output is taken for the prompt. The container's echo of a typed line is
-/// dropped, since the terminal has shown the line already.
+/// The unfinished last line of the output is treated as the prompt. The container's echo of a typed
+/// line is dropped, since the terminal has shown the line already.
 struct RemoteShell {
     private enum Event: Sendable {
         case output([UInt8])
@@ -19,14 +19,14 @@ struct RemoteShell {
     private let events: Mailbox<Event>
     /// The output since the last end of a line.
     private var unfinished: [UInt8] = []
-    /// What is still to come of the echo, without blanks; the container may break it into several lines.
+    /// The expected rest of the echo. Spaces are removed, because the container may wrap the line.
     private var echo: Substring?
 
     /// How long the output must pause after a shell's prompt before a line is read.
     private static let promptPause = Duration.milliseconds(100)
     /// How long the output must pause after any other text before a line is read.
     private static let programPause = Duration.seconds(2)
-    /// Unit: bytes; more without an end of line is no prompt.
+    /// Unit: bytes. A longer unfinished line is not treated as a prompt.
     private static let longestPrompt = 4096
     private static let interrupt: UInt8 = 3
     private static let endOfFile: UInt8 = 4
@@ -96,7 +96,7 @@ struct RemoteShell {
         terminal.show(Array(Self.plain(unfinished).utf8))
     }
 
-    /// Reads a line once the output rests.
+    /// Reads a line after the output has paused.
     private func read() -> Task<Void, Never> {
         let prompt = Self.plain(unfinished)
         let isShell = ["# ", "$ ", "> "].contains(where: prompt.hasSuffix)
@@ -137,7 +137,7 @@ struct RemoteShell {
         "Kubarium cannot show a full-screen program of a real container. Leave it (vi: :q!), "
         + "and use your own kubectl for it.\n"
 
-    /// What was drawn last in the line, without the sequences that set colours or ask the terminal something.
+    /// The text after the last carriage return, without escape sequences.
     private static func plain(_ bytes: [UInt8]) -> String {
         String(decoding: bytes.split(separator: 13).last.map(Array.init) ?? [], as: UTF8.self)
             .replacing(/\x{1b}(\[[0-9;?]*[A-Za-z]|\][^\x{07}]*\x{07})/, with: "")

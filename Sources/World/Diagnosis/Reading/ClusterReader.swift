@@ -8,8 +8,8 @@ package import Simulation
 
 /// Reads a cluster as it is at this instant.
 ///
-/// It sends no request and takes none of the cluster's time, so looking changes nothing that a later
-/// command shows. Objects come from the API server's cache: there are none while no server runs.
+/// The reader sends no request and takes no simulated time, so it does not affect later commands.
+/// Objects come from the API server's cache, so none are found while no API server runs.
 package struct ClusterReader: Sendable {
     package let cluster: Cluster
 
@@ -78,7 +78,7 @@ package struct ClusterReader: Sendable {
             .flatMap { $0.value.list("endpoints") }
     }
 
-    /// The pod that has `address` for itself.
+    /// The active pod whose IP is `address`. Pods with `hostNetwork` are ignored.
     package func pod(at address: String) -> Item? {
         items(.pod).first {
             $0.status.text("podIP") == address && $0.spec["hostNetwork"] != true
@@ -95,7 +95,7 @@ package struct ClusterReader: Sendable {
         .value
     }
 
-    /// What the scheduler found when it last looked at `pod`; nil if the history has lost that.
+    /// The report of the last scheduling cycle for `pod`; nil if the history no longer has it.
     package func schedulingReport(of pod: Item) -> CycleReport? {
         CausalChain(history).life(of: pod.subject).reversed().lazy.compactMap {
             $0.reconcile?.report as? CycleReport
@@ -114,7 +114,7 @@ package struct ClusterReader: Sendable {
         return runtime.mainProcess(of: container.id)?.process
     }
 
-    /// The runtime's containers of `pod`. A mirror pod has another uid than the pod that the kubelet runs.
+    /// The runtime's containers of `pod`. A mirror pod's UID differs from that of its static pod.
     func containers(of pod: Item) -> [CRI.ContainerStatus] {
         let uid = pod.metadata.annotation("kubernetes.io/config.mirror") ?? pod.metadata.uid
         return cluster.node(pod.spec.text("nodeName"))?.runtime.containers(ofPod: uid) ?? []
@@ -148,8 +148,8 @@ package struct ClusterReader: Sendable {
 
     private static let logLines = 200
 
-    /// The last line in the log of the newest of `containers` that has ended; nil if it wrote nothing.
-    func lastWords(of containers: [CRI.ContainerStatus], on node: ClusterNode?) -> String? {
+    /// The last log line of the newest exited container among `containers`; nil if it wrote nothing.
+    func lastLogLine(of containers: [CRI.ContainerStatus], on node: ClusterNode?) -> String? {
         guard
             let ended = containers.filter({ $0.state == .exited }).max(by: {
                 $0.createdAt < $1.createdAt
@@ -158,7 +158,7 @@ package struct ClusterReader: Sendable {
         let lines = node?.runtime.log(ended.id)?.entries().map {
             String(decoding: $0.bytes, as: UTF8.self).trimmed
         }
-        // klog's header would leave no room for the message.
+        // Remove klog's header to leave room for the message.
         return lines?.last { !$0.isEmpty }?.replacing(/^[IWEF]\d{4} [^\]]*\]\s/, with: "")
     }
 }

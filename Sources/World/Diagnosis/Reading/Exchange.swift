@@ -3,16 +3,16 @@ import Encoding
 package import PodNetwork
 package import Simulation
 
-/// All that one start of a program has sent over the network: one `curl`, one `kubectl get`.
+/// The network traffic of one run of a program, such as one `curl` or one `kubectl get`.
 package struct Exchange: Sendable {
-    /// Never empty. Order: as they happened.
+    /// The entries in time order. Never empty.
     private let entries: [Trail.Entry]
 
-    /// A request with its way through the API server.
+    /// A request, and its trace through the API server.
     package struct Request: Sendable {
         package let effect: Effect.Request
         package let trace: RequestTrace?
-        /// Entries of the `History` with a lower id happened before its answer.
+        /// `History` entries with a lower ID happened before the response.
         package let historyMark: Int
 
         package var isWrite: Bool { effect.method != "GET" && effect.method != "HEAD" }
@@ -21,7 +21,7 @@ package struct Exchange: Sendable {
         package var error: String { trace?.steps.last { $0.stage == "error" }?.text ?? "" }
     }
 
-    /// The exchanges in the trail. Order: by command, and then by their last events.
+    /// The exchanges in the trail, sorted by command and then by their last events.
     package static func all(in simulation: Simulation) -> [Exchange] {
         all(of: simulation.trail.entries)
     }
@@ -41,13 +41,13 @@ package struct Exchange: Sendable {
         all(in: simulation).last { $0.failure != nil }
     }
 
-    /// Tells this start of a program from all others.
+    /// Identifies this run of the program.
     package var run: Int { entries[0].run }
     package var command: Int { entries[0].command }
     package var terminal: String { entries[0].terminal }
     package var host: String { entries[0].host }
     package var program: String { entries[0].program }
-    /// Entries of the `History` with a lower id happened before its end.
+    /// `History` entries with a lower ID happened before the end of this exchange.
     package var historyMark: Int { entries[entries.count - 1].historyMark }
 
     package var requests: [Request] {
@@ -58,8 +58,8 @@ package struct Exchange: Sendable {
         }
     }
 
-    /// The request that the program was started for: a write before a read, and a refused one first.
-    /// kubectl's questions about the server's resources come last.
+    /// The program's main request. In order of preference: a rejected write, any write, a read of a
+    /// resource, and one of kubectl's discovery requests.
     package var request: Request? {
         let all = requests
         return all.last { $0.isWrite && $0.effect.status >= 400 } ?? all.last(where: \.isWrite)
@@ -74,20 +74,20 @@ package struct Exchange: Sendable {
 
     private static let dnsPort = 53
 
-    /// The last connection, and after it those that a proxy has opened for it.
+    /// The program's last connection, followed by the connections that a proxy opened for it.
     package var connections: [Journey] {
         let all = journeys.filter { $0.dialled.port != Self.dnsPort }
         let own = all.lastIndex { !$0.isRelayed }
         return own.map { Array(all[$0...]) } ?? all
     }
 
-    /// The way of its last question to a name server, without those that the server has passed on.
+    /// The program's last DNS query. Queries that the name server forwarded are ignored.
     package var question: Journey? {
         let all = journeys.filter { $0.dialled.port == Self.dnsPort }
         return all.last { $0.source.address == all[0].source.address }
     }
 
-    /// The names that it has asked for, each once, with their best answers.
+    /// The names that the program looked up, each listed once with its best result.
     package var lookups: [(name: String, address: String?, outcome: Effect.Outcome)] {
         var found: [(name: String, address: String?, outcome: Effect.Outcome)] = []
         for case .lookup(let name, let address, let outcome) in entries.map(\.event) {

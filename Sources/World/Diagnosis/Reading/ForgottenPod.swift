@@ -5,8 +5,8 @@ package import Simulation
 
 /// A pod whose container still runs, although the API server no longer has the pod.
 ///
-/// This happens after a forced deletion, for as long as the node's kubelet has not heard of it.
-/// The API of a real cluster cannot show such a pod.
+/// This happens after a forced deletion, until the kubelet learns of the deletion. The API of a
+/// real cluster cannot show such a pod.
 package struct ForgottenPod: Sendable {
     package let subject: History.Subject
     package let uid: String
@@ -17,7 +17,7 @@ extension ClusterReader {
     /// The forgotten pods outside `kube-system`, node by node. Empty while no API server runs.
     package var forgottenPods: [ForgottenPod] {
         guard cluster.apiServer != nil else { return [] }
-        // A mirror pod has another UID than the pod that the kubelet runs.
+        // A mirror pod's UID differs from that of the static pod that the kubelet runs.
         let known = Set(
             items(.pod).map {
                 $0.metadata.annotation("kubernetes.io/config.mirror") ?? $0.metadata.uid

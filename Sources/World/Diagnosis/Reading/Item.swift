@@ -7,7 +7,7 @@ package struct Item: Sendable {
     /// As the API spells it: `ReplicaSet`.
     package let kindName: String
 
-    /// The kinds that are explained or drawn in a way of their own.
+    /// The kinds that have their own explanation or drawing.
     package enum Kind: String, Sendable, CaseIterable {
         case pod = "Pod", node = "Node", namespace = "Namespace", event = "Event"
         case deployment = "Deployment", replicaSet = "ReplicaSet", replicationController =
@@ -48,12 +48,12 @@ package struct Item: Sendable {
         }
     }
 
-    /// What names it on kubectl's command line.
+    /// The arguments that select this object in a kubectl command.
     package var argument: String {
         title + (["", "default"].contains(namespace) ? "" : " -n \(namespace)")
     }
 
-    /// A count of its status; the API leaves out a zero.
+    /// A counter in the object's status; 0 if absent, because the API omits zero values.
     package func count(_ field: String) -> Int { status[field].int ?? 0 }
 
     package func condition(_ type: String) -> Value? {

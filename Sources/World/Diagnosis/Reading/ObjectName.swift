@@ -3,12 +3,12 @@ package import Simulation
 
 /// An object as a user names it: `deploy/web`, or `deployment web`.
 package struct ObjectName: Hashable, Sendable, CustomStringConvertible {
-    /// In small letters, as in `replicaset`.
+    /// In lower case, as in `replicaset`.
     package let kind: String
     package let name: String
     private let namespace: String?
 
-    /// Nil unless `words` are a kind and a name. With a `usual` kind, a name is enough.
+    /// Parses a kind and a name; nil if that fails. If `usual` is given, the kind may be omitted.
     package init?(_ words: [String], namespace: String?, usual: Item.Kind? = nil) {
         var parts = words.flatMap { $0.split(separator: "/") }.map(String.init)
         if let usual, parts.count == 1 { parts.insert(usual.rawValue, at: 0) }
@@ -21,8 +21,8 @@ package struct ObjectName: Hashable, Sendable, CustomStringConvertible {
 
     package var description: String { "\(kind)/\(name)" }
 
-    /// The object, which may have been deleted lately. Without a namespace, one that exists is meant
-    /// before one that is gone, and one in `default` before any other.
+    /// Finds the object, which may have been deleted recently. Without a namespace, an existing
+    /// object is preferred to a deleted one, and `default` is preferred to other namespaces.
     package func subject(in reader: ClusterReader) -> History.Subject? {
         let kinds = [kind] + customKinds(in: reader)
         func fits(_ subject: History.Subject) -> Bool {

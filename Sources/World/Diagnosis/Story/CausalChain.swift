@@ -4,7 +4,7 @@ package import Simulation
 package struct CausalChain {
     private let history: History
     private let entries: [History.Entry]
-    /// Shape: resourceVersion to the id of its write.
+    /// Maps a resourceVersion to the ID of the write that produced it.
     private var writes: [String: Int] = [:]
 
     package init(_ history: History) {
@@ -36,7 +36,7 @@ package struct CausalChain {
         return found.values.sorted { $0.id < $1.id }
     }
 
-    /// Each component's last reconcile of `subject`, if that one waits for something.
+    /// Each component's last reconcile of `subject`, if that reconcile is waiting for something.
     func waiting(on subject: History.Subject) -> [History.Entry] {
         let life = life(of: subject)
         if life.contains(where: { $0.write?.verb == .deleted }) { return [] }

@@ -3,12 +3,12 @@ package import Simulation
 /// Follows a typed command forward through the history: its writes, the reconciles that those caused,
 /// and so on. `CausalChain` goes the other way.
 package struct Consequences {
-    /// Order: as they happened.
+    /// The IDs of the entries that were found, in time order.
     package private(set) var ids: [Int]
     private var known: Set<Int>
     private var versions: Set<String> = []
 
-    /// Unit: entries that are followed.
+    /// The limit for the consequences of one command. Unit: history entries.
     private static let entriesMax = 600
 
     /// The consequences of the command with this id, before any entry has been read.
@@ -17,7 +17,7 @@ package struct Consequences {
         known = [command]
     }
 
-    /// Takes the history's next entry.
+    /// Adds the history's next entry if it is a consequence of the command.
     package mutating func follow(_ entry: History.Entry) {
         let isEffect =
             switch entry.cause {
@@ -34,8 +34,8 @@ package struct Consequences {
     /// The components that watch the API server, as drawings group them.
     package enum Stage: String, CaseIterable, Sendable { case controllers, scheduler, kubelet }
 
-    /// The reconciles among them, each with what it wrote, Events aside. Those of controllers that
-    /// wrote nothing are left out.
+    /// The reconciles among the consequences, each with its writes except Events. Controller
+    /// reconciles without writes are left out.
     package func reconciles(in history: History) -> [(
         stage: Stage, reconcile: History.Reconcile, wrote: [History.Write]
     )] {

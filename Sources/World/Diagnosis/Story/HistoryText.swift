@@ -10,7 +10,7 @@ package import Simulation
 ///   wrote  pod/web-68d995574f-x7k2p created (revision 514)
 /// ```
 ///
-/// What a component has found is in the component's own words, like its log, and is not translated.
+/// A component's findings are in its own words, like its log, and are not translated.
 package struct HistoryText {
     private let chain: CausalChain
     private let secondsFromUTC: Int
@@ -27,16 +27,16 @@ package struct HistoryText {
         case everything
         /// Without the changed fields, and without the values behind a finding.
         case outline
-        /// Of a reconcile, only what it found.
+        /// For a reconcile, only its findings are written.
         case findings
     }
 
     /// Unit: columns.
     private static let width = 80
-    /// Unit: changed fields that are listed for one write.
+    /// How much of one write is listed at most. Unit: changed fields.
     private static let changesMax = 6
 
-    /// The story of `entries` in at most `height` lines. If even their findings alone are too many, the
+    /// Describes `entries` in at most `height` lines. If the findings alone need more lines, the
     /// middle is left out.
     package func lines(_ entries: [History.Entry], height: Int) -> [String] {
         let whole = paragraphs(entries).joined()
@@ -50,13 +50,13 @@ package struct HistoryText {
         var rest = paragraphs(entries, depth: .findings).map { $0.prefix(height / 3) }[...]
         var head: [String] = []
         var tail: [String] = []
-        // The beginning says who started it, and the end what is so now; they take turns.
-        var isHeadsTurn = true
-        while let next = isHeadsTurn ? rest.first : rest.last,
+        // Take paragraphs alternately from the start (the trigger) and the end (the current state).
+        var takesFromHead = true
+        while let next = takesFromHead ? rest.first : rest.last,
             head.count + tail.count + next.count < height
         {
-            if isHeadsTurn { head += rest.removeFirst() } else { tail = rest.removeLast() + tail }
-            isHeadsTurn.toggle()
+            if takesFromHead { head += rest.removeFirst() } else { tail = rest.removeLast() + tail }
+            takesFromHead.toggle()
         }
         if rest.isEmpty { return head + tail + shortened }
         return head + note(Phrase("\(rest.count) more steps", "中间还有 \(rest.count) 步")) + tail
@@ -96,7 +96,7 @@ package struct HistoryText {
                     paragraphs.append(Self.row(time, write.user) + rows)
                     continue
                 }
-                // A visit's own line does not tell what it has done.
+                // Always list the writes of a `.visit` entry, because its own line does not describe them.
                 let isVisit = if case .visit = parent.action { true } else { false }
                 if depth != .findings || write.verb == .deleted || isVisit {
                     paragraphs[place] += rows
@@ -138,7 +138,7 @@ package struct HistoryText {
         return rows(Phrase("  wrote", "  写入"), [head[language]] + changes.map { "  " + $0 })
     }
 
-    /// `texts` below each other, with `label` before the first.
+    /// Formats `texts` as one row each, with `label` before the first.
     package func rows(_ label: Phrase, _ texts: [String]) -> [String] {
         texts.enumerated().flatMap { Self.row($0.offset == 0 ? label[language] : "", $0.element) }
     }

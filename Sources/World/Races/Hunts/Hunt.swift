@@ -15,8 +15,8 @@ package struct Hunt {
     private let program: ControllerProgram?
     private let boot: () throws -> Search.Stage
 
-    /// - Parameter program: Nil hunts the built-in component.
-    /// - Parameter boot: Makes a stage. The hunt shuts its cluster down.
+    /// - Parameter program: The learner's program; nil to test the built-in component.
+    /// - Parameter boot: Boots a cluster for a search. The hunt shuts that cluster down.
     package init(
         _ puzzle: Puzzle, program: ControllerProgram?, boot: @escaping () throws -> Search.Stage
     ) {
@@ -51,7 +51,7 @@ package struct Hunt {
 
     private func run(_ search: SituationSearch) throws(PuzzleError) -> HuntResult {
         let situations = puzzle.situations
-        // Most bugs show in the ordinary order of some situation, so those orders come first.
+        // Most bugs appear without any delay or fault, so try each situation's first order first.
         for situation in situations where situations.count > 1 {
             if try search(situation, [], 1).failure != nil { return try reduced(situation, search) }
         }
@@ -71,7 +71,8 @@ package struct Hunt {
         return result
     }
 
-    /// Leaves out each case of the failing `situation`, and each fault, without which a rule still breaks, and shortens the order.
+    /// Minimizes a failure: removes each case of `situation` and each fault that is not needed to
+    /// break a rule, and shortens the order.
     private func reduced(_ situation: Puzzle.Situation, _ search: SituationSearch, limit: Int = 1)
         throws(PuzzleError) -> HuntResult
     {
@@ -93,7 +94,8 @@ package struct Hunt {
         return smallest
     }
 
-    /// A situation's share of the orders. A race needs many orders, and seldom more than one case.
+    /// A situation's share of the order limit. Situations with few cases get more, because finding
+    /// a race condition takes many orders but rarely several cases.
     private static func weight(of situation: Puzzle.Situation) -> Int {
         switch situation.count(where: { $0 != nil }) {
         case 0: 10

@@ -1,6 +1,6 @@
 package import Phrases
 
-/// What a hunt has tried and found. Its texts claim no more than that.
+/// What a hunt has tried and found. Its messages make no claim about orders that were not tried.
 package struct HuntResult: Codable, Sendable {
     private var situations = 0
     private(set) var orders = 0
@@ -27,7 +27,7 @@ package struct HuntResult: Codable, Sendable {
         faults = Fault.allCases.filter { faults.contains($0) || search.faults[$0] != nil }
     }
 
-    /// The verdict: the failing situation with its numbered turns, or what was varied and what was not.
+    /// The verdict: the failing situation with its numbered choices, or what was varied and what was not.
     package func lines(for puzzle: Puzzle) -> [Phrase] {
         guard let failure else { return puzzle.ruleTexts.map { "✓ " + $0 } + scope(in: puzzle) }
         let texts = puzzle.applying(situation).startTexts

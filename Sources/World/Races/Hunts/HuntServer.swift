@@ -7,9 +7,9 @@ import PKI
 import Phrases
 import Simulation
 
-/// The real API server as a function: stored objects and a write go in, and new objects and an answer come out.
+/// Uses the real API server as a pure function from stored objects and a write to new objects and a response.
 ///
-/// The server runs alone in a simulation of its own, whose clock stands still.
+/// The server runs alone in a separate simulation, whose clock does not advance.
 final class HuntServer {
     /// What one write has done.
     struct Effect {
@@ -24,7 +24,7 @@ final class HuntServer {
     private let administrator: KubeClient
     /// The client of the learner's program.
     let client: KubeClient
-    /// By a hash of the objects, the write and its sender.
+    /// Cached results, keyed by a hash of the objects, the write and its sender.
     private var effects: [Int: Effect] = [:]
 
     /// Starts a server that has the custom kinds of `puzzle`, and gives `program` the permissions of its role.
@@ -106,7 +106,7 @@ final class HuntServer {
         return effect
     }
 
-    /// Says what `program` may do instead, if `failure` is the refusal of a write that it may not send.
+    /// If `failure` is a denial of permission, returns a problem that says what `program` may write.
     func missingPermission(
         for write: ProgramWrite, in failure: Status, of program: ControllerProgram
     )
@@ -121,7 +121,7 @@ final class HuntServer {
     private func run<Answer: Sendable>(_ body: @escaping @Sendable () async throws -> Answer)
         throws(PuzzleError) -> Answer
     {
-        do { return try simulation.run(limit: Defaults.turnLimit, body) } catch {
+        do { return try simulation.run(limit: Defaults.choiceLimit, body) } catch {
             throw PuzzleError(Phrase("\(error)"))
         }
     }

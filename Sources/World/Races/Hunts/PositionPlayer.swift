@@ -1,10 +1,10 @@
 import Phrases
 
-/// Plays orders of one situation of a closed puzzle. It keeps each position, so no turn is played twice.
+/// Plays orders of one situation of a closed puzzle. It keeps each position, so no choice is played twice.
 final class PositionPlayer: OrderPlayer {
     private let puzzle: Puzzle
     private let rules: PositionRules
-    /// By fingerprint.
+    /// The known positions, by fingerprint.
     private var positions: [Int: ProgramPosition] = [:]
 
     let reachesAnyPosition = true
@@ -21,8 +21,8 @@ final class PositionPlayer: OrderPlayer {
             throw PuzzleError("the search has lost a position")
         }
         let outcome = try plan.playFromStart(isKnown: graph.knows) {
-            (turn: Puzzle.Turn) throws(PuzzleError) -> Position in
-            let report = try rules.play(turn, of: puzzle, at: &position)
+            (choice: Puzzle.Choice) throws(PuzzleError) -> Position in
+            let report = try rules.play(choice, of: puzzle, at: &position)
             var summary = keep(position)
             summary.commandFailure = report.commandFailure
             return summary
@@ -30,15 +30,15 @@ final class PositionPlayer: OrderPlayer {
         return [outcome]
     }
 
-    func narrate(_ order: [Puzzle.Turn]) throws(PuzzleError) -> Narration {
+    func narrate(_ order: [Puzzle.Choice]) throws(PuzzleError) -> Narration {
         var position = try rules.start(of: puzzle)
         var narration = Narration(order: [], story: [])
-        for turn in order
+        for choice in order
         where position.breach == nil
-            && rules.summary(of: position, in: puzzle).choices.contains(turn)
+            && rules.summary(of: position, in: puzzle).choices.contains(choice)
         {
-            narration.story.append(try rules.play(turn, of: puzzle, at: &position).sentence())
-            narration.order.append(turn)
+            narration.story.append(try rules.play(choice, of: puzzle, at: &position).sentence())
+            narration.order.append(choice)
         }
         narration.breach = position.breach
         return narration

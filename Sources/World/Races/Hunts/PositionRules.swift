@@ -4,7 +4,7 @@ import JQ
 import Phrases
 import Simulation
 
-/// Makes the turns of a closed puzzle on a ``ProgramPosition``, and judges its rules.
+/// Makes the choices of a closed puzzle on a ``ProgramPosition``, and judges its rules.
 ///
 /// The program, the API server and the puzzle's expressions are functions, so each result is computed
 /// once for all situations of a hunt.
@@ -15,9 +15,9 @@ final class PositionRules {
         var plan: Result<ProgramPlan, ProgramProblem>
     }
 
-    /// What a turn has done.
+    /// What a choice has done.
     struct Report {
-        /// Puts the turn into words.
+        /// Returns a description of the choice.
         var sentence: () -> Phrase
         var commandFailure: String?
     }
@@ -26,7 +26,7 @@ final class PositionRules {
     private let server: HuntServer
     private let resources: [String]
     private let readsPrevious: Bool
-    // The keys are hashes of all that the result depends on.
+    // Cached results. Each key is a hash of all the inputs of its result.
     private var runs: [Int: Run] = [:]
     private var writes: [Int: [ProgramWrite]] = [:]
     private var breaches: [Int: Breach?] = [:]
@@ -59,7 +59,7 @@ final class PositionRules {
         let choices = position.tally.choices(
             in: puzzle, position.moves, hasTimer: !position.state.timers.isEmpty
         ) { intervention in
-            // An expression that fails is offered, so that playing it shows the mistake.
+            // If the expression fails, offer the command anyway, so that playing it shows the error.
             intervention.writes.flatMap { try? writes(of: $0, for: position.stored) }?.isEmpty
                 != true
         }
@@ -68,15 +68,15 @@ final class PositionRules {
             size: Position.size(of: position.stored.tables.values.flatMap(\.objects.values)))
     }
 
-    // MARK: - Turns
+    // MARK: - Choices
 
-    /// Makes a turn that `puzzle` offers at `position`, and judges the rules.
-    func play(_ turn: Puzzle.Turn, of puzzle: Puzzle, at position: inout ProgramPosition)
+    /// Makes a choice that `puzzle` offers at `position`, and judges the rules.
+    func play(_ choice: Puzzle.Choice, of puzzle: Puzzle, at position: inout ProgramPosition)
         throws(PuzzleError) -> Report
     {
         let previous = position.stored
         let report: Report
-        switch turn {
+        switch choice {
         case .move(let move):
             let deed = try play(move.action, of: puzzle, at: &position)
             report = Report { [name = program.name] in Phrase(name + " ") + deed() }
@@ -90,7 +90,7 @@ final class PositionRules {
             }
             report = Report(sentence: { intervention?.text ?? "" }, commandFailure: failure)
         }
-        position.tally.note(turn, in: puzzle)
+        position.tally.note(choice, in: puzzle)
         if position.breach == nil {
             position.breach = try breach(of: puzzle, at: position, previous: previous)
         }
@@ -143,7 +143,7 @@ final class PositionRules {
                 state.remarks(on: run.answer, about: name).reduce(looks()) { $0 + $1.clause }
             }
         case .failure(let problem):
-            // A run that was stopped says nothing about the order.
+            // A run that was aborted, for example by Ctrl-C, does not count as a broken rule.
             if run.answer.failure != nil { throw PuzzleError(problem.text) }
             position.breach = Breach(programHas: problem.text)
             return looks
@@ -239,7 +239,7 @@ final class PositionRules {
         return input
     }
 
-    /// The first rule that is due at `position`, and does not hold.
+    /// The first rule that is checked at `position` and does not hold.
     private func breach(of puzzle: Puzzle, at position: ProgramPosition, previous: StoredObjects)
         throws(PuzzleError) -> Breach?
     {

@@ -3,10 +3,10 @@ import APIServer
 import Etcd
 import Simulation
 
-/// An etcd whose writes go to one table of a position's objects. The caller gives that table for each request.
+/// An etcd that writes to one table of a position's objects. The caller sets the table for each request.
 ///
-/// No watch hears of those writes, so the API server's caches keep nothing of one position for the next.
-/// Between requests, and for the keys that the table lacks, this is the store `base`.
+/// These writes are not sent to watches, so the API server's caches carry nothing from one position
+/// to the next. The store `base` is used between requests, and for keys that are not in the table.
 final class PositionStore: KeyValueStore {
     private struct OpenWrite {
         var table: StoredObjects.Table

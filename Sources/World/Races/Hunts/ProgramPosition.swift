@@ -2,12 +2,12 @@ import API
 import Client
 import Simulation
 
-/// One moment of a closed puzzle whose actor is a learner's program.
+/// The state of a closed puzzle whose actor is a learner's program.
 ///
 /// ```
 ///   stored ──events──▶ lanes ──hear──▶ state ──▶ queue ──run──▶ sync ──write──▶ stored
 /// ```
-/// The functions here change the position as `ProgramController` and its work queue change on a cluster.
+/// These functions model what `ProgramController` and its work queue do on a cluster.
 struct ProgramPosition {
     /// A run of the program whose writes have not all been sent.
     struct Sync {
@@ -38,7 +38,7 @@ struct ProgramPosition {
         queue = state.subjects
     }
 
-    /// Equal for equal positions.
+    /// A hash of the position's state.
     var fingerprint: Int {
         var hasher = Hasher()
         hasher.combine(stored.fingerprint)
@@ -67,7 +67,7 @@ struct ProgramPosition {
 
     // MARK: - Changes
 
-    /// Takes the objects after a write to `resource`, and puts the write's events on their way.
+    /// Stores the objects that result from a write to `resource`, and queues the write's events.
     mutating func apply(_ effect: HuntServer.Effect, to resource: String) {
         stored = effect.stored
         guard let index = lanes.firstIndex(where: { $0.resource.resource == resource }) else {
@@ -76,7 +76,7 @@ struct ProgramPosition {
         for event in effect.events where !lanes[index].hold(event) { deliver([event], from: index) }
     }
 
-    /// Delivers the oldest event of `resource`, or with `asNewList` what a new list shows.
+    /// Delivers the oldest event of `resource`. With `asNewList`, delivers the changes that a relist finds.
     mutating func hear(_ resource: String, asNewList: Bool) {
         guard let index = lanes.firstIndex(where: { $0.resource.resource == resource }) else {
             return
@@ -99,16 +99,15 @@ struct ProgramPosition {
         for timer in expired { enqueue(timer.key) }
     }
 
-    /// Takes the first name from the queue.
     mutating func takeName() -> NamespacedName? { queue.isEmpty ? nil : queue.removeFirst() }
 
-    /// Takes the program's answer about `name`.
+    /// Applies the program's answer for the object `name`.
     mutating func accept(_ plan: ProgramPlan, about name: NamespacedName) {
         state.accept(plan, about: name, at: now)
         sync = plan.writes.isEmpty ? nil : Sync(name: name, writes: plan.writes[...])
     }
 
-    /// Notes what the program learns of its ready write. After a failure, the other writes are skipped.
+    /// Records the result of the pending write. After a failure, the other writes are skipped.
     mutating func finishWrite(with result: Result<Value, Status>) {
         guard var sync, let write = sync.writes.popFirst() else { return }
         state.note(result, of: write, for: sync.name)

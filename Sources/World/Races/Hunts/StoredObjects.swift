@@ -5,7 +5,7 @@ import Etcd
 struct StoredObjects: Sendable {
     /// The objects of one resource.
     struct Table: Sendable {
-        /// What etcd would have.
+        /// The objects as etcd would store them.
         var records: [Key: KeyValue] = [:]
         /// The same objects as the API server serves them.
         var objects: [Key: Value] = [:]
@@ -18,7 +18,7 @@ struct StoredObjects: Sendable {
     /// By the plural name of the resource.
     private(set) var tables: [String: Table] = [:]
     private var hashes: [String: Int] = [:]
-    /// Equal for equal contents.
+    /// A hash of the contents.
     private(set) var fingerprint = 0
 
     /// The objects of a resource, such as `pods`, in the order of their keys.

@@ -13,7 +13,7 @@ package struct ProgramAnswer: Hashable, Sendable, Codable {
         case missing
         /// The file is neither an executable binary nor a script that names its interpreter.
         case notExecutable
-        /// Kubarium's command line does not allow this program of the learner's computer.
+        /// The program is on the learner's computer, and `--allow-program` does not name it.
         case notAllowed
         /// The session has no room to record another answer.
         case sessionIsFull
@@ -45,7 +45,7 @@ package struct ProgramAnswer: Hashable, Sendable, Codable {
         self.failure = failure
     }
 
-    /// Whether the program says that it can answer one line for each input, without being started again.
+    /// Whether the program declares that it keeps running, and prints one line for each input line.
     package var staysAlive: Bool { (try? JSONParser.parse(output))["staysAlive"].bool == true }
 
     /// The last lines of the error output, without control characters.

@@ -28,7 +28,7 @@ package final class ProgramController: Reconciler {
     private struct State {
         /// The objects of each resource, until every watch has sent its first list.
         var firstLists: [APIResource: [Value]] = [:]
-        /// Nil until then.
+        /// Nil until every watch has sent its first list.
         var program: ProgramState?
         /// When the latest writes for each object were sent.
         var writeTimes: [NamespacedName: [SimulatedInstant]] = [:]
@@ -49,7 +49,7 @@ package final class ProgramController: Reconciler {
     private let queue: WorkQueue<NamespacedName>
     private let state: Confined<State>
 
-    /// Puts `program` in the place of its role on `cluster`. `onStart` gets each instance that starts.
+    /// Makes `program` replace the component of its role. `onStart` is called for each new instance.
     package static func install(
         _ program: ControllerProgram, on cluster: Cluster,
         onStart: @escaping @Sendable (ProgramController) -> Void
@@ -98,7 +98,7 @@ package final class ProgramController: Reconciler {
         for wakeUp in state.value.wakeUps.sorted(by: { $0.key < $1.key }) { wakeUp.value.cancel() }
     }
 
-    /// Queues all objects, because the program has changed. A program that was stopped gets a new chance.
+    /// Queues all objects after the program has changed. This also resets the write limit.
     package func syncAllAgain() {
         state.value.endlessRun = nil
         state.value.writeTimes = [:]
@@ -109,7 +109,7 @@ package final class ProgramController: Reconciler {
 
     /// The run to show: a failed run whose object has had no successful run since, or else the latest run.
     ///
-    /// A failure of the program itself comes before a failed write.
+    /// A failure of the program itself is preferred to a failed write.
     package var notableRun: Run? {
         let failed = state.value.failedRuns.sorted { $0.key.description < $1.key.description }.map(
             \.value)
@@ -179,7 +179,7 @@ package final class ProgramController: Reconciler {
             subject: "\(subject.text("kind").lowercased())/\(name.name)", input: input,
             answer: program.ask(input))
         defer { keep(run, for: name) }
-        // A move's sentence quotes the first finding, which should not be a piece of a traceback.
+        // A move's description quotes the first finding, so record the exit code before any traceback.
         if run.answer.exitCode != 0 { simulation.history.found("exit code \(run.answer.exitCode)") }
         for line in run.answer.errorLines { simulation.history.found(line) }
         let plan: ProgramPlan
@@ -203,7 +203,7 @@ package final class ProgramController: Reconciler {
                 actor.report(remark)
             }
         }
-        // In a race, the writes wait for moves. Meanwhile `controller` shows this run.
+        // In a race, each write waits for a move. Store the run now, so that `controller` can show it.
         state.value.lastRun = run
         guard let (write, failure) = await send(plan.writes, for: name) else { return .done }
         run.failedWrite = failure
@@ -223,7 +223,8 @@ package final class ProgramController: Reconciler {
         }
     }
 
-    /// Sends `writes` in order, until one fails, and notes the result of each. Returns that write and its error.
+    /// Sends `writes` in order until one fails, and records each result. Returns the failed write
+    /// and its error.
     private func send(_ writes: [ProgramWrite], for name: NamespacedName) async
         -> (ProgramWrite, Status)?
     {

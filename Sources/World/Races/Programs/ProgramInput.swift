@@ -10,8 +10,8 @@ package struct ProgramInput: Sendable {
     /// One line of JSON.
     package var bytes: [UInt8] { JSONWriter.line(document) }
 
-    /// What identifies this input in a session's recording. It has the time only if the input `isTimed`,
-    /// so that the retries of a failing run share one answer.
+    /// The key of this input in a session's recording. It includes the time only if `isTimed` is
+    /// set, so that the retries of a failing run share one answer.
     package var question: [UInt8] {
         var document = document
         if !isTimed { document["time"] = nil }

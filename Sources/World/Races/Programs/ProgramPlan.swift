@@ -11,7 +11,7 @@ struct ProgramPlan: Sendable {
     private(set) var delay: Duration?
 
     private static let keys = ["writes", "note", "runAgainAfter", "staysAlive"]
-    /// Unit: seconds.
+    /// The maximum `delay`. Unit: seconds.
     private static let longestDelay = 365.0 * 24 * 3600
 
     /// Reads the answer of the program `name` about an object in `namespace`.

@@ -2,7 +2,7 @@ package import API
 import Encoding
 package import Phrases
 
-/// The place of a learner's program: which objects the program is asked about, and what its cache has.
+/// The role of a learner's program: which objects it reconciles, and which resources it caches.
 package struct ProgramRole: Hashable, Sendable {
     /// A built-in component whose cache, wake-ups and permissions a program takes over.
     private enum Component: String, CaseIterable {
@@ -24,10 +24,11 @@ package struct ProgramRole: Hashable, Sendable {
     let subject: APIResource
     /// The resources in the program's cache.
     package private(set) var cached: [APIResource]
-    /// Nil for the controller of any other kind, which chooses its cache, and may write everything.
+    /// The built-in component that the program replaces. Nil for a controller of any other kind,
+    /// which chooses its own cache and may write any object.
     private let component: Component?
 
-    /// The role `scheduler`, or the controller of the kind that kubectl knows by `word`; nil if no such kind can be watched.
+    /// Parses `scheduler`, or kubectl's name for the kind to control; nil if no such kind can be watched.
     package init?(named word: String, in catalog: ResourceCatalog) {
         let resource = catalog.resource(called: word.lowercased())
         name = resource?.kind.lowercased() ?? word
@@ -57,7 +58,7 @@ package struct ProgramRole: Hashable, Sendable {
         return Phrase("\(kind) controller", " \(kind) 控制器")
     }
 
-    /// The user whose permissions the program has; nil for an administrator's.
+    /// The user whose permissions the program has; nil if it has an administrator's permissions.
     var user: String? {
         component.map {
             $0 == .scheduler
@@ -65,16 +66,17 @@ package struct ProgramRole: Hashable, Sendable {
         }
     }
 
-    /// Whether all objects share one note and one cache. Pods of all namespaces compete for the same nodes.
+    /// Whether all objects share one note and one cache, as pods do that compete for the same nodes.
     var isClusterWide: Bool { component == .scheduler }
 
-    /// Whether the program's cache may have `object`. The cluster's own pods use room on the nodes, so a scheduler sees them.
+    /// Whether the program's cache may contain `object`. System objects are hidden, except from a
+    /// scheduler, because system pods use resources on the nodes.
     func sees(_ object: Value) -> Bool { isClusterWide || !Self.isOfSystem(object) }
 
     /// Whether the component has work to do for `subject`.
     func serves(_ subject: Value) -> Bool {
         if Self.isOfSystem(subject) { return false }
-        // Only a controller that may have a finalizer works on an object that is being deleted.
+        // A custom controller may have a finalizer, so it also gets objects that are being deleted.
         guard let component else { return true }
         guard subject["metadata"]["deletionTimestamp"] == nil else { return false }
         let spec = subject["spec"] ?? [:]

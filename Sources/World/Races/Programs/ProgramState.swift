@@ -7,7 +7,8 @@ import Simulation
 ///
 /// ``ProgramController`` keeps this value on a cluster, and `ProgramPosition` in a hunt.
 ///
-/// **Invariant:** Each event in `heard`, and each entry of `results`, reaches the program in exactly one run that succeeds.
+/// **Invariant:** Each event in `heard` and each entry of `results` is passed to exactly one
+/// successful run of the program.
 struct ProgramState: Sendable {
     /// The `note` and `results` of the program's next input.
     private struct Memory: Hashable {
@@ -16,7 +17,7 @@ struct ProgramState: Sendable {
     }
 
     let role: ProgramRole
-    /// By the resource's plural name. The objects are as kubectl shows them.
+    /// The cached objects in the form that kubectl shows, keyed by the resource's plural name.
     private var objects: [String: [NamespacedName: Value]] = [:]
     /// The key comes from `memoryKey(of:)`.
     private var memories: [NamespacedName?: Memory] = [:]
@@ -88,7 +89,7 @@ struct ProgramState: Sendable {
             from: list(resource, in: nil), to: objects.map { Self.shown($0, of: resource) })
     }
 
-    /// - Parameter versions: An object after a change, and before it.
+    /// - Parameter versions: The new version of a changed object, followed by its old version.
     private func concerned(by versions: [Value]) -> [NamespacedName] {
         list(role.subject, in: scope(of: NamespacedName(of: versions[0])))
             .filter { subject in
@@ -126,7 +127,7 @@ struct ProgramState: Sendable {
         return ProgramInput(document: document, isTimed: timers[name] != nil)
     }
 
-    /// Takes the answer of a run about `name` that has succeeded.
+    /// Applies the answer of a successful run for the object `name`.
     mutating func accept(_ plan: ProgramPlan, about name: NamespacedName, at now: SimulatedInstant)
     {
         heard[name] = nil
@@ -135,7 +136,7 @@ struct ProgramState: Sendable {
         timers[name] = plan.delay.map { now.advanced(by: $0) }
     }
 
-    /// Notes what has become of a write for `name`. A nil `result` says that the write was not sent.
+    /// Records the result of a write for `name`. A nil `result` means that the write was not sent.
     mutating func note(
         _ result: Result<Value, Status>?, of write: ProgramWrite, for name: NamespacedName
     ) {
@@ -174,7 +175,7 @@ struct ProgramState: Sendable {
             + (timers.isEmpty ? [] : [.timer])
     }
 
-    /// What the sentence about a run says: the size of the cache, the last error line, the note and the timer.
+    /// The details for the description of a run: cache size, last error line, note and timer.
     func remarks(on answer: ProgramAnswer, about name: NamespacedName) -> [Remark] {
         let resource = role.cached.first { $0.kind == Pod.kind } ?? role.cached.first
         let remarks: [Remark?] = [
@@ -204,7 +205,7 @@ struct ProgramState: Sendable {
         return (memories + heard).sorted { $0.precedes($1) }
     }
 
-    /// Adds everything to `hasher` on which a later input depends.
+    /// Hashes all the state that can affect a later input.
     func hash(into hasher: inout Hasher) {
         hasher.combine(objects)
         hasher.combine(memories)

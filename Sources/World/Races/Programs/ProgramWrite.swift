@@ -67,9 +67,8 @@ struct ProgramWrite: Sendable {
     /// The plural name of the resource whose object the write changes.
     var changedResource: String { isBinding ? "pods" : resource.name }
 
-    /// The request that carries out the write.
     func request(of client: KubeClient) -> APIRequest {
-        // The uid keeps a deletion from hitting a newer object of the same name.
+        // The UID precondition prevents deleting a newer object with the same name.
         let options = object["metadata"]["uid"].map { uid -> Value in
             ["preconditions": ["uid": uid]]
         }
@@ -86,14 +85,13 @@ struct ProgramWrite: Sendable {
             contentType: verb == .patch ? MediaType.mergePatch : MediaType.json)
     }
 
-    /// Sends the write, and returns the API server's answer.
     func send(with client: KubeClient) async -> Result<Value, Status> {
         do { return .success(try await client.value(of: request(of: client))) } catch {
             return .failure(error)
         }
     }
 
-    /// Says what `program` may do instead, if `failure` is the refusal of a write that its role may not send.
+    /// If `failure` is a denial of permission, returns a problem that says what `program` may write.
     func missingPermission(
         in failure: Status, of program: ControllerProgram, with client: KubeClient
     )

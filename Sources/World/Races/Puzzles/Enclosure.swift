@@ -7,7 +7,7 @@ import Simulation
 
 /// The objects of a closed puzzle on a whole cluster, in a namespace of their own.
 ///
-/// While they exist, all components but the actor stand still, and the cluster's other objects are hidden.
+/// While they exist, all components except the actor are paused, and other objects are hidden.
 struct Enclosure: Sendable {
     private let cluster: Cluster
     private let resources: [APIResource]
@@ -23,7 +23,7 @@ struct Enclosure: Sendable {
                 "apiVersion": "v1", "kind": "Namespace",
                 "metadata": ["name": .string(Defaults.enclosureNamespace)],
             ]
-            // The namespace stays for the next order. If it is new, it first needs its ServiceAccount.
+            // The namespace is reused by the next order. A new one needs time to get its ServiceAccount.
             _ = try? await cluster.admin.value("POST", "/api/v1/namespaces", body: namespace)
             try? await simulation.sleep(for: .seconds(1))
         }
@@ -68,13 +68,13 @@ struct Enclosure: Sendable {
                     return status.message
                 }
             }
-            // The next expression reads the API server's cache.
+            // Let the API server's cache catch up, because the next expression reads it.
             try? await cluster.simulation.sleep(for: Race.quietTime)
             return nil
         }
     }
 
-    /// Deletes the puzzle's objects, and lets the components go on.
+    /// Deletes the puzzle's objects, and resumes the components.
     func remove() async {
         await TypedWork.$current.withValue(nil) {
             for resource in resources {
@@ -115,7 +115,6 @@ extension Puzzle {
         }
     }
 
-    /// The resources that the puzzle's file names.
     func resources(in catalog: ResourceCatalog) throws(PuzzleError) -> [APIResource] {
         try resources.map { name throws(PuzzleError) in
             guard let resource = catalog.resource(called: name) else {

@@ -32,8 +32,8 @@ package struct Leftovers: Sendable {
     /// Extends the order to the present, so that objects created until now count as leftovers.
     package mutating func extendToNow() { end = cluster.simulation.now }
 
-    /// Deletes the objects without regard to grace periods and finalizers, and waits until the
-    /// containers of the deleted pods have stopped.
+    /// Deletes the objects ignoring grace periods and finalizers, and waits until the containers of
+    /// the deleted pods have stopped.
     ///
     /// A controller may replace an object just before the owner is deleted, so this takes several
     /// rounds.
@@ -52,7 +52,7 @@ package struct Leftovers: Sendable {
         }
     }
 
-    /// Whether a container still runs, or is about to, for a pod that the API server has forgotten.
+    /// Whether a container is running or starting for a pod that was deleted from the API server.
     private var hasRunningContainer: Bool {
         let known = Set(Self.entries(in: cluster).map(\.uid))
         return cluster.machines.filter(\.isOn).contains { machine in
@@ -73,7 +73,7 @@ package struct Leftovers: Sendable {
 
     private func isLeftover(_ entry: Entry, owners: Set<String>) -> Bool {
         guard !earlierUIDs.contains(entry.uid) else { return false }
-        // Timestamps in this format sort as their instants do.
+        // RFC 3339 timestamps in UTC can be compared as strings.
         return entry.metadata.text("creationTimestamp") <= CivilTime(end).rfc3339
             || entry.metadata.list("ownerReferences").contains { owners.contains($0.text("uid")) }
     }

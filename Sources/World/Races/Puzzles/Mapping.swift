@@ -4,7 +4,7 @@ import Phrases
 /// A YAML mapping in a puzzle's file. Its errors name the place of the mistake.
 struct Mapping {
     private let members: Object
-    /// The path from the top of the file, such as `rules[1].`.
+    /// The path of this mapping from the top of the file, such as `rules[1].`.
     private let place: String
     /// The jq functions that each expression may call.
     var definitions = ""
@@ -81,7 +81,7 @@ struct Mapping {
     }
 
     func command(_ key: String) throws(PuzzleError) -> String {
-        guard case .command(let command) = Puzzle.Turn(try text(key)), !command.contains("\n")
+        guard case .command(let command) = Puzzle.Choice(try text(key)), !command.contains("\n")
         else { throw mistake(key, "must be one line, and not an actor's move") }
         return command
     }

@@ -3,7 +3,7 @@ import Client
 import Encoding
 import Phrases
 
-/// Says what a write has changed although the actors were at rest.
+/// Describes what a write has changed after the actors should have had nothing left to do.
 struct NeedlessWrite {
     /// What the story calls the actor, such as `replicaset.py`.
     let writer: String
@@ -12,10 +12,10 @@ struct NeedlessWrite {
     let after: [Value]
 
     private static let ignoredFields = ["resourceVersion", "managedFields", "generation"]
-    /// Unit: columns.
+    /// The maximum width of a quoted value. Unit: columns.
     private static let longestValue = 60
 
-    /// Looks only at what `write` addresses, because other components write during the same move.
+    /// Compares only the objects that `write` targets, because other components write at the same time.
     init(_ write: RaceActor.Write, by writer: String, before: [Board.Item], after: [Board.Item]) {
         func addressed(in items: [Board.Item]) -> [Value] {
             items.filter { $0.resource == write.info.resource }.map(\.object).filter {

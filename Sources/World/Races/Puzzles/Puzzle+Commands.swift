@@ -12,7 +12,7 @@ extension Puzzle {
 
     /// The words of `line` in alphabetical order, with one name for each kind of object.
     private static func meaning(of line: String) -> [String] {
-        Turn(line).description.replacing("--wait=false", with: "")
+        Choice(line).description.replacing("--wait=false", with: "")
             .split { " /='\"".contains($0) }
             .map { ResourceCatalog.shared.resource(called: String($0))?.name ?? String($0) }
             .sorted()

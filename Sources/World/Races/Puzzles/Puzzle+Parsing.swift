@@ -16,21 +16,21 @@ extension Puzzle {
         self.init(source: source, actors: try file.texts("actors"))
         guard !actors.isEmpty else { throw file.mistake("actors", "needs at least one name") }
         removedSafeguards = try Self.safeguards(in: file)
-        // A custom resource is looked up when the puzzle begins.
+        // The name of a custom resource is resolved later, when the puzzle begins.
         resources = try file.texts("resources").map {
             ResourceCatalog.shared.resource(called: $0)?.name ?? $0
         }
         electsLeaders = try file.flag("leaderElection")
         cleanup = try file.optionalText("cleanup") ?? ""
         setup = try file.optionalText("setup") ?? ""
-        opening = try turns("opening", in: file)
+        opening = try choices("opening", in: file)
         directories = try Self.directories(in: file)
         rules = try Self.rules(in: file)
         interventions = try Self.interventions(in: file, isClosed: file.has("start"))
         for fault in Fault.allCases { faultLimits[fault] = try file.count(fault.key) }
         orderLimit = try file.count("orders", atLeast: 1) ?? Defaults.orderLimit
         try readClosedParts(of: file)
-        solution = try turns("solution", in: file)
+        solution = try choices("solution", in: file)
         isShortest = try file.flag("isShortest")
         if isShortest, solution.isEmpty { throw file.mistake("isShortest", "needs a solution") }
         for case .command(let command) in solution where intervention(for: command) == nil {
@@ -94,12 +94,12 @@ extension Puzzle {
         return safeguards
     }
 
-    private func turns(_ key: String, in file: Mapping) throws(PuzzleError) -> [Turn] {
-        let turns = try file.texts(key).map { Turn($0) }
-        for case .move(let move) in turns where !actors.contains(move.actor) {
+    private func choices(_ key: String, in file: Mapping) throws(PuzzleError) -> [Choice] {
+        let choices = try file.texts(key).map { Choice($0) }
+        for case .move(let move) in choices where !actors.contains(move.actor) {
             throw file.mistake(key, "has `\(move)`, but \(move.actor) is not among the actors")
         }
-        return turns
+        return choices
     }
 
     private static func directories(in file: Mapping) throws(PuzzleError) -> [Directory] {

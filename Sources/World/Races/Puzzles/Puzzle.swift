@@ -4,9 +4,10 @@ package import Phrases
 
 /// A race with rules to break, as one YAML file describes it.
 ///
-/// An *order* is a sequence of turns. A learner plays orders by hand, and a ``Search`` plays them
-/// automatically. In a *closed* puzzle, the file gives every object and every change, and no
-/// component takes part but the API server and one actor. `docs/write/puzzles.md` describes the file.
+/// An *order* is a sequence of *choices*: moves and commands. A learner plays orders by hand, and a
+/// ``Search`` plays them automatically. In a *closed* puzzle, the file gives every object and every
+/// change, and no component takes part but the API server and one actor. `docs/write/puzzles.md`
+/// describes the file.
 package struct Puzzle: Sendable {
     /// A command that the puzzle offers besides the actors' moves, such as a deletion.
     struct Intervention: Sendable {
@@ -14,7 +15,7 @@ package struct Puzzle: Sendable {
         var text: Phrase
         /// How often one order may use the command.
         var times = 1
-        /// In a closed puzzle, the writes that `command` stands for. Without a write, the command is not offered.
+        /// In a closed puzzle, the writes that `command` performs. If there are none, it is not offered.
         var writes: Rule.Expression?
 
         /// How the command of a closed puzzle's intervention begins. Its name follows.
@@ -43,8 +44,8 @@ package struct Puzzle: Sendable {
     var cleanup = ""
     /// The script that creates the objects, while the cluster still runs freely.
     var setup = ""
-    /// The turns that run after `setup` and before every order. They do not count as moves.
-    var opening: [Turn] = []
+    /// The choices that run after `setup` and before every order. They do not count as moves.
+    var opening: [Choice] = []
     var directories: [Directory] = []
     var rules: [Rule] = []
     var interventions: [Intervention] = []
@@ -56,21 +57,21 @@ package struct Puzzle: Sendable {
     var start: [Rule.Expression] = []
     var startTexts: [Phrase] = []
     var variations: [Variation] = []
-    /// What the author says that no variation tries.
+    /// The author's list of things that the variations do not cover.
     var notVaried: [Phrase] = []
     /// How many situations with several cases a hunt tries.
     var combinations = Defaults.combinations
     /// The most orders that a search tries.
     package var orderLimit = Defaults.orderLimit
     /// The shortest known order that breaks a rule; empty if the file gives no solution.
-    package var solution: [Turn] = []
+    package var solution: [Choice] = []
     /// Whether the file claims that no order is shorter than `solution`. `kubarium lint` checks that.
     package var isShortest = false
 
     /// Whether the file gives every object and every change.
     package var isClosed: Bool { !start.isEmpty }
 
-    /// Whether an actor is the controller of one of the puzzle's own `kinds`, which only a program can be.
+    /// Whether an actor controls one of the puzzle's own `kinds`. No built-in component can do that.
     package var needsProgram: Bool {
         kinds.contains { actors.contains($0["spec"]["names"]["kind"].string?.lowercased() ?? "") }
     }

@@ -5,28 +5,28 @@ import JQ
 package import Phrases
 import Simulation
 
-/// One order of a puzzle, played on a cluster: the turns so far, the turns that are left, and the
+/// One order of a puzzle, played on a cluster: the choices made, the choices that are left, and the
 /// verdict of the rules.
 ///
 /// The prompt and the search both play through this class, so they agree on every verdict. The
-/// caller makes a turn with ``play(_:)``, and then checks the rules with ``judge()``.
+/// caller makes a choice with ``play(_:)``, and then checks the rules with ``judge()``.
 package final class PuzzleGame: Sendable {
     /// Runs a script on the master, and shows no output. Returns the script's last line of output
     /// if it fails.
     package typealias Shell = @Sendable (String) async -> String?
 
     private struct State {
-        var order: [Puzzle.Turn] = []
+        var order: [Puzzle.Choice] = []
         var tally = Tally()
         var story: [Phrase] = []
         var enclosure: Enclosure?
-        /// Whether ``judge()`` has found that a rule for the end does not hold now.
+        /// Whether ``judge()`` has found that a rule for the end does not hold yet.
         var hasOpenRule = false
         var board = Board()
-        /// The input of the rules now, and before the last turn.
+        /// The input of the rules now, and before the last choice.
         var input = Object()
         var previousInput = Object()
-        /// For each actor in the middle of a sync, the cache's contents at each move of that sync.
+        /// For each actor that is in the middle of a sync, its cache contents at each move of that sync.
         var cachesRead: [String: [[Value]]] = [:]
         /// The first write after a rule's `quietAfter` command.
         var needlessWrite: NeedlessWrite?
@@ -79,8 +79,8 @@ package final class PuzzleGame: Sendable {
             await setup.enclosure?.remove()
             throw PuzzleError(error.text)
         }
-        for turn in puzzle.opening {
-            switch turn {
+        for choice in puzzle.opening {
+            switch choice {
             case .command(let command):
                 try await run(command, as: "opening")
                 await race.settle()
@@ -106,22 +106,22 @@ package final class PuzzleGame: Sendable {
             Phrase("the puzzle's \(key) has failed: {0}", "谜题的 \(key) 执行失败：{0}", reason))
     }
 
-    // MARK: - Turns
+    // MARK: - Choices
 
-    /// The turns so far, without the opening.
-    package var order: [Puzzle.Turn] { state.value.order }
+    /// The choices made so far, without the opening.
+    package var order: [Puzzle.Choice] { state.value.order }
 
-    /// One sentence for each turn of the ``order``.
+    /// One sentence for each choice of the ``order``.
     package var story: [Phrase] { state.value.story }
 
-    /// The turns that the puzzle offers now.
+    /// The choices that the puzzle offers now.
     var choices: Choices {
         tally.choices(
             in: puzzle, state.value.board.moves, hasTimer: hasTimer, isPossible: isPossible)
     }
 
-    /// The next turn if no event is delayed and nothing fails; nil if the actors are at rest.
-    package var ordinaryTurn: Puzzle.Turn? {
+    /// The next choice if no event is delayed and nothing fails; nil if the actors are idle.
+    package var ordinaryChoice: Puzzle.Choice? {
         isAtEnd ? nil : choices.moves.first ?? .command(Puzzle.Intervention.wait.command)
     }
 
@@ -129,7 +129,8 @@ package final class PuzzleGame: Sendable {
 
     private var isAtEnd: Bool { tally.isAtEnd(state.value.board.moves, hasTimer: hasTimer) }
 
-    /// A built-in component does not show its timers. In a closed puzzle, it gets time while a rule is open.
+    /// Whether an actor may act when time passes. The timers of a built-in component are not
+    /// visible, so in a closed puzzle this is assumed while a rule for the end does not hold.
     private var hasTimer: Bool {
         race.actors.contains { actor in
             race.registry.title(of: actor.role.name) == nil
@@ -138,25 +139,25 @@ package final class PuzzleGame: Sendable {
     }
 
     private func isPossible(_ intervention: Puzzle.Intervention) -> Bool {
-        // An expression that fails is offered, so that playing it shows the mistake.
+        // If the expression fails, offer the command anyway, so that playing it shows the error.
         intervention.writes.flatMap { try? state.value.enclosure?.writes(of: $0) }?.isEmpty != true
     }
 
     /// Whether the puzzle still offers a move or a command.
-    package var offersAnyTurn: Bool {
+    package var offersAnyChoice: Bool {
         let choices = choices
         return !(choices.moves + choices.commands + choices.faults).isEmpty
     }
 
-    /// Whether the puzzle offers `turn` now.
-    package func offers(_ turn: Puzzle.Turn) -> Bool { choices.contains(turn) }
+    /// Whether the puzzle offers `choice` now.
+    package func offers(_ choice: Puzzle.Choice) -> Bool { choices.contains(choice) }
 
-    /// Makes one turn. Returns the last line of output if the turn is a command that fails.
+    /// Makes one choice. Returns the last line of output if the choice is a command that fails.
     ///
     /// - Throws: If the move is not possible now, or the puzzle allows no further fault of its kind.
     @discardableResult
-    package func play(_ turn: Puzzle.Turn) async throws(PuzzleError) -> String? {
-        switch turn {
+    package func play(_ choice: Puzzle.Choice) async throws(PuzzleError) -> String? {
+        switch choice {
         case .move(let move):
             _ = try await play(move)
             return nil
@@ -213,9 +214,9 @@ package final class PuzzleGame: Sendable {
         state.value.story.append(puzzle.intervention(for: command)?.text ?? Phrase(command))
     }
 
-    private func note(_ turn: Puzzle.Turn) {
-        state.value.order.append(turn)
-        state.value.tally.note(turn, in: puzzle)
+    private func note(_ choice: Puzzle.Choice) {
+        state.value.order.append(choice)
+        state.value.tally.note(choice, in: puzzle)
     }
 
     private func readCluster() {
@@ -238,7 +239,7 @@ package final class PuzzleGame: Sendable {
         state.value.breach = Breach(programHas: problem)
     }
 
-    /// Checks the rules that are due now, and sets ``breach`` if one of them is broken.
+    /// Checks the rules that apply now, and sets ``breach`` if one of them is broken.
     ///
     /// - Throws: If an expression of a rule fails.
     package func judge() throws(PuzzleError) {
@@ -259,7 +260,7 @@ package final class PuzzleGame: Sendable {
         state.value.breach = broken.map { Breach(rule: $0.text, finding: $0.finding) }
     }
 
-    /// Judges `rule` as if it were due.
+    /// Evaluates `rule`, whether or not it applies now.
     private func judge(_ rule: Rule, _ input: JQValue) throws(PuzzleError) -> Board.Rule {
         guard let condition = rule.condition else {
             let finding = state.value.needlessWrite?.finding
@@ -269,7 +270,7 @@ package final class PuzzleGame: Sendable {
         return Board.Rule(text: rule.text, isBroken: !verdict.holds, finding: verdict.finding)
     }
 
-    /// Whether a rule is judged only when the actors are at rest.
+    /// Whether any rule is checked only when the actors are idle.
     package var hasRuleForEnd: Bool { !puzzle.rules.allSatisfy(\.isAlwaysDue) }
 
     // MARK: - What the learner and the search see
@@ -311,7 +312,7 @@ package final class PuzzleGame: Sendable {
             fingerprint.add(actor.queue)
             fingerprint.add(actor.notes)
             fingerprint.add(actor.nextWrite)
-            // A sync that is under way has decided on an earlier cache, which the board does not show.
+            // A sync in progress based its decisions on an earlier cache, which the board does not show.
             fingerprint.add(objects: (state.cachesRead[actor.name] ?? []).map(Value.array))
         }
         fingerprint.add(objects: memory)

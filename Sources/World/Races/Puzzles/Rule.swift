@@ -8,11 +8,11 @@ import Simulation
 struct Rule: Sendable {
     /// What the rule demands, and when.
     enum Demand: Sendable {
-        /// The condition holds after every turn.
+        /// The condition holds after every choice.
         case always(Condition)
-        /// The condition holds whenever the actors are at rest: none can hear an event or go on.
+        /// The condition holds whenever the actors are idle: they have no events and no work left.
         case inTheEnd(Condition)
-        /// After all interventions, and with the actors at rest, this command makes no actor write.
+        /// This command must cause no write when it runs after all interventions, with idle actors.
         case quiet(after: Puzzle.Intervention)
     }
 
@@ -32,7 +32,6 @@ struct Rule: Sendable {
             filter = try JQFilter(self.source, variables: variables)
         }
 
-        /// Returns the program's outputs.
         func values(for input: JQValue, in context: JQContext = .ofPuzzle()) throws(PuzzleError)
             -> [JQValue]
         {
@@ -114,7 +113,7 @@ package struct Breach: Codable, Sendable {
 }
 
 extension Breach {
-    /// The breach of a learner's program that has `problem`.
+    /// The breach that is reported when a learner's program fails with `problem`.
     init(programHas problem: Phrase) {
         self.init(
             rule: Phrase("The program gives a valid answer to every input", "程序对每个输入都给出有效的回答"),

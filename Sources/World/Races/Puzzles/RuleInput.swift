@@ -3,7 +3,7 @@ import Cluster
 import ContainerRuntime
 import Machine
 
-/// Reads from a cluster what the rules of a puzzle look at. It takes none of the cluster's time.
+/// Reads the input of a puzzle's rules from a cluster. This takes no simulated time.
 ///
 /// Only what the rules mention is read. For `.pods | length`, the input is `{"pods": [...]}`.
 struct RuleInput: Sendable {
@@ -37,7 +37,7 @@ struct RuleInput: Sendable {
         return input
     }
 
-    /// The containers that run on `machine`, even if the API server has forgotten their pod.
+    /// The containers that run on `machine`, including those whose pod was deleted.
     private func containers(on machine: ClusterNode) -> [Value] {
         guard machine.isOn else { return [] }
         return machine.runtime.containers(ofPod: nil).compactMap { container in

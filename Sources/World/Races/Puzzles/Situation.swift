@@ -4,9 +4,9 @@ import Simulation
 extension Puzzle {
     /// One thing that can differ between the situations of a closed puzzle, such as the selector.
     struct Variation: Sendable {
-        /// One way in which a situation differs from the plain one.
+        /// One way in which a situation differs from the base situation.
         struct Case: Sendable {
-            /// Nil if only the interventions differ.
+            /// The description of the case; nil if only the interventions differ.
             var text: Phrase?
             var start: [Rule.Expression]
             var interventions: [Intervention]
@@ -16,7 +16,7 @@ extension Puzzle {
         var cases: [Case]
     }
 
-    /// For each variation, the index of its case; nil where the situation is plain.
+    /// For each variation, the index of the chosen case; nil where no case is chosen.
     package typealias Situation = [Int?]
 
     /// The puzzle with the objects and interventions of `situation`. Those interventions come before the puzzle's own.
@@ -37,7 +37,7 @@ extension Puzzle {
         return puzzle
     }
 
-    /// The plain situation, then each case alone, and then a fixed sample of combinations.
+    /// The base situation, then each case alone, and then a fixed sample of combinations.
     var situations: [Situation] {
         let plain = Situation(repeating: nil, count: variations.count)
         var situations = [plain]
@@ -49,7 +49,7 @@ extension Puzzle {
         }
         let limit = situations.count + combinations
         var generator = SeededGenerator(seed: 1)
-        // A few variations have fewer combinations than the limit, so the draws are bounded.
+        // There may be fewer combinations than `limit`, so the number of random draws is bounded.
         for _ in 0..<combinations * 20 where situations.count < limit && variations.count > 1 {
             var situation = plain
             for _ in 0..<Defaults.casesInCombination {

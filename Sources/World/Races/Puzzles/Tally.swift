@@ -1,14 +1,14 @@
 import API
 
-/// What one order has used up of the faults, interventions and waits that its puzzle allows.
+/// Counts the faults, interventions and waits that one order has used, to enforce the puzzle's limits.
 struct Tally: Hashable, Sendable {
     private var faults: [Fault: Int] = [:]
     private var commands: [String] = []
-    /// How often time has passed since the last fault or other command.
+    /// The number of waits since the last fault or other command.
     private var waits = 0
 
-    mutating func note(_ turn: Puzzle.Turn, in puzzle: Puzzle) {
-        switch turn {
+    mutating func note(_ choice: Puzzle.Choice, in puzzle: Puzzle) {
+        switch choice {
         case .command(let command)
         where command == Puzzle.Intervention.wait.command
             && !puzzle.interventions.contains(where: { $0.command == command }):
@@ -46,14 +46,14 @@ struct Tally: Hashable, Sendable {
         }
     }
 
-    /// Whether the rules for the end are due: no actor has anything to do, now or after a wait.
+    /// Whether to check the rules for the end: no actor has anything to do, now or after a wait.
     ///
     /// - Parameter hasTimer: Whether an actor may do something just because time passes.
     func isAtEnd(_ moves: [Move], hasTimer: Bool) -> Bool {
         moves.allSatisfy { $0.action.fault != nil } && (!hasTimer || waits >= Defaults.waitsInRow)
     }
 
-    /// The turns that `puzzle` offers now.
+    /// The choices that `puzzle` offers now.
     ///
     /// - Parameter isPossible: Whether an intervention has something to change.
     func choices(
@@ -69,9 +69,9 @@ struct Tally: Hashable, Sendable {
         let heardFirst =
             ordinary.filter { $0.action != .proceed } + ordinary.filter { $0.action == .proceed }
         return Choices(
-            moves: heardFirst.map(Puzzle.Turn.move),
+            moves: heardFirst.map(Puzzle.Choice.move),
             commands: commands.map { .command($0.command) },
             faults: moves.filter { $0.action.fault != nil && allows($0.action, in: puzzle) }
-                .map(Puzzle.Turn.move))
+                .map(Puzzle.Choice.move))
     }
 }

@@ -9,9 +9,9 @@ import Simulation
 
 /// Plays orders of one puzzle on a whole cluster.
 ///
-/// A built-in component is a set of suspended tasks, which only a fork can copy. So the player begins
-/// the puzzle once. A forked copy walks along an order, and forks again at each position where another
-/// order branches off. A process that cannot fork boots a new cluster for each order, with the same result.
+/// A built-in component is a set of suspended tasks, which only a fork can copy. So the player sets up
+/// the puzzle once. A forked copy plays an order, and forks again at each position where another order
+/// branches off. A process that cannot fork boots a new cluster for each order, with the same result.
 ///
 /// A copy never runs a learner's program, but hands each input to its parent.
 final class ClusterPlayer: OrderPlayer {
@@ -31,18 +31,18 @@ final class ClusterPlayer: OrderPlayer {
         func run<Answer: Sendable>(_ body: @escaping @Sendable () async throws -> Answer)
             throws(PuzzleError) -> Answer
         {
-            do { return try cluster.simulation.run(limit: Defaults.turnLimit, body) } catch {
+            do { return try cluster.simulation.run(limit: Defaults.choiceLimit, body) } catch {
                 throw error as? PuzzleError
                     ?? PuzzleError(Phrase("a command of the puzzle does not end", "谜题中有一条命令无法结束"))
             }
         }
 
-        /// Like ``PuzzleGame/play(_:)``, but a failure of the learner's program breaks the order.
+        /// Like ``PuzzleGame/play(_:)``, but a failure of the learner's program counts as a broken rule.
         ///
-        /// - Throws: Also if the program could not run to its end, which says nothing about the order.
+        /// - Throws: Also if the program's run was aborted, because that does not count as a broken rule.
         @discardableResult
-        func play(_ turn: Puzzle.Turn) throws(PuzzleError) -> String? {
-            let failure = try run { [game] in try await game.play(turn) }
+        func play(_ choice: Puzzle.Choice) throws(PuzzleError) -> String? {
+            let failure = try run { [game] in try await game.play(choice) }
             guard let problem = controller.value?.problem else { return failure }
             guard controller.value?.notableRun?.answer.failure == nil else {
                 throw PuzzleError(problem)
@@ -54,8 +54,8 @@ final class ClusterPlayer: OrderPlayer {
         /// Plays `plan` from the position that it starts at.
         func play(_ plan: Plan, isKnown: (Position) -> Bool) throws(PuzzleError) -> Plan.Outcome {
             try plan.playFromStart(isKnown: isKnown) {
-                (turn: Puzzle.Turn) throws(PuzzleError) -> Position in
-                let failure = try play(turn)
+                (choice: Puzzle.Choice) throws(PuzzleError) -> Position in
+                let failure = try play(choice)
                 var position = try position()
                 position.commandFailure = failure
                 return position
@@ -74,7 +74,7 @@ final class ClusterPlayer: OrderPlayer {
     private let boot: () throws -> Search.Stage
     /// Nil unless this process is a forked copy.
     private let lineToParent = Locked<ParentLine?>(nil)
-    /// A puzzle that has begun, and in which no turn has been made.
+    /// A puzzle that has begun, and in which no choice has been made.
     private var unplayed: RunningPuzzle?
 
     init(
@@ -102,12 +102,12 @@ final class ClusterPlayer: OrderPlayer {
         let limit = ForkPool.canFork ? min(limit, Defaults.ordersInCopy) : 1
         return try fromStart { (running: RunningPuzzle) throws(PuzzleError) -> [Plan.Outcome] in
             var graph = graph
-            var walked: [Puzzle.Turn] = []
+            var walked: [Puzzle.Choice] = []
             var outcomes: [Plan.Outcome] = []
             while outcomes.count < limit, outcomes.last?.isEndless != true,
                 let plan = graph.nextPlan(), plan.prefix.starts(with: walked)
             {
-                for turn in plan.prefix.dropFirst(walked.count) { try running.play(turn) }
+                for choice in plan.prefix.dropFirst(walked.count) { try running.play(choice) }
                 walked = plan.prefix
                 let outcome = try inCopy { () throws(PuzzleError) -> Plan.Outcome in
                     try running.play(plan, isKnown: graph.knows)
@@ -119,12 +119,12 @@ final class ClusterPlayer: OrderPlayer {
         }
     }
 
-    func narrate(_ order: [Puzzle.Turn]) throws(PuzzleError) -> Narration {
+    func narrate(_ order: [Puzzle.Choice]) throws(PuzzleError) -> Narration {
         try fromStart { (running: RunningPuzzle) throws(PuzzleError) -> Narration in
             let game = running.game
             try game.judge()
-            for turn in order where game.breach == nil && game.offers(turn) {
-                try running.play(turn)
+            for choice in order where game.breach == nil && game.offers(choice) {
+                try running.play(choice)
                 try game.judge()
             }
             return Narration(order: game.order, story: game.story, breach: game.breach)

@@ -1,10 +1,10 @@
 import Simulation
 
-/// The positions of a puzzle that a search has seen, and the choice of the next order to try.
+/// The positions of a puzzle that a search has seen, and the selection of the next order to try.
 ///
-/// The first order is the most ordinary one: each actor hears every event before it goes on. Each
-/// later order repeats an earlier order up to some position, takes a turn there that has not been
-/// tried, and continues in the ordinary way. Orders with fewer such *deviations* come first,
+/// The first order has no delays or faults: each actor receives every event before it continues.
+/// Each later order repeats an earlier order up to some position, makes a choice there that has not
+/// been tried, and continues in the ordinary way. Orders with fewer such *deviations* come first,
 /// because most races need only one or two.
 ///
 /// ```
@@ -13,47 +13,47 @@ import Simulation
 ///            └─▶ d ─▶ e               one deviation; the order ends at c, which is known
 /// ```
 /// **Invariants**
-/// 1. Each turn of each position is tried at most once.
-/// 2. Once an order has broken a rule, only turns that could lead to a shorter order are tried.
+/// 1. Each choice of each position is tried at most once.
+/// 2. Once an order has broken a rule, only choices that could lead to a shorter order are tried.
 /// 3. If `nextPlan()` returns nil, no untried order breaks a rule sooner than the best known one.
 ///
 /// Source: Emmi, Qadeer and Rakamarić, "Delay-Bounded Scheduling", POPL 2011.
 struct OrderGraph {
     private struct Node {
-        /// The turns that first led to this position.
-        let order: [Puzzle.Turn]
+        /// The choices that first led to this position.
+        let order: [Puzzle.Choice]
         let position: Position
-        let policy: TurnPolicy
+        let policy: ChoicePolicy
         let deviations: Int
-        /// The turns that have been tried here, each with the index of the node that follows.
-        var edges: [(turn: Puzzle.Turn, target: Int)] = []
+        /// The choices that have been tried here, each with the index of the node that follows.
+        var edges: [(choice: Puzzle.Choice, target: Int)] = []
         /// The length of the shortest known path to this position, and the last edge of that path.
         var distance: Int
-        var arrival: (source: Int, turn: Puzzle.Turn)?
+        var arrival: (source: Int, choice: Puzzle.Choice)?
     }
 
-    private struct UntriedTurn {
+    private struct UntriedChoice {
         let node: Int
-        let turn: Puzzle.Turn
+        let choice: Puzzle.Choice
     }
 
     private var nodes: [Node] = []
     /// The index of each node, by the fingerprint of its position.
     private var indices: [Int: Int] = [:]
-    /// By the number of deviations of the order that the turn begins.
-    private var untried: [[UntriedTurn]] = []
+    /// The untried choices, indexed by the number of deviations of the resulting order.
+    private var untried: [[UntriedChoice]] = []
     private var brokenNodes: [Int] = []
     private let lengthLimit: Int
     private let choosesRandomly: Bool
 
     /// - Parameters:
-    ///   - lengthLimit: Only orders with at most this many turns are of interest.
+    ///   - lengthLimit: Only orders with at most this many choices are of interest.
     ///   - choosesRandomly: Whether a seeded random draw chooses among orders with equally many deviations, so that a few
     ///     orders already reach early and late positions. Otherwise early positions come first.
     init(start: Position, lengthLimit: Int = .max, choosesRandomly: Bool = false) {
         self.lengthLimit = lengthLimit
         self.choosesRandomly = choosesRandomly
-        add(Node(order: [], position: start, policy: TurnPolicy(), deviations: 0, distance: 0))
+        add(Node(order: [], position: start, policy: ChoicePolicy(), deviations: 0, distance: 0))
     }
 
     func knows(_ position: Position) -> Bool { indices[position.fingerprint] != nil }
@@ -63,35 +63,35 @@ struct OrderGraph {
         let longest = nearestBrokenNode.map { nodes[$0].distance - 1 } ?? lengthLimit
         var generator = SeededGenerator(seed: UInt64(nodes.count))
         let draw = choosesRandomly ? Int(generator.next() >> 33) : 0
-        let next = untried.lazy.compactMap { turns -> UntriedTurn? in
-            let candidates = turns.indices.lazy.map { turns[($0 + draw) % turns.count] }
+        let next = untried.lazy.compactMap { choices -> UntriedChoice? in
+            let candidates = choices.indices.lazy.map { choices[($0 + draw) % choices.count] }
                 .filter { nodes[$0.node].distance < longest }
-            // A situation exists for its commands, so each gets its chance at every position.
-            let command = choosesRandomly ? candidates.first { $0.turn.action == nil } : nil
+            // A situation's commands are what it tests, so try them first at every position.
+            let command = choosesRandomly ? candidates.first { $0.choice.action == nil } : nil
             return command ?? candidates.first
         }.first
         guard let next else { return nil }
         let node = nodes[next.node]
         return Plan(
-            prefix: node.order, start: node.position, policy: node.policy, turn: next.turn,
-            turnLimit: longest - node.distance)
+            prefix: node.order, start: node.position, policy: node.policy, choice: next.choice,
+            choiceLimit: longest - node.distance)
     }
 
     /// Records the steps that playing `plan` has produced.
     mutating func add(_ steps: [Plan.Step], of plan: Plan) {
         guard var source = indices[plan.start.fingerprint] else { return }
-        let deviations = removeUntried(plan.turn, at: source)
+        let deviations = removeUntried(plan.choice, at: source)
         var order = plan.prefix
         for step in steps {
-            order.append(step.turn)
+            order.append(step.choice)
             let target =
                 indices[step.position.fingerprint]
                 ?? add(
                     Node(
                         order: order, position: step.position, policy: step.policy,
                         deviations: deviations ?? 0, distance: .max))
-            if order.count > plan.prefix.count + 1 { removeUntried(step.turn, at: source) }
-            nodes[source].edges.append((step.turn, target))
+            if order.count > plan.prefix.count + 1 { removeUntried(step.choice, at: source) }
+            nodes[source].edges.append((step.choice, target))
             updateDistances(from: source)
             source = target
         }
@@ -100,11 +100,11 @@ struct OrderGraph {
     /// Two orders that break a rule; empty if none is known. The first is the shortest path through
     /// the graph, and may join parts of several orders. The second is the shortest order that was
     /// played as a whole.
-    var breakingOrders: [[Puzzle.Turn]] {
+    var breakingOrders: [[Puzzle.Choice]] {
         guard var node = nearestBrokenNode else { return [] }
-        var joined: [Puzzle.Turn] = []
+        var joined: [Puzzle.Choice] = []
         while let arrival = nodes[node].arrival {
-            joined.insert(arrival.turn, at: 0)
+            joined.insert(arrival.choice, at: 0)
             node = arrival.source
         }
         let played = brokenNodes.map { nodes[$0].order }.min { $0.count < $1.count }
@@ -125,20 +125,20 @@ struct OrderGraph {
             return index
         }
         let choices = node.position.choices
-        let ordinary = node.policy.ordinaryTurn(among: choices)
+        let ordinary = node.policy.ordinaryChoice(among: choices)
         while untried.count < node.deviations + 2 { untried.append([]) }
-        for turn in choices.moves + choices.commands + choices.faults {
-            untried[node.deviations + (turn == ordinary ? 0 : 1)].append(
-                UntriedTurn(node: index, turn: turn))
+        for choice in choices.moves + choices.commands + choices.faults {
+            untried[node.deviations + (choice == ordinary ? 0 : 1)].append(
+                UntriedChoice(node: index, choice: choice))
         }
         return index
     }
 
-    /// Returns the deviations of the order that the turn begins; nil if the turn has been tried.
+    /// Marks `choice` as tried. Returns its number of deviations; nil if it was already tried.
     @discardableResult
-    private mutating func removeUntried(_ turn: Puzzle.Turn, at node: Int) -> Int? {
+    private mutating func removeUntried(_ choice: Puzzle.Choice, at node: Int) -> Int? {
         for deviations in untried.indices.dropFirst(nodes[node].deviations).prefix(2) {
-            let index = untried[deviations].lastIndex { $0.node == node && $0.turn == turn }
+            let index = untried[deviations].lastIndex { $0.node == node && $0.choice == choice }
             guard let index else { continue }
             untried[deviations].remove(at: index)
             return deviations
@@ -152,7 +152,7 @@ struct OrderGraph {
             for edge in nodes[source].edges
             where nodes[source].distance + 1 < nodes[edge.target].distance {
                 nodes[edge.target].distance = nodes[source].distance + 1
-                nodes[edge.target].arrival = (source, edge.turn)
+                nodes[edge.target].arrival = (source, edge.choice)
                 changed.append(edge.target)
             }
         }

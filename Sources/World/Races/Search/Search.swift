@@ -3,8 +3,8 @@ import Phrases
 
 /// Tries the orders of a puzzle, and finds a short order that breaks a rule.
 ///
-/// `OrderGraph` chooses the orders, and an `OrderPlayer` plays them. A count of
-/// orders bounds the search, and never a time, so the result is the same on every computer.
+/// `OrderGraph` chooses the orders, and an `OrderPlayer` plays them. The search is limited by a
+/// number of orders, not by time, so the result is the same on every computer.
 package struct Search {
     /// A cluster that has just booted. Every stage of one search must be the same.
     package struct Stage {
@@ -29,7 +29,7 @@ package struct Search {
     /// A search with the built-in components as the actors.
     ///
     /// - Parameter isSafe: Whether the safeguards that the puzzle removes are in place.
-    /// - Parameter boot: Makes a stage. The search shuts its cluster down.
+    /// - Parameter boot: Boots a cluster for the search. The search shuts that cluster down.
     package init(_ puzzle: Puzzle, isSafe: Bool = false, boot: @escaping () throws -> Stage) {
         self.init(puzzle, player: ClusterPlayer(puzzle, isSafe: isSafe, program: nil, boot: boot))
     }
@@ -39,7 +39,7 @@ package struct Search {
         self.player = player
     }
 
-    /// Tries orders of at most `lengthLimit` turns, until none is left or `orderLimit` is reached.
+    /// Tries orders of at most `lengthLimit` choices, until none is left or `orderLimit` is reached.
     ///
     /// - Parameter orderLimit: Nil for the puzzle's own limit.
     /// - Throws: If the puzzle cannot be played, the learner's program cannot run, or Ctrl-C ends the search.
@@ -57,12 +57,12 @@ package struct Search {
             if isInterrupted() { throw Self.interruption }
             for outcome in try player.playNext(of: graph, limit: orderLimit - result.orders) {
                 guard let plan = graph.nextPlan() else { break }
-                let order = plan.prefix + outcome.steps.map(\.turn)
+                let order = plan.prefix + outcome.steps.map(\.choice)
                 result.count(order)
                 if outcome.steps.contains(where: \.policy.delaysEvent) {
                     result.hasLateEvent = true
                 }
-                commands += outcome.steps.filter { $0.turn.action == nil }
+                commands += outcome.steps.filter { $0.choice.action == nil }
                 if outcome.isEndless, graph.breakingOrders.isEmpty {
                     result.failure = try endlessFailure(of: order, movesInRow: outcome.movesInRow)
                     return result
@@ -84,20 +84,20 @@ package struct Search {
                 Phrase(
                     "the same order has led to two different results", "同一种顺序得到了两种不同的结果"))
         }
-        if !result.hasTriedAll { try dropNeedlessTurns(in: &result) }
+        if !result.hasTriedAll { try dropNeedlessChoices(in: &result) }
         return result
     }
 
-    /// Plays `order` alone. Returns the failure at the first turn that breaks a rule, if any does.
-    package func play(_ order: [Puzzle.Turn]) throws(PuzzleError) -> SearchResult.Failure? {
+    /// Plays `order` alone. Returns the failure at the first choice that breaks a rule, if any does.
+    package func play(_ order: [Puzzle.Choice]) throws(PuzzleError) -> SearchResult.Failure? {
         defer { player.shutDown() }
         return try player.narrate(order).failure
     }
 
-    /// Removes each turn of the failing order, from the last to the first, if the rest still fails.
+    /// Removes each choice of the failing order, from the last to the first, if the rest still fails.
     ///
     /// The search uses this if it has reached its limit before it has tried all shorter orders.
-    private func dropNeedlessTurns(in result: inout SearchResult) throws(PuzzleError) {
+    private func dropNeedlessChoices(in result: inout SearchResult) throws(PuzzleError) {
         for index in (result.failure?.order ?? []).indices.reversed() {
             guard var order = result.failure?.order, index < order.count else { continue }
             order.remove(at: index)
@@ -106,20 +106,20 @@ package struct Search {
         }
     }
 
-    /// Throws if a command has failed in every order, because the rules may then hold for that
-    /// reason alone. Failing in some orders is normal: a pod may not exist yet.
+    /// Throws if a command has failed in every order, because the rules might then hold only because
+    /// the command had no effect. Failing in some orders is normal: a pod may not exist yet.
     private func requireSuccess(of commands: [Plan.Step]) throws(PuzzleError) {
-        let succeeded = Set(commands.filter { $0.position.commandFailure == nil }.map(\.turn))
-        guard let step = commands.first(where: { !succeeded.contains($0.turn) }) else { return }
+        let succeeded = Set(commands.filter { $0.position.commandFailure == nil }.map(\.choice))
+        guard let step = commands.first(where: { !succeeded.contains($0.choice) }) else { return }
         let reason = step.position.commandFailure ?? ""
         throw PuzzleError(
             Phrase(
-                "`\(step.turn)` has failed in every order: \(reason)",
-                "`\(step.turn)` 在每一种顺序中都失败了：\(reason)"))
+                "`\(step.choice)` has failed in every order: \(reason)",
+                "`\(step.choice)` 在每一种顺序中都失败了：\(reason)"))
     }
 
-    /// Reports an endless order as a failure, with only the first turns of that order.
-    private func endlessFailure(of order: [Puzzle.Turn], movesInRow: Int) throws(PuzzleError)
+    /// Reports an endless order as a failure, with only the first choices of that order.
+    private func endlessFailure(of order: [Puzzle.Choice], movesInRow: Int) throws(PuzzleError)
         -> SearchResult.Failure
     {
         let beginning = Array(order.dropLast(movesInRow - Defaults.shownEndlessMoves))

@@ -1,12 +1,12 @@
 package import Phrases
 
-/// What a search has tried and found. Its texts claim no more than that.
+/// What a search has tried and found. Its messages make no claim about orders that were not tried.
 package struct SearchResult: Sendable {
     /// An order that breaks a rule.
     package struct Failure: Codable, Sendable {
         package var breach: Breach
-        package var order: [Puzzle.Turn]
-        /// One sentence for each turn.
+        package var order: [Puzzle.Choice]
+        /// One sentence for each choice.
         package var story: [Phrase]
     }
 
@@ -14,7 +14,6 @@ package struct SearchResult: Sendable {
     package private(set) var orders = 0
     /// How many of them have each kind of fault.
     private(set) var faults: [Fault: Int] = [:]
-    /// Whether an order has delayed an event.
     var hasLateEvent = false
     /// Whether the search was complete: no order breaks a rule, or none is shorter than
     /// ``failure``.
@@ -22,7 +21,7 @@ package struct SearchResult: Sendable {
     /// The shortest order found that breaks a rule.
     package internal(set) var failure: Failure?
 
-    mutating func count(_ order: [Puzzle.Turn]) {
+    mutating func count(_ order: [Puzzle.Choice]) {
         orders += 1
         for fault in Set(order.compactMap { $0.action?.fault }) { faults[fault, default: 0] += 1 }
     }
@@ -37,7 +36,7 @@ package struct SearchResult: Sendable {
         return faults.isEmpty ? count : Phrase("{0} ({1})", "{0}（{1}）", count, .list(faults))
     }
 
-    /// The verdict on `puzzle`: the failing order with numbered turns, or the rules that have held.
+    /// The verdict on `puzzle`: the failing order with numbered choices, or the rules that have held.
     package func lines(for puzzle: Puzzle) -> [Phrase] {
         guard let failure else {
             let scope =
@@ -65,13 +64,13 @@ package struct SearchResult: Sendable {
 }
 
 extension SearchResult.Failure {
-    /// The numbered turns, and then what is wrong.
+    /// The numbered choices, and then what is wrong.
     var lines: [Phrase] {
-        let turns = story.enumerated().map { index, sentence in
+        let numbered = story.enumerated().map { index, sentence in
             Phrase((index < 9 ? "   " : "  ") + "\(index + 1)  ") + sentence
         }
         let finding = breach.finding
-        return turns
+        return numbered
             + (breach.isFailureOfProgram
                 ? finding.lines : [Phrase("Result: {0}.", "结果：{0}。", finding)])
     }

@@ -2,9 +2,9 @@ import API
 import Client
 import Phrases
 
-/// The words for a move that follow the actor's name. They need no cluster.
+/// Describes moves, as text that follows the actor's name. No cluster is needed.
 enum MoveWording {
-    /// What has become of a write. `result` is nil if the API server has not answered.
+    /// Describes the result of a write. `result` is nil if the API server has not answered.
     static func outcome(
         of write: WriteWording, _ result: Result<Value?, Status>?, fault: WriteFault?
     ) -> Phrase {
@@ -79,7 +79,7 @@ enum MoveWording {
             "对 \(resource) 的监听过期，在途的事件全部丢失，于是重新列出")
     }
 
-    /// Describes a crash. `write` is the write that was ready, such as "create a pod".
+    /// Describes a crash. `write` is the pending write, such as "create a pod".
     static func crash(before write: Phrase?) -> Phrase {
         write.map { Phrase("crashes before it can {0}", "还没来得及{0}，就崩溃了", $0) }
             ?? Phrase("crashes", "崩溃了")

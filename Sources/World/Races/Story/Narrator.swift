@@ -14,7 +14,7 @@ struct MoveAccount {
     var text: Phrase { deed + (outlook.isEmpty ? Phrase(".", "。") : Phrase(". ", "。")) + outlook }
 }
 
-/// Puts an actor's moves into words.
+/// Describes an actor's moves.
 struct Narrator {
     private let actor: RaceActor
     private let history: History
@@ -30,7 +30,6 @@ struct Narrator {
         return wording(of: write).intent
     }
 
-    /// What a possible move would do.
     func preview(of action: Move.Action) -> Phrase {
         switch action {
         case .proceed: return intent ?? ""
@@ -48,7 +47,7 @@ struct Narrator {
     // MARK: - Syncs and writes
 
     /// Describes a move in which the actor has taken `step`, and has done `deeds`.
-    func account(of step: RaceActor.Step, _ deeds: [RaceActor.Deed], fault: WriteFault?)
+    func account(of step: RaceActor.Step, _ deeds: [RaceActor.Activity], fault: WriteFault?)
         -> MoveAccount
     {
         var remarks: [Remark] = []
@@ -177,7 +176,7 @@ struct Narrator {
                     "它的队列里仍然是：\(keys.joined(separator: "、"))。")
             return MoveAccount(deed: news, outlook: outlook)
         }
-        // A key with the heard object's name but another kind needs its kind, as in "queues service/web".
+        // Add the kind if a key has the event's name but another kind, as in "queues service/web".
         let heardKind = ResourceCatalog.shared.resource(lane.resource)?.kind
         let names = added.map { key in
             key.name == heardName && key.kind != (heardKind ?? key.kind)

@@ -11,7 +11,7 @@ struct ServiceMap {
     /// What has chosen the backend.
     private enum Chooser {
         /// A rule of iptables or nftables, or IPVS.
-        case random, inTurn
+        case random, roundRobin
         /// kube-proxy in the mode `userspace`.
         case process
         /// The destination has stayed as it was dialled.
@@ -26,7 +26,7 @@ struct ServiceMap {
             if case .accepted(_, "kube-proxy") = journey.end {
                 self = .process
             } else {
-                self = rewrite.chain == nil ? .inTurn : .random
+                self = rewrite.chain == nil ? .roundRobin : .random
             }
         }
     }
@@ -150,12 +150,15 @@ struct ServiceMap {
             maker.cluster.node(host).map { NodePart.proxy.runs(on: $0, maker.reader) } ?? false
         let ready = backends.count(where: \.isReady)
         let isSticky = service.spec.text("sessionAffinity") == "ClientIP"
-        let turn = isSticky ? Phrase("same pod", "同一个 Pod") : Phrase("in turn", "轮流")
+        let rotation = isSticky ? Phrase("same pod", "同一个 Pod") : Phrase("in turn", "轮流")
         let (choice, note): (Phrase, Phrase) =
             switch chooser {
             case .random:
-                (isSticky ? turn : Phrase("random", "随机"), Phrase("1 of \(ready)", "\(ready) 选 1"))
-            case .inTurn: (turn, "")
+                (
+                    isSticky ? rotation : Phrase("random", "随机"),
+                    Phrase("1 of \(ready)", "\(ready) 选 1")
+                )
+            case .roundRobin: (rotation, "")
             case .process: (Phrase("redirect", "重定向"), "")
             case .nobody: (Phrase("no pod", "没有 Pod"), Phrase("chosen", "被选中"))
             }
@@ -164,7 +167,7 @@ struct ServiceMap {
             switch chooser {
             case .random:
                 journey.rewrites[0].chain?.hasPrefix("KUBE-") == true ? "iptables" : "nftables"
-            case .inTurn: "ipvs"
+            case .roundRobin: "ipvs"
             case .process: "userspace"
             case .nobody: ""
             }
@@ -182,7 +185,7 @@ struct ServiceMap {
                 .card, NodePart.proxy.id(on: host), Self.proxy, "kube-proxy",
                 note: !runs
                     ? Phrase("stopped", "已停止")
-                    : chooser == .process ? Phrase("picks ", "选择：") + turn : "",
+                    : chooser == .process ? Phrase("picks ", "选择：") + rotation : "",
                 state: runs ? .plain : .off, thing: NodePart.proxy.id(on: host),
                 names: ["kube-proxy"]
             ).with {
@@ -329,7 +332,7 @@ struct ServiceMap {
     func drawing() -> Drawing {
         let summary =
             switch chooser {
-            case .random, .inTurn:
+            case .random, .roundRobin:
                 Phrase(
                     "The kernel picks the pod. No packet passes through kube-proxy.",
                     "Pod 由内核选出，没有任何数据包经过 kube-proxy。")
@@ -402,7 +405,7 @@ struct ServiceMap {
                 Phrase(
                     "A rule in the kernel sends this connection to {0}.", "内核中的规则把这个连接发往 {0}。", name
                 )
-            case .inTurn:
+            case .roundRobin:
                 Phrase(
                     "IPVS in the kernel sends this connection to {0}.", "内核中的 IPVS 把这个连接发往 {0}。",
                     name)

@@ -6,10 +6,10 @@ import Machine
 import Phrases
 import Simulation
 
-/// The states that say what an object does: `works`, `selects` and `rolls out`.
+/// Checks the states that describe an object's behaviour: `works`, `selects` and `rolls out`.
 extension ConditionChecker {
-    /// How long a container must have run before its workload `works`. A liveness probe with usual
-    /// settings has ended a container by then.
+    /// How long a container must have run before its workload `works`. By then, a failing liveness
+    /// probe with typical settings would have restarted the container.
     private static let provenUptime = Duration.seconds(90)
 
     private var reader: ClusterReader { ClusterReader(cluster) }

@@ -4,13 +4,13 @@ import Encoding
 import Phrases
 
 extension ConditionChecker {
-    /// What every user or service account may do in a fresh cluster.
-    private static let everybodys: Set<String> = [
+    /// The resources that every user and service account may access in a fresh cluster.
+    private static let publicResources: Set<String> = [
         "clustertrustbundles", "selfsubjectaccessreviews", "selfsubjectreviews",
         "selfsubjectrulesreviews",
     ]
     /// The first parts of the paths that everybody may get.
-    private static let everybodysPaths: Set<String> = [
+    private static let publicPaths: Set<String> = [
         "api", "apis", "healthz", "livez", "readyz", "version", "openapi", ".well-known", "openid",
     ]
 
@@ -58,9 +58,9 @@ extension ConditionChecker {
             review["status"][$0].array ?? []
         }
         return rules.flatMap { rule in
-            let resources = rule.texts("resources").filter { !Self.everybodys.contains($0) }
+            let resources = rule.texts("resources").filter { !Self.publicResources.contains($0) }
             let paths = rule.texts("nonResourceURLs").filter {
-                !Self.everybodysPaths.contains(
+                !Self.publicPaths.contains(
                     $0.parts(between: "/", omittingEmpty: true).first ?? "")
             }
             return (resources + paths).flatMap { resource in

@@ -11,14 +11,15 @@ import Simulation
 import Transcript
 import Userland
 
-/// Looks at the cluster to tell whether a state holds.
+/// Checks whether a `StateCondition` holds in the cluster.
 struct ConditionChecker: Sendable {
     let cluster: Cluster
     let machine: SimulatedMachine
     let traffic: TrafficBoard
-    /// The id of a write in the `History`. Objects are then judged as they were just before it.
+    /// The ID of a write in the `History`. If set, objects are checked as they were before that write.
     var mark: Int?
-    /// Whether the cluster is a test's copy. The learner cannot examine a copy, so a reason names the cause.
+    /// Whether the cluster is a copy made for a test. The learner cannot inspect the copy, so
+    /// failure messages include the cause.
     var isInTest = false
 
     var client: KubeClient { cluster.admin }
@@ -70,7 +71,7 @@ struct ConditionChecker: Sendable {
         return outcomes.contains(.holds) ? .holds : outcomes.last ?? judge(Value?.none, condition)
     }
 
-    /// Returns `texts` with the values that their references have now. A Secret's values are decoded.
+    /// Replaces the references in `texts` with their current values. A Secret's values are decoded.
     func filledWithPlainValues(_ texts: [String]) async -> [String] {
         var texts = texts
         for reference in FieldReference.references(in: texts) {
@@ -82,7 +83,7 @@ struct ConditionChecker: Sendable {
         return texts
     }
 
-    /// A test with the values that its references have now.
+    /// Returns `test` with its references replaced by their current values.
     private func filled(_ test: StateCondition.Test) async -> StateCondition.Test {
         switch test {
         case .shows(let text): return .shows(await filled(text))
@@ -103,7 +104,7 @@ struct ConditionChecker: Sendable {
         return (try? LinePattern(text))?.filled { values[$0.name] ?? $0.source } ?? text
     }
 
-    /// The object that `reference` names, or for the name `*` the list of all.
+    /// The object that `reference` names, or the list of all objects if the name is `*`.
     func object(of reference: FieldReference) async -> Value? {
         if reference.kind == RaftObjects.kind {
             return RaftObjects(cluster)?.object(named: reference.name)
@@ -136,7 +137,7 @@ struct ConditionChecker: Sendable {
         }
     }
 
-    /// What an object has at a path; nil if there is no such object, or nothing there.
+    /// The value that `reference` points to; nil if the object or the field does not exist.
     func value(of reference: FieldReference) async -> String? {
         guard reference.name != "*", let object = await object(of: reference),
             let field = try? JSONPath(parsing: "{\(reference.path)}"),
@@ -182,7 +183,7 @@ struct ConditionChecker: Sendable {
                     "\(name) 运行 \(images.joined(separator: "、"))")
         case .kept(let path, let bound, let since):
             let versions = versions(of: object, sinceChangeAt: since)
-            // A count of zero is left out of an object.
+            // The API omits a counter that is zero, so a missing field counts as 0.
             let broken = versions.map { Self.text(at: path, in: $0) }.first {
                 ($0.isEmpty ? 0 : Int($0)).map(bound.admits) != true
             }
@@ -223,14 +224,14 @@ struct ConditionChecker: Sendable {
         let uid = object["metadata"]["uid"]
         let written = machine.simulation.history.entries.reversed().lazy
             .compactMap { $0.write?.new as? Value }.filter { $0["metadata"]["uid"] == uid }
-        // `kubectl replace` drops an annotation until its controller sets it again. That is no change.
+        // `kubectl replace` drops an annotation until its controller sets it again. Ignore that gap.
         let all = ([object] + written).map { (version: $0, text: Self.text(at: path, in: $0)) }
         let now = all.first { !$0.text.isEmpty }?.text ?? ""
         let oldest = all.prefix { [now, ""].contains($0.text) }.lastIndex { $0.text == now } ?? 0
         return all[...oldest].map(\.version)
     }
 
-    /// Where the server has an object; nil for an unknown kind.
+    /// The API path of an object; nil for an unknown kind.
     private func path(_ kind: String, _ namespace: String, _ name: String) -> String? {
         guard let resource = ResourceCatalog.shared.resource(called: kind) else {
             return customPath(kind, namespace, name)
@@ -239,7 +240,7 @@ struct ConditionChecker: Sendable {
             namespace: cluster.real?.namespace(for: namespace) ?? namespace, name: name)
     }
 
-    /// The same for a kind that a CustomResourceDefinition has made, by any of its names.
+    /// The API path of a custom resource. `kind` may be any name from its CustomResourceDefinition.
     private func customPath(_ kind: String, _ namespace: String, _ name: String) -> String? {
         guard
             let definitions = ResourceCatalog.shared.resource(called: "customresourcedefinitions"),
@@ -259,7 +260,7 @@ struct ConditionChecker: Sendable {
         return nil
     }
 
-    /// Runs a command on the master, unseen.
+    /// Runs the condition's command on the master, without showing it to the learner.
     private func checkCommand(of condition: StateCondition, _ test: StateCondition.Test) async
         -> ConditionOutcome
     {
@@ -295,7 +296,7 @@ struct ConditionChecker: Sendable {
             ? .holds : .differs("`\(command)` shows no \(text)", "`\(command)` 没有显示 \(text)")
     }
 
-    /// How much of an output a reason quotes. Unit: characters.
+    /// How much of an output a failure message quotes. Unit: characters.
     private static let quotedOutput = 200
 
     private func judge(_ output: String, of condition: StateCondition, _ test: StateCondition.Test)
@@ -314,7 +315,8 @@ struct ConditionChecker: Sendable {
 }
 
 extension StateCondition {
-    /// Whether it is about one version of one built-in object, so that the `History` tells whether it has held earlier.
+    /// Whether the condition depends only on one version of one built-in object, so that it can be
+    /// checked against the `History`.
     package var isInHistory: Bool {
         command.isEmpty && !isRestriction && !isTest
             && ResourceCatalog.shared.resource(called: kind) != nil
@@ -322,7 +324,7 @@ extension StateCondition {
 }
 
 extension APIResource {
-    /// Where the server has an object; without a name, all of the namespace.
+    /// The API path of an object, or of the whole collection if `name` is empty.
     func path(namespace: String, name: String) -> String {
         let scope = isNamespaced ? "/namespaces/\(namespace)" : ""
         return (group.isEmpty ? "/api/" : "/apis/\(group)/") + "\(version)\(scope)/\(self.name)"

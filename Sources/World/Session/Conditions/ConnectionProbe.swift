@@ -7,8 +7,8 @@ import Proxy
 
 /// Finds out which connections the cluster's network policies allow, without sending a packet.
 ///
-/// It gives both ends of a connection the `PodPolicy` that calico-node would give them, and asks
-/// these policies as the network does. A peer that does not exist is made up for the question. The
+/// The probe computes the `PodPolicy` of both ends as calico-node would, and evaluates these
+/// policies as the network does. A peer that does not exist is represented by a placeholder. The
 /// probe only reads the API server's cache, so it changes nothing and takes no simulated time.
 package struct ConnectionProbe {
     private let cluster: Cluster
@@ -23,7 +23,7 @@ package struct ConnectionProbe {
         var newNamespace: Namespace?
     }
 
-    /// What a made-up source or target has in place of an address and a namespace.
+    /// The address and the namespace of a source or target that does not exist in the cluster.
     private struct Placeholder {
         let address: IPv4Address
         /// No real namespace can have this name.
@@ -116,14 +116,15 @@ package struct ConnectionProbe {
         }
     }
 
-    /// `pod` as it is while it runs at `address`.
+    /// The connection end for `pod`, as if the pod were running with the IP `address`.
     private func end(_ pod: Pod, at address: IPv4Address) -> End {
         var pod = pod
         pod.value["status"] = ["podIP": .string(address.description)]
         return End(address: address, pod: pod)
     }
 
-    /// The pods of `workload`, or one from its template while it has none. Empty if it does not exist.
+    /// The pods of `workload`, or a pod built from its template if it has none. Empty if the
+    /// workload does not exist.
     private func pods(of workload: Connections.Workload) -> [Pod] {
         let object = Self.objects(workload.kind, of: cluster, in: workload.namespace).first {
             $0["metadata"]["name"].string == workload.name

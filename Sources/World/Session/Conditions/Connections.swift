@@ -50,7 +50,7 @@ package struct Connections: Sendable, Hashable, CustomStringConvertible {
         package let number: Int
         package let transport: PacketRules.Transport
 
-        /// Nil unless `number` is a port and `protocolName` is one that the network carries.
+        /// Returns nil if `number` is not a valid port, or the protocol is not supported.
         package init?(_ number: Int, protocolName: String = "TCP") {
             guard (1...65_535).contains(number),
                 let transport = PacketRules.Transport(rawValue: protocolName)
@@ -88,7 +88,7 @@ package struct Connections: Sendable, Hashable, CustomStringConvertible {
         return "\(Self.list(sources)) \(verb) \(Self.list(targets)) on \(Self.list(ports))"
     }
 
-    /// The claim in a learner's words.
+    /// The claim as a sentence for the learner.
     var sentence: Phrase {
         func names(_ peers: [Peer], in language: Language) -> String {
             peers.map { $0.name.text(in: language) }

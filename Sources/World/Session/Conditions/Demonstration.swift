@@ -3,7 +3,7 @@ package import Phrases
 
 /// A command with the result that it must give: the test `run COMMAND`.
 package struct Demonstration: Sendable, Hashable {
-    /// The line, and those that continue it or go to the shell that it opens.
+    /// The command line, then its continuation lines or the input for the shell that it opens.
     package var input: [String]
     /// For each of these texts, one line of the output must have the text's words in the same order.
     package var shown: [String] = []
@@ -13,7 +13,7 @@ package struct Demonstration: Sendable, Hashable {
     /// How much of an output a sentence quotes. Unit: characters.
     private static let longestQuote = 160
 
-    /// The words between what a command should do and what it does.
+    /// The text that separates the expected result from the actual result in a message.
     private static let contrast = Phrase(", but it ", "，实际却")
 
     package init(input: [String]) { self.input = input }
@@ -25,9 +25,9 @@ package struct Demonstration: Sendable, Hashable {
 
     /// Returns a sentence that says how `result` differs from what is wanted; nil if it does not.
     ///
-    /// - Parameter shown: The property `shown`, with its references looked up.
+    /// - Parameter shown: The property `shown`, with its references replaced by their values.
     func difference(from result: ConsoleResult, shown: [String]) -> Phrase? {
-        // kubectl's own remarks have the names of pods and containers, which may be among the wanted words.
+        // Ignore kubectl's own notices, since the pod and container names in them might match.
         let lines = result.output.filter { !$0.starts(with: /Found \d+ pods|Defaulted container/) }
             .map(Self.words)
         let missing = shown.flatMap { $0.parts(between: "\n") }.first { text in
@@ -47,7 +47,7 @@ package struct Demonstration: Sendable, Hashable {
             + Self.outcome(of: result, statesStatus: result.hasFailed != fails)
     }
 
-    /// Returns what `difference` says about the command's result, without the command and the wanted result.
+    /// Returns only the actual result from the message `difference`, without the expected result.
     package static func finding(in difference: String, _ language: Language) -> String? {
         difference.firstRange(of: contrast[language]).map {
             Phrase("The test's command ", "测试命令")[language] + difference[$0.upperBound...]

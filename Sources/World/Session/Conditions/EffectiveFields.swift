@@ -107,7 +107,7 @@ package struct EffectiveFields {
                 labels[term.text("key")] = term.texts("values")[0]
             }
         }
-        // The scheduler sets a pod's `nodeName`, too, but is not listed as the field's manager.
+        // Ignore a `nodeName` that the scheduler has set. Such a field has no entry in `managedFields`.
         let managers = object["metadata"]?.list("managedFields") ?? []
         let isWritten =
             object["spec"]["containers"] == nil

@@ -10,12 +10,13 @@ import Simulation
 /// Runs a *test*: a condition that is checked on a copy of the cluster, where commands may be typed
 /// and time may pass without the learner noticing.
 extension LearnerSession {
-    /// Far above what a test needs, so that a slow machine gives the same outcome.
+    /// Much higher than a test needs, so that a slow machine gives the same outcome.
     private static let testLimits = ForkPool.Limits(seconds: 120)
     fileprivate static let testTerminal = "test"
     /// How long a test waits for a state. The kubelet's longest back-off is five minutes.
     private static let testTimeout = Duration.seconds(330)
-    /// The seconds before each try of a test's command. A mounted ConfigMap needs up to 90 to change.
+    /// The pause in seconds before each attempt of a test's command. A mounted ConfigMap takes up
+    /// to 90 seconds to update.
     private static let pausesOfTries = [0, 10, 30, 60]
 
     /// How long a claim needs to be bound, and a database to accept connections.
@@ -40,7 +41,7 @@ extension LearnerSession {
         return outcome
     }
 
-    /// Cuts a forked copy off from the learner's screen, files and programs.
+    /// Disconnects a forked copy from the learner's screen, files and programs.
     private func disconnect() {
         for terminal in openTerminals { terminal.onShown(nil) }
         onTerminal = nil
@@ -84,8 +85,8 @@ extension LearnerSession {
         return difference.map { .differs($0) } ?? .holds
     }
 
-    /// If `result` says that a pod lacks the container that `input` names, returns `input` for each
-    /// container of that pod. A learner may name containers freely.
+    /// If `result` says that the container in `input` does not exist, returns one variant of
+    /// `input` for each container of the pod. Learners may choose their own container names.
     private func inOtherContainers(_ input: [String], after result: ConsoleResult) -> [[String]] {
         guard
             let error = result.output.last?.firstMatch(

@@ -4,7 +4,7 @@ import Encoding
 package struct Permission: Sendable, Hashable, CustomStringConvertible {
     package let verbs: [String]
     package let resources: [String]
-    /// `*` for all namespaces; nil for the namespace of the state.
+    /// `*` for all namespaces; nil for the namespace of the condition.
     package let namespace: String?
 
     package init(verbs: [String], resources: [String], namespace: String? = nil) {

@@ -4,7 +4,7 @@ import Encoding
 package import Phrases
 import Simulation
 
-/// Something that an object must set, or must not set, however a manifest spells it.
+/// A field that an object must set, or must not set, in any of the equivalent ways to write it.
 ///
 /// ```
 /// sets spec.replicas to 3
@@ -16,7 +16,7 @@ import Simulation
 /// compared with the object's `EffectiveFields`.
 package struct Setting: Sendable, Hashable, CustomStringConvertible {
     package let keys: [String]
-    /// Nil if any value will do. In a text, `*` stands for any text.
+    /// The expected value; nil if any value is accepted. In a string, `*` matches any text.
     package private(set) var value: Value?
     package var isNegated = false
 
@@ -70,7 +70,7 @@ package struct Setting: Sendable, Hashable, CustomStringConvertible {
 
     // MARK: - Comparing
 
-    /// Whether each object with this setting has `other`, too.
+    /// Whether every object that has this setting also has `other`.
     package func implies(_ other: Setting) -> Bool {
         let least = keys.reversed().reduce(value ?? [:]) { .object(Object([($1, $0)])) }
         return !isNegated && !other.isNegated && other.difference(from: least) == nil
@@ -132,10 +132,10 @@ package struct Setting: Sendable, Hashable, CustomStringConvertible {
 
     // MARK: - Sentences
 
-    /// The last keys, which tell a reader the field: `resources.limits.cpu`.
+    /// The last keys of the path, which identify the field in messages: `resources.limits.cpu`.
     package var label: String {
         let start = keys.dropLast().lastIndex { ["spec", "containers", "metadata"].contains($0) }
-        // A reader knows the effective fields by the fields that they come from.
+        // Messages name the real field from which an effective field is computed.
         let usual = [
             "commandLine": "command", "mounts": "volumeMounts",
             "requiredNodeLabels": "nodeSelector",
@@ -168,7 +168,7 @@ package struct Setting: Sendable, Hashable, CustomStringConvertible {
             return found
         }
         let shared = members.filter { wanted[$0.name] != nil }
-        // What stands in place of a missing member matters, as a `value` in place of a `valueFrom` does.
+        // If a member is missing, show the whole object: it may have `value` instead of `valueFrom`.
         return shared.count < wanted.object?.count ?? 0
             ? found
             : .object(Object(shared.map { ($0.name, part(of: $0.value, like: wanted[$0.name])) }))

@@ -23,9 +23,9 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
     package enum Test: Sendable, Hashable {
         /// A pod's phase with all containers ready, or the type of a true condition.
         case isInState(String)
-        /// There is such an object.
+        /// The object exists.
         case exists
-        /// There is none.
+        /// The object does not exist.
         case isGone
         /// A JSONPath gives this text.
         case has(path: String, value: String)
@@ -35,23 +35,23 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
         case prints(String)
         /// A container of the pod, or of the workload's template, has this image under any of its names.
         case runs(image: String)
-        /// A number was within the bounds in each version since the last change at `since`.
+        /// The number at `path` stayed within `bound` in every version since the field `since` last changed.
         case kept(path: String, bound: Bound, since: String)
-        /// The user or group has no other rights than these.
+        /// The user or group has only these permissions.
         case mayOnly([Permission])
         /// The network policies allow, or block, these connections.
         case connections(Connections)
-        /// The learner has reached this in the puzzle whose file has the text `source`.
+        /// The learner has reached this goal in the puzzle whose file has the text `source`.
         case puzzle(PuzzleGoal, source: String)
-        /// The object has this setting, in any spelling.
+        /// The object has this setting, written in any equivalent way.
         case sets(Setting)
         /// The object's selector matches the pods of this workload.
         case selects(kind: String, name: String)
         /// All pods of the workload stay ready, or the Service leads to pods that accept connections.
         case works
-        /// No more pods than these were missing in the Deployment's last rollout.
+        /// At most this many pods were unavailable during the Deployment's last rollout.
         case rollsOut(mostUnavailable: Int)
-        /// A command that is typed at a terminal gives this result. Only a test can have it.
+        /// A command typed at a terminal gives this result. This is allowed only in a test.
         case gives(Demonstration)
     }
 
@@ -85,14 +85,14 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
     /// Definitions of shell functions that the command can call.
     package var functions = ""
     package var test: Test
-    /// Whether it is checked with the judge's own credentials and programs, and leaves no trace.
-    /// Otherwise the command runs as the learner's would.
+    /// Whether the check uses Kubarium's own credentials and programs, and changes no files.
+    /// Otherwise the command runs in the learner's environment.
     package var isIndependent = false
-    /// Whether it holds when its step opens, and the learner must leave it so.
+    /// Whether the condition holds when its step opens, and must keep holding.
     package var isGuard = false
 
-    /// If the condition is a *test*, the commands that are typed first; otherwise nil. A test must
-    /// come true on a copy of the cluster.
+    /// For a *test*, the commands to type before the check; otherwise nil. A test is a condition
+    /// that is checked on a copy of the cluster.
     package var preparation: [[String]]?
 
     /// Whether the condition is checked on a copy of the cluster.
@@ -185,7 +185,7 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
         return nil
     }
 
-    /// Whether it limits what a solution may do, and so may hold before the learner has done anything.
+    /// Whether the condition restricts a solution. Such a condition may hold from the start.
     package var isRestriction: Bool {
         switch test {
         case .kept, .mayOnly, .connections, .rollsOut: true
@@ -195,7 +195,8 @@ package struct StateCondition: Sendable, Hashable, CustomStringConvertible {
         }
     }
 
-    /// What is wanted and what is so, given the `reason` why it does not hold. Neither names a `prints` command.
+    /// The expected and the actual state, given the `reason` why the condition does not hold. For
+    /// `prints`, neither text includes the command.
     package func comparison(_ reason: Phrase, in language: Language) -> (
         expected: String, found: String
     ) {

@@ -22,7 +22,7 @@ struct ControllerWord: Applet {
     let control: SessionControl
 
     func main(_ call: Call) async throws -> Int32 {
-        // An edit of a program makes it sync again. That sync comes first.
+        // An edited program syncs again. Let that sync run before this command.
         try await call.sleep(.milliseconds(1))
         let options = try Options(call.arguments, table: "builtin input watch=")
         let words = options.operands
@@ -47,7 +47,7 @@ struct ControllerWord: Applet {
         return try await say(withoutProgram(role), call)
     }
 
-    /// Without `lists`, the role keeps the kinds that its installed program watches.
+    /// If `lists` is empty, the role keeps the kinds that its installed program watches.
     private func role(_ role: ProgramRole, watching lists: [String]) throws -> ProgramRole {
         if lists.isEmpty { return programs.installed(role.name)?.role ?? role }
         let resources = try lists.flatMap { $0.split(separator: ",") }.map { word in
@@ -108,7 +108,7 @@ struct ControllerWord: Applet {
         return try await call.fail(problem[control.language])
     }
 
-    /// Describes the program of `role`, or with nil all programs.
+    /// Describes the program of `role`, or all programs if `role` is nil.
     private func describe(_ role: ProgramRole?, _ call: Call) async throws -> Int32 {
         let lines = (role.map { [$0.name] } ?? programs.roles).flatMap(lines(about:))
         let none =
@@ -127,7 +127,7 @@ struct ControllerWord: Applet {
         }
         let answer = (try? JSONParser.parse(run.answer.output)).map { JSONWriter.compact($0) }
         let printed = answer.map { String(decoding: $0, as: UTF8.self) } ?? run.answer.output
-        // A program that was not allowed has not run. Its lines are the command that allows it.
+        // A program that was not allowed did not run. Its "error output" is the command that allows it.
         let errorLabel =
             run.answer.failure == .notAllowed
             ? Phrase("         ", "      ") : Phrase("stderr   ", "报错  ")
@@ -157,7 +157,7 @@ struct ControllerWord: Applet {
                     "no program has run in the place of the \(role.title.english). Type controller \(role.name) FILE, and create an object for that program.",
                     "还没有程序接替\(role.title.chinese)并被调用过。请先换上一个程序，再为它创建一个对象。"), call)
         }
-        // The input is often larger than a pipe. A reader such as `head` has seen enough when it ends.
+        // Ignore a broken pipe: the input is large, and a reader such as `head` may exit early.
         try? await call.write(JSONWriter.pretty(input, escapesHTML: false) + [UInt8(ascii: "\n")])
         return 0
     }

@@ -33,7 +33,7 @@ package protocol ProgramSource {
 /// | `NAME.sh` | in a `ScriptSandbox` | are computed again in a replay |
 /// | any other | on the learner's computer, through a ``ProgramSource`` | are entries of the session |
 ///
-/// Of a hunt, the session records only the result.
+/// For a hunt, the session records only the result.
 ///
 /// Only a live session with `--allow-program` has a source, so a replay runs no real program.
 ///
@@ -43,27 +43,24 @@ package final class LearnerPrograms: Sendable {
     private struct Installation {
         var role: ProgramRole
         var path: String
-        /// The machine that has the file.
         var machine: SimulatedMachine
         /// The number of this installation. It is part of a real program's version, so earlier answers are not reused.
         var number: Int
         /// The version of the program that the controller has last been told about.
         var syncedVersion = ""
         var controller: ProgramController?
-        /// The last problem that was shown to the learner.
         var reportedProblem: Phrase?
     }
 
     private struct State {
         var source: (any ProgramSource)?
         var isLive = false
-        /// The name of the open lab.
         var lab: String?
         /// By the name of the role.
         var installations: [String: Installation] = [:]
         var installationCount = 0
-        /// The answer of each version that the time limit or Ctrl-C has ended. Such a version is not run again
-        /// on the session's cluster before the next installation.
+        /// The failed answer of each version that was stopped by the time limit or Ctrl-C. Such a
+        /// version is not run again on the session's cluster until the next installation.
         var hangs: [String: ProgramAnswer] = [:]
         var isCourseTyping = false
     }
@@ -81,13 +78,13 @@ package final class LearnerPrograms: Sendable {
         state = Confined(cluster.simulation, State())
     }
 
-    /// Says that the session is live, and sets the runner for real programs; nil if none is allowed.
+    /// Marks the session as live, and sets the runner for real programs (nil if none is allowed).
     package func use(_ source: (any ProgramSource)?) {
         state.value.source = source
         state.value.isLive = true
     }
 
-    /// Says that a replay begins, in which real programs have only their recorded answers.
+    /// Starts a replay, in which real programs are not run and their recorded answers are used.
     package func useRecording() {
         state.value.source = nil
         state.value.isLive = false
@@ -96,9 +93,9 @@ package final class LearnerPrograms: Sendable {
     /// Whether the session takes its inputs from a learner, and not from a recording.
     var isLive: Bool { state.value.isLive }
 
-    /// Calls `hunt` with the program in the place of `role`, whose answers are then not recorded.
+    /// Calls `hunt` with the program that is installed for `role`, without recording its answers.
     ///
-    /// A version that has hung before runs again in `hunt`. Returns nil if no program has that place.
+    /// A version that has hung before runs again in `hunt`. Returns nil if `role` has no program.
     func withUnrecordedProgram<Result>(in role: String, _ hunt: (ControllerProgram) -> Result)
         -> Result?
     {
@@ -143,7 +140,7 @@ package final class LearnerPrograms: Sendable {
     /// Whether the file runs in the simulation, and not on the learner's computer.
     package static func isScript(_ path: String) -> Bool { path.hasSuffix(".sh") }
 
-    /// Puts the file at `path` in the place of `role`. Returns a failed answer if that file cannot run.
+    /// Installs the file at `path` as the program for `role`. Returns a failed answer if it cannot run.
     func install(_ path: String, on machine: SimulatedMachine, as role: ProgramRole)
         -> ProgramAnswer?
     {
@@ -172,7 +169,7 @@ package final class LearnerPrograms: Sendable {
         return nil
     }
 
-    /// Removes the program in the place of `role`. The built-in component, if there is one, works again.
+    /// Removes the program for `role`. The built-in component, if there is one, resumes its work.
     func remove(_ role: String) {
         guard state.value.installations.removeValue(forKey: role) != nil else { return }
         cluster.actors.substitute(role, by: nil)
@@ -183,17 +180,17 @@ package final class LearnerPrograms: Sendable {
     /// The names of the roles that have a program, in alphabetical order.
     var roles: [String] { state.value.installations.keys.sorted() }
 
-    /// The program in the place of `role`, in its present version; nil if there is none.
+    /// The current version of the program for `role`; nil if there is none.
     func installed(_ role: String) -> ControllerProgram? {
         state.value.installations[role].map { program($0) }
     }
 
-    /// The name of the file in the place of `role`.
+    /// The file name of the program for `role`.
     func name(in role: String) -> String? {
         state.value.installations[role].map { Self.name(of: $0.path) }
     }
 
-    /// The controller that asks the program in the place of `role`; nil until it has started.
+    /// The controller that runs the program for `role`; nil until it has started.
     func controller(in role: String) -> ProgramController? {
         state.value.installations[role]?.controller
     }
@@ -207,7 +204,7 @@ package final class LearnerPrograms: Sendable {
         }
     }
 
-    /// Says for each installed program that may not run now how to allow it.
+    /// For each installed program that is not allowed to run, a message that says how to allow it.
     package var missingPermissions: [Phrase] {
         roles.compactMap(name(in:))
             .filter { !Self.isScript($0) && state.value.source?.version(of: $0) == nil }
@@ -261,7 +258,7 @@ package final class LearnerPrograms: Sendable {
         }
     }
 
-    /// The answer of a real program that cannot be asked. Its error output is the command that allows it.
+    /// The answer for a real program that may not run. Its error output is the command that allows it.
     var refusal: ProgramAnswer {
         if answers.isFull { return ProgramAnswer(.sessionIsFull) }
         let start = state.value.lab.map { "kubarium run \($0) --continue" } ?? "kubarium"
@@ -304,8 +301,8 @@ package final class LearnerPrograms: Sendable {
 extension ProgramAnswer {
     /// Whether this run and the `earlier` one have succeeded with the same output.
     ///
-    /// Their error output does not count, because a log with times would fill the session at each `check`.
-    /// The error output of a failed run does count, because it says what is wrong now.
+    /// Error output is ignored, because logs with timestamps would add a new answer to the recording at each
+    /// `check`. A failed run never counts as a repeat, because its error output describes the current problem.
     fileprivate func repeats(_ earlier: ProgramAnswer?) -> Bool {
         guard let earlier else { return false }
         return output == earlier.output

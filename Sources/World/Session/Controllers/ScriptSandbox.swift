@@ -76,7 +76,7 @@ extension Simulation {
     }
 }
 
-/// Collects one stream of a script, and refuses to go on once the script has printed too much.
+/// Collects one output stream of a script, and fails once the script has printed too much.
 private final class LimitedSink: ByteSink, Sendable {
     private let collected: Confined<[UInt8]>
 

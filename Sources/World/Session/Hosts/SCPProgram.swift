@@ -27,7 +27,7 @@ struct SCPProgram: Applet {
                 throw AppletFailure("\(source.path): not a regular file")
             }
             let path = isFolder ? Path.join(target.path, Path.name(source.path)) : target.path
-            // A copy of the source, so that a target inside it does not grow without end.
+            // Copy the source first, so that a target inside the source does not cause endless recursion.
             let frozen = (FileSystem(copying: source.files), source.path)
             try call.attempt(path) { () throws(FileError) in
                 try copy(frozen, to: (target.files, path))

@@ -10,7 +10,7 @@ import Userland
 /// One of Kubarium's add-ons, under minikube's name for it.
 struct MinikubeAddOn: Sendable {
     let name: String
-    /// As `AddOns` calls it.
+    /// The add-on's name in `AddOns`.
     let source: String
     /// The path of an object that exists while it is enabled.
     let mark: String

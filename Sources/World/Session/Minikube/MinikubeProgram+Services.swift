@@ -10,7 +10,6 @@ import Userland
 /// `minikube service` and `minikube tunnel`.
 extension MinikubeProgram {
     private static let heading = ["NAMESPACE", "NAME", "TARGET PORT", "URL"]
-    /// How often a tunnel looks for Services.
     private static let tunnelPoll = Duration.seconds(1)
 
     func service(_ words: ArraySlice<String>, _ call: Call) async throws -> Int32 {
@@ -84,10 +83,10 @@ extension MinikubeProgram {
         ).items.contains { $0.value["status"]["phase"] == "Running" }
     }
 
-    /// While it runs, each Service of type LoadBalancer has its cluster IP as its external one.
+    /// While the tunnel runs, each LoadBalancer Service has its cluster IP as its external IP.
     func tunnel(_ words: ArraySlice<String>, _ call: Call) async throws -> Int32 {
         _ = try Options(words, table: "")
-        // Ctrl-C cancels this task, which then can send no request.
+        // Ctrl-C cancels this task, so the cleanup requests need a new task.
         defer { call.simulation.spawn("end of tunnel") { _ = try? await setTunnel(isOpen: false) } }
         var shown: [String]?
         let polls = Routine(call.simulation, every: Self.tunnelPoll)

@@ -18,7 +18,7 @@ struct MinikubeProgram: Applet {
     let cluster: Cluster
     let control: SessionControl
 
-    /// What to do in place of verbs that tutorials use, and that Kubarium lacks.
+    /// Alternatives to suggest for the minikube verbs that Kubarium does not support.
     private static let advice: [String: Phrase] = [
         "dashboard": Phrase(
             "it has no browser. To see what the dashboard lists, use: kubectl get all",
@@ -90,7 +90,7 @@ struct MinikubeProgram: Applet {
         try await run(["bash", "-c", "{ \(script); } > /dev/null", "minikube"] + arguments, call)
     }
 
-    /// The cluster runs already, so only kubectl's context is left to be made.
+    /// The cluster is already running, so this only creates kubectl's context.
     private func start(_ words: ArraySlice<String>, _ call: Call) async throws -> Int32 {
         let options = try Options(
             words, table: "driver= vm-driver= cpus= memory= addons= n,nodes= kubernetes-version=")
@@ -143,7 +143,7 @@ struct MinikubeProgram: Applet {
         return parts.allSatisfy(\.1) ? 0 : 2
     }
 
-    /// Gives the node's runtime an archive, an image of Docker's, or else one of a registry.
+    /// Loads an image into the node's runtime from an archive, from Docker, or else from a registry.
     private func load(_ words: ArraySlice<String>, _ call: Call) async throws -> Int32 {
         let options = try Options(words, table: "")
         _ = try options.operand(0, "the image's name")
@@ -162,7 +162,7 @@ struct MinikubeProgram: Applet {
         return 0
     }
 
-    /// `rows`, of which the first is the heading, with the lines that minikube draws around them.
+    /// Formats `rows` as a table with minikube's borders. The first row is the heading.
     static func table(_ rows: [[String]]) -> [String] {
         let widths = rows[0].indices.map { column in rows.map { $0[column].count }.max() ?? 0 }
         func rule(_ left: String, _ middle: String, _ right: String) -> String {

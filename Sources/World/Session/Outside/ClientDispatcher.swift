@@ -4,7 +4,7 @@ import APIServer
 package import Cluster
 import Simulation
 
-/// Lets what comes through a `ClientBridge` into whichever session is open, and decides what is recorded.
+/// Passes the inputs of a `ClientBridge` to the open session, and decides which are recorded.
 ///
 /// | input | what happens |
 /// | --- | --- |
@@ -12,7 +12,7 @@ import Simulation
 /// | a version from a cluster that is gone | 410 Gone, once, so that the client lists again |
 /// | anything else | an entry of the recording, until that is full |
 package final class ClientDispatcher {
-    /// Who follows which collection.
+    /// A client and a collection that it watches.
     private struct Follower: Hashable {
         let userAgent: String
         let path: String
@@ -22,7 +22,7 @@ package final class ClientDispatcher {
     private weak var session: LearnerSession?
     private var lastCall = 0
     /// When a client has last sent something, or had a call open.
-    private var lastSign: SimulatedInstant?
+    private var lastActivity: SimulatedInstant?
     private var reads: Set<OutsideRequest> = []
     /// The clients that have watched the current cluster.
     private var followers = Set<Follower>()
@@ -41,29 +41,29 @@ package final class ClientDispatcher {
 
     /// Whether a client has a call open, or has sent something lately.
     package var isConnected: Bool {
-        guard let session, let lastSign else { return false }
-        return lastSign.duration(to: session.simulation.now) < Defaults.clientPause
+        guard let session, let lastActivity else { return false }
+        return lastActivity.duration(to: session.simulation.now) < Defaults.clientPause
     }
 
-    /// Records the next of each read again: a step has opened, whose goals may ask for it.
+    /// Forgets which reads were recorded, because the goals of a new step may need to see them again.
     package func forgetReads() { reads = [] }
 
-    /// Gives `session` what has come, and lets it answer. Takes nothing once `isDone`.
+    /// Feeds the waiting client inputs to `session`, and lets it answer. Stops when `isDone`.
     package func serve(_ session: LearnerSession, until isDone: () -> Bool = { false }) {
         if self.session !== session { change(to: session) }
-        if !session.calls.open.isEmpty { lastSign = session.simulation.now }
-        // Only a recorded read makes the heartbeats fresh.
+        if !session.calls.open.isEmpty { lastActivity = session.simulation.now }
+        // A steady cluster skips heartbeats, and only a recorded read brings them up to date.
         if session.simulation.isSteady { forgetReads() }
         var hasTaken = false
         for _ in 0..<Defaults.clientInputsAtOnce {
             session.simulation.settle()
             guard !isDone(), let sent = bridge.nextInput() else { break }
             lastCall = max(lastCall, sent.call)
-            lastSign = session.simulation.now
+            lastActivity = session.simulation.now
             hasTaken = true
             take(sent, session)
         }
-        // An answer takes milliseconds of the cluster's time, which need not follow the wall.
+        // An answer takes a few simulated milliseconds, which need not pass in real time.
         guard hasTaken || session.calls.isAnswering && session.control.effectivePace == .step else {
             return
         }
@@ -82,7 +82,7 @@ package final class ClientDispatcher {
         session.dispatcher = self
         reads = []
         hasRefused = false
-        lastSign = lastSign.map { _ in session.simulation.now }
+        lastActivity = lastActivity.map { _ in session.simulation.now }
         outdated.formUnion(exchange(&followers, with: []))
     }
 
@@ -104,7 +104,7 @@ package final class ClientDispatcher {
             return bridge.send(.end, to: sent.call)
         }
         if info.verb == "watch" { followers.insert(follower) }
-        // A watch and a stream stay in the cluster, and a pod may notice a request that is passed on to it.
+        // Other requests have side effects: watches and streams stay open, and a proxied request reaches a pod.
         let onlyLooks =
             asked.method == "GET" && ["get", "list"].contains(info.verb)
             && ["", "status", "scale"].contains(info.subresource)

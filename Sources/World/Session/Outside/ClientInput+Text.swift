@@ -3,7 +3,7 @@ import Encoding
 
 /// A client's input as the words of a recording's line: `7 request 40312 GET /version - Accept:*/*`.
 extension ClientInput {
-    /// Stands for no bytes, which would leave no word.
+    /// The word for an empty byte string.
     private static let nothing = "-"
 
     var words: [String] {
@@ -25,7 +25,7 @@ extension ClientInput {
         return [String(call)] + rest
     }
 
-    /// Nil for other words than `words` gives.
+    /// Parses the output of `words`; nil for any other words.
     init?(words: [String]) {
         func bytes(_ text: String) -> [UInt8]? { text == Self.nothing ? [] : Base64.decode(text) }
         guard words.count > 1, let call = Int(words[0]) else { return nil }

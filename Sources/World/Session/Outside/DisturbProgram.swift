@@ -17,7 +17,7 @@ struct DisturbProgram: Applet {
     private static let annotation = "kubarium.io/disturbed"
 
     let cluster: Cluster
-    let weather: ClientWeather
+    let clientFaults: ClientFaults
     let control: SessionControl
 
     func main(_ call: Call) async throws -> Int32 {
@@ -98,7 +98,7 @@ struct DisturbProgram: Applet {
                 "延迟应在 0s 到 1h 之间，例如 300ms 或 5s")
         }
         let target = try target(kind, client)
-        weather.delayEvents(of: target, by: delay)
+        clientFaults.delayEvents(of: target, by: delay)
         let when: Phrase =
             delay == .zero ? Phrase("at once", "立即") : Phrase("after \(text)", "延迟 \(text) ")
         let name = target.resource.resource
@@ -110,7 +110,7 @@ struct DisturbProgram: Applet {
 
     private func loseAnswer(about kind: String, for client: String?) throws -> Phrase {
         let target = try target(kind, client)
-        weather.loseNextAnswer(to: target)
+        clientFaults.loseNextAnswer(to: target)
         let name = target.resource.resource
         return Phrase(
             "the next write of \(name) by {0} will be stored, but answered with 504 Timeout",
@@ -118,16 +118,16 @@ struct DisturbProgram: Applet {
             + warning(about: target)
     }
 
-    private func target(_ kind: String, _ client: String?) throws -> ClientWeather.Target {
+    private func target(_ kind: String, _ client: String?) throws -> ClientFaults.Target {
         let resource = try resource(called: kind)
-        return ClientWeather.Target(
+        return ClientFaults.Target(
             resource: GroupResource(group: resource.group, resource: resource.name),
             client: client ?? "")
     }
 
-    /// A further line for the report if no client that has connected so far is a `target`; otherwise empty.
-    private func warning(about target: ClientWeather.Target) -> Phrase {
-        let known = weather.userAgents
+    /// A warning line if no client that has connected so far matches `target`; otherwise empty.
+    private func warning(about target: ClientFaults.Target) -> Phrase {
+        let known = clientFaults.userAgents
         if known.contains(where: { $0.hasPrefix(target.client) }) { return "" }
         if known.isEmpty {
             return Phrase(
@@ -139,7 +139,7 @@ struct DisturbProgram: Applet {
             + Phrase(known.map(GoText.quoted).joined(separator: ", "))
     }
 
-    private func clients(of target: ClientWeather.Target) -> Phrase {
+    private func clients(of target: ClientFaults.Target) -> Phrase {
         target.client.isEmpty
             ? Phrase("any client outside", "外部客户端")
             : Phrase("the client \(target.client)", "客户端“\(target.client)”")

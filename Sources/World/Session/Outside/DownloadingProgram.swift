@@ -1,7 +1,8 @@
 import Machine
 import Userland
 
-/// A program of the learner's shells that may get real files. Pods and services have the bare program.
+/// Wraps a program of the learner's shells so that it may download real files. Pods and services
+/// use the unwrapped program.
 struct DownloadingProgram: Applet {
     static let usage = ""
     private static let names = ["curl", "helm", "kubectl", "wget"]

@@ -4,17 +4,17 @@ import API
 import Cluster
 package import Simulation
 
-/// Carries out in a session's cluster what clients outside have sent, live and in a replay.
+/// Executes the requests of outside clients in a session's cluster, both live and in a replay.
 ///
-/// They act as Kubarium's own administrator, from the master's network. All output is taken at once, whether
-/// anybody listens or not.
+/// The requests come from the master's network, with the identity of Kubarium's own administrator.
+/// All output is consumed immediately, even if no client is listening.
 package final class OutsideCalls: Sendable {
     /// A request that has changed something.
     package struct Change: Sendable {
-        /// Its place in the recording.
+        /// The index of the request in the recording.
         package let entry: Int
         package let instant: SimulatedInstant
-        /// `POST /api/v1/namespaces/default/pods`.
+        /// For example `POST /api/v1/namespaces/default/pods`.
         package let text: String
     }
 
@@ -33,43 +33,42 @@ package final class OutsideCalls: Sendable {
         var bridge: (any ClientBridge)?
     }
 
-    let weather: ClientWeather
+    let clientFaults: ClientFaults
     private let cluster: Cluster
     private let state: Confined<State>
     private var simulation: Simulation { cluster.simulation }
 
     init(_ cluster: Cluster) {
         self.cluster = cluster
-        weather = ClientWeather(cluster.simulation)
+        clientFaults = ClientFaults(cluster.simulation)
         state = Confined(cluster.simulation, State())
     }
 
-    /// Order: as they were answered.
+    /// In the order in which the requests were answered.
     package var changes: [Change] { state.value.changes }
 
     /// How many client inputs the recording has.
     package var inputCount: Int { state.value.recorded.inputs }
 
-    /// Whether the recording has no room for more.
     var isFull: Bool {
         inputCount >= Defaults.outsideInputs || state.value.recorded.bytes >= Defaults.outsideBytes
     }
 
-    /// Order: ascending.
+    /// The numbers of the open calls, in ascending order.
     var open: [Int] { state.value.calls.keys.sorted() }
 
     func isOpen(_ call: Int) -> Bool { state.value.calls[call] != nil }
 
-    /// Whether a request waits for the head of its answer.
+    /// Whether a request is still waiting for its status and headers.
     var isAnswering: Bool { state.value.unanswered > 0 }
 
     /// The connection to the learner's computer; nil in a replay, and without `--kubeconfig`.
     var bridge: (any ClientBridge)? { state.value.bridge }
 
-    /// Sends the output of all calls there from now on.
+    /// Sends the output of all calls to `bridge` from now on.
     func answer(through bridge: any ClientBridge) { state.value.bridge = bridge }
 
-    /// Takes a recorded input of a client. `entry` is its place there; nil if `undo` cannot go back to it.
+    /// Executes a recorded client input. `entry` is its index in the recording; nil if it cannot be undone.
     func take(_ sent: ClientInput, entry: Int?) {
         state.value.recorded.inputs += 1
         switch sent.input {
@@ -85,13 +84,13 @@ package final class OutsideCalls: Sendable {
                     text: "\(asked.method) \(asked.request.path)")
             }
             let request = asked.request
-            weather.noteClient(of: request)
+            clientFaults.noteClient(of: request)
             state.value.unanswered += 1
             let task = simulation.spawn("outside call") { [self] in
                 var stream = OutsideStream(simulation: simulation, inputs: inputs) { [self] in
                     if state.value.calls[sent.call]?.inputs === inputs { send($0, to: sent.call) }
                 }
-                stream.eventDelay = { [weather] in weather.delay(ofWatch: request) }
+                stream.eventDelay = { [clientFaults] in clientFaults.delay(ofWatch: request) }
                 await visit.run {
                     let before = simulation.history.nextID
                     let response = await answer(asked)
@@ -99,9 +98,9 @@ package final class OutsideCalls: Sendable {
                         state.value.changes.append(change)
                     }
                     if hasStored(request, response, in: visit, since: before),
-                        weather.takeLoss(ofWrite: request)
+                        clientFaults.takeLoss(ofWrite: request)
                     {
-                        stream.refuse(with: ClientWeather.timeout)
+                        stream.refuse(with: ClientFaults.timeout)
                     } else {
                         await stream.carry(response)
                     }
@@ -120,7 +119,7 @@ package final class OutsideCalls: Sendable {
         }
     }
 
-    /// Answers a read that the recording does not get, as a `Peek`.
+    /// Answers a read as a `Peek`, without adding it to the recording.
     func peek(_ asked: OutsideRequest, in call: Int) {
         state.value.unanswered += 1
         simulation.spawn("outside look") { [self] in
@@ -144,7 +143,7 @@ package final class OutsideCalls: Sendable {
         }
     }
 
-    /// One start of kubectl is one visit, and so is one pass of a controller.
+    /// One run of kubectl is one visit, and so is one reconcile of a controller.
     private func visit(for asked: OutsideRequest) -> Visit {
         let now = simulation.now
         state.value.visits = state.value.visits.filter {

@@ -15,7 +15,7 @@ package struct RecordedAnswer: Sendable, Hashable, Codable {
 /// 2. Between two inputs of the session, a question has only one answer.
 package final class RecordedAnswers: Sendable {
     private struct State {
-        /// The latest answer in the log to each question.
+        /// The latest logged answer to each question.
         var held: [String: [UInt8]] = [:]
         /// The answers that a replay reaches before its next input, each with its recorded time.
         var expected: [String: (instant: SimulatedInstant, bytes: [UInt8])] = [:]
@@ -65,10 +65,9 @@ package final class RecordedAnswers: Sendable {
         state.value.held[Self.key(of: question)]
     }
 
-    /// Notes that an input has come into the session.
     func noteInput() { state.value.askedSinceInput = [] }
 
-    /// Sets the answers that a replay will be asked for before its next input.
+    /// Sets the recorded answers that a replay needs before its next input.
     func expect(_ entries: some Sequence<InputLogEntry>) {
         state.value.expected = [:]
         for entry in entries {

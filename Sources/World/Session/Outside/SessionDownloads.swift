@@ -3,7 +3,7 @@ import Machine
 package import Phrases
 package import Simulation
 
-/// Something of the real Internet, or of a mirror of it, that has come into a session.
+/// A host or a file that a session has obtained from the real Internet or from a mirror.
 package enum Download: Sendable, Hashable, Codable {
     /// A host of this name exists.
     case site(String)
@@ -20,16 +20,16 @@ package enum Download: Sendable, Hashable, Codable {
 
 /// Where a live session gets real files: `--mirror` and `--online`.
 package protocol DownloadSource {
-    /// - Throws: If no file of the host `name` can be had.
+    /// - Throws: If no files are available from the host `name`.
     func checkSite(_ name: String) throws(DownloadProblem)
 
     /// The content of `https://ADDRESS`.
     func file(at address: String) throws(DownloadProblem) -> [UInt8]
 }
 
-/// Why a `DownloadSource` has not delivered, as a sentence for the learner.
+/// Why a `DownloadSource` has failed, as a sentence for the learner.
 package enum DownloadProblem: Error, Hashable, Sendable {
-    /// The source does not have it. That is no news where Kubarium has a stand-in.
+    /// The source does not have the file. This is not reported if Kubarium has a stand-in.
     case absent(Phrase)
     case failed(Phrase)
 
@@ -43,14 +43,16 @@ package enum DownloadProblem: Error, Hashable, Sendable {
 /// The real files of a session.
 ///
 /// **Invariants**
-/// 1. Only a program that `DownloadingProgram` wraps gets one, and only in a command that the learner has typed.
-/// 2. Each is put into the session's log when it is first delivered. A replay takes it from there, and has no source.
+/// 1. Only a program wrapped by `DownloadingProgram` gets real files, and only in a command that
+///    the learner has typed.
+/// 2. Each file is added to the session's log at its first download. A replay reads it from the
+///    log, and has no source.
 package final class SessionDownloads: RealFiles {
     private struct State {
         var source: (any DownloadSource)?
         /// The arguments of each running program that may download, by `TypedWork.run`.
         var permitted: [Int: [String]] = [:]
-        /// What the log has, by address.
+        /// The downloads in the log, by address.
         var held: [String: Download] = [:]
         var expected: [Download] = []
         var problems: [Phrase] = []
@@ -74,7 +76,7 @@ package final class SessionDownloads: RealFiles {
         return state.value.problems
     }
 
-    /// Puts down what the next commands downloaded when the session was recorded.
+    /// Sets the recorded downloads that the next commands of a replay will request.
     func expect(_ inputs: [SessionInput]) {
         state.value.expected = inputs.compactMap {
             if case .download(let one) = $0 { one } else { nil }
@@ -113,7 +115,8 @@ package final class SessionDownloads: RealFiles {
         return if case .file(_, let contents)? = file { contents } else { nil }
     }
 
-    /// Nil unless `work` may download. A webhook that the API server calls for kubectl is not kubectl's request.
+    /// The program's arguments if `work` may download; otherwise nil. Work inside the API server,
+    /// such as a webhook call, may not.
     private func arguments(of work: TypedWork?) -> [String]? {
         work.flatMap { $0.isInServer ? nil : state.value.permitted[$0.run] }
     }

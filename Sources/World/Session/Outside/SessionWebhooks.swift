@@ -5,7 +5,7 @@ import Simulation
 
 /// Calls the webhooks on the learner's computer for a session's API server, and records their replies for a replay.
 ///
-/// The cluster stands still during a call, so that its future depends only on the reply and not on the wall clock.
+/// The cluster is paused during a call, so that its later state depends on the reply and not on real time.
 struct SessionWebhooks: WebhookTransport {
     /// The result of one call, as the recording stores it.
     private enum Reply: Codable {
@@ -28,7 +28,7 @@ struct SessionWebhooks: WebhookTransport {
     func post(_ body: [UInt8], to target: WebhookTarget) async throws(WebhookFailure) -> [UInt8] {
         switch Peek.current {
         case nil: return try postAndRecord(body, to: target)
-        // A replay repeats this check, but a check must add no entry to the recording.
+        // A replay repeats this goal check, so it would need a recorded reply, but checks record nothing.
         case .recorded?: throw Self.calledByGoal
         // A replay leaves this work out. An example is a client's repeated read that needs a conversion.
         case .unrecorded?:

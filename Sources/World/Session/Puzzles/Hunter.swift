@@ -6,7 +6,7 @@ import Simulation
 
 /// Runs the *hunts* of a session: searches of a puzzle, with the learner's program as its actor.
 ///
-/// The learner's cluster stands still during a hunt. `step --replay` then plays a failing order on it.
+/// The learner's cluster is paused during a hunt. `step --replay` then plays a failing order on it.
 final class Hunter: Sendable {
     /// How a hunt has ended, as the session records it.
     private enum HuntEnding: Codable {
@@ -26,12 +26,12 @@ final class Hunter: Sendable {
 
     private let programs: LearnerPrograms
     private let answers: RecordedAnswers
-    private let puzzles: PuzzleDesk
+    private let puzzles: PuzzleTracker
     private let state: Confined<State>
 
     init(
         _ simulation: Simulation, programs: LearnerPrograms, answers: RecordedAnswers,
-        puzzles: PuzzleDesk
+        puzzles: PuzzleTracker
     ) {
         self.programs = programs
         self.answers = answers
@@ -73,7 +73,7 @@ final class Hunter: Sendable {
         }
     }
 
-    /// A live session hunts, and records the ending. A replay reads that ending, and so takes no time.
+    /// A live session runs the hunt and records the result. A replay only reads that result.
     private func ending(of puzzle: Puzzle, against program: ControllerProgram) -> HuntEnding {
         let watched = program.role.watched.map(\.name).joined(separator: ",")
         let question = Array("hunt of \(program.version) with \(watched)\n\(puzzle.source)".utf8)
@@ -94,7 +94,7 @@ final class Hunter: Sendable {
                 } catch { return .error(error) }
             }
         }
-        // A full recording has only an earlier ending, which may be out of date.
+        // A full recording could only return an earlier result, which may be out of date.
         let recorded =
             answers.isFull
             ? nil

@@ -5,7 +5,7 @@ import Races
 package enum PuzzleGoal: String, Sendable {
     /// The learner has broken a rule, with the puzzle's own moves and commands.
     case isBroken = "is broken"
-    /// The learner has replayed such an order with the safeguards, and no rule has broken.
+    /// The learner has replayed a rule-breaking order with the safeguards on, and no rule has broken.
     case hasHeld = "has held"
     /// `check` has found no order in which the learner's program breaks a rule.
     case survives

@@ -24,8 +24,8 @@ enum PuzzleText {
             ] + (commands.isEmpty ? [] : [Phrase("You may also type:", "你还可以输入：")] + commands)
     }
 
-    /// The verdict on the learner's order. It calls the order the shortest only if the puzzle's
-    /// file claims that, which `lint` has checked.
+    /// The verdict on the learner's order. It says "shortest" only if the puzzle's file claims that
+    /// no shorter order exists, which `lint` verifies.
     static func broken(_ breach: Breach, in game: PuzzleGame, comparesWithPar: Bool) -> Phrase {
         let count = game.order.count
         let par = game.puzzle.solution.count
@@ -112,7 +112,7 @@ enum PuzzleText {
         "The objects are in the namespace hunt. All other components stand still until: race --end",
         "这些对象位于命名空间 hunt。其他组件都静止不动，直到你输入：race --end")
 
-    /// Where the learner finds the run that has failed in `check`.
+    /// Tells the learner how to inspect the run that has failed in `check`.
     static func lastRun(of actor: String) -> Phrase {
         Phrase(
             "In check, the program failed in this move. To see what it has read: controller \(actor) --input",
@@ -123,8 +123,9 @@ enum PuzzleText {
         "draw loop shows the board. step --replay COUNT plays only the first COUNT moves. race --end lets the cluster run again.",
         "draw loop 画出棋盘。step --replay COUNT 只走前 COUNT 步。race --end 让集群恢复运行。")
 
-    /// Names the turn of `guide` that follows `order`, or the move at which `order` has left `guide`.
-    static func hint(from guide: [Puzzle.Turn], after order: [Puzzle.Turn], file: String?) -> Phrase
+    /// Names the choice of `guide` that follows `order`, or the first move where `order` differs from it.
+    static func hint(from guide: [Puzzle.Choice], after order: [Puzzle.Choice], file: String?)
+        -> Phrase
     {
         guard let first = guide.first else {
             return Phrase("This puzzle has no known solution.", "这道谜题没有已知的解法。")

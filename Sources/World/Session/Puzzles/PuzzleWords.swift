@@ -8,7 +8,7 @@ struct PuzzleWords {
     let control: SessionControl
     let call: Call
 
-    private var desk: PuzzleDesk { control.puzzles }
+    private var tracker: PuzzleTracker { control.puzzles }
 
     /// Whether `word` names a puzzle's file, and not an actor.
     static func isFile(_ word: String) -> Bool { word.contains("/") || word.hasSuffix(".yaml") }
@@ -16,7 +16,7 @@ struct PuzzleWords {
     /// Begins the puzzle in `file`, or begins it again.
     func begin(file: String, isSafe: Bool) async throws {
         let (puzzle, folder) = try read(file)
-        let entry = PuzzleDesk.Entry(puzzle: puzzle, file: file, folder: folder)
+        let entry = PuzzleTracker.Entry(puzzle: puzzle, file: file, folder: folder)
         try await say(PuzzleText.introduction(to: try await begin(entry, isSafe: isSafe)))
     }
 
@@ -37,37 +37,37 @@ struct PuzzleWords {
         } catch { throw failure(Phrase("\(file): ") + error.text) }
     }
 
-    func hint() async throws { try await say([desk.hint]) }
+    func hint() async throws { try await say([tracker.hint]) }
 
-    /// Makes a turn, and prints what it has done and whether it has broken a rule.
-    func play(_ turn: Puzzle.Turn, in game: PuzzleGame) async throws {
+    /// Makes a choice, and prints what it has done and whether it has broken a rule.
+    func play(_ choice: Puzzle.Choice, in game: PuzzleGame) async throws {
         do {
-            switch turn {
+            switch choice {
             case .move(let move):
                 let sentence = try await game.play(move)
                 try await call.print(control.race.lines(of: move, sentence, in: control.language))
             case .command:
-                let failure = try await game.play(turn)
+                let failure = try await game.play(choice)
                 try await say(game.story.suffix(1) + (failure.map { [Phrase("  \($0)")] } ?? []))
             }
-            try await say(try desk.verdictOfTurn())
+            try await say(try tracker.verdictOfChoice())
         } catch let error as PuzzleError {
             throw failure(error.text)
         }
     }
 
-    /// Begins the puzzle again, and plays the last order, or only its first `count` turns.
+    /// Begins the puzzle again, and plays the last order, or only its first `count` choices.
     func replay(count: Int?, isSafe: Bool) async throws {
-        guard let (entry, order) = desk.orderToReplay else { throw failure(PuzzleText.noOrder) }
-        let staysSafe = desk.game.map { $0.isSafe && $0.puzzle.source == entry.puzzle.source }
+        guard let (entry, order) = tracker.orderToReplay else { throw failure(PuzzleText.noOrder) }
+        let staysSafe = tracker.game.map { $0.isSafe && $0.puzzle.source == entry.puzzle.source }
         let game = try await begin(entry, isSafe: isSafe || staysSafe == true)
         if entry.file == nil, count != 0 { try await say([PuzzleText.beforeReplayOfHunt]) }
-        for turn in order.prefix(count ?? .max) where game.breach == nil {
+        for choice in order.prefix(count ?? .max) where game.breach == nil {
             try Task.checkCancellation()
-            if case .move(let move) = turn, !game.offers(turn) {
+            if case .move(let move) = choice, !game.offers(choice) {
                 try await say([PuzzleText.skipped(move)])
             } else {
-                try await play(turn, in: game)
+                try await play(choice, in: game)
             }
         }
         guard count ?? .max >= order.count else { return try await hint() }
@@ -76,9 +76,9 @@ struct PuzzleWords {
             return try await say([PuzzleText.lastRun(of: actor), PuzzleText.afterReplayOfHunt])
         }
         if game.hasRuleForEnd { try await playUntilRest(game) }
-        if game.breach == nil, !game.hasRuleForEnd || game.ordinaryTurn == nil {
-            desk.noteHeld()
-            // The finding of a hunt's rule describes only a failure.
+        if game.breach == nil, !game.hasRuleForEnd || game.ordinaryChoice == nil {
+            tracker.noteHeld()
+            // The finding of a hunt's rule is worded for a failure, so do not show it here.
             let hasFinding = entry.file != nil && !game.puzzle.isClosed
             try await say([PuzzleText.held(hasFinding ? game.board?.rule?.finding ?? "" : nil)])
         }
@@ -87,21 +87,21 @@ struct PuzzleWords {
 
     private func playUntilRest(_ game: PuzzleGame) async throws {
         for index in 0..<Defaults.movesAfterReplay {
-            guard game.breach == nil, let turn = game.ordinaryTurn else { return }
+            guard game.breach == nil, let choice = game.ordinaryChoice else { return }
             try Task.checkCancellation()
             if index == 0 { try await say([PuzzleText.playingOn]) }
-            try await play(turn, in: game)
+            try await play(choice, in: game)
         }
     }
 
-    private func begin(_ entry: PuzzleDesk.Entry, isSafe: Bool) async throws -> PuzzleGame {
-        // The set-up may wait for pods. That must neither take real time nor wait for `step`.
+    private func begin(_ entry: PuzzleTracker.Entry, isSafe: Bool) async throws -> PuzzleGame {
+        // The set-up may wait for pods. Use pace `instant`, so that it needs no real time and no `step`.
         let pace = control.pace
         control.pace = .instant
         defer { control.pace = pace }
         let shell = PuzzleShell(machine: call.process.machine, folder: entry.folder)
         let game: PuzzleGame
-        do { game = try await desk.begin(entry, isSafe: isSafe, shell: shell) } catch {
+        do { game = try await tracker.begin(entry, isSafe: isSafe, shell: shell) } catch {
             throw failure(error.text)
         }
         if entry.puzzle.isClosed { try await say([PuzzleText.inEnclosure]) }

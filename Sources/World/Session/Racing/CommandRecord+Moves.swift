@@ -4,8 +4,8 @@ package import Simulation
 extension CommandRecord {
     /// Whether `undo` has something to take back for this command, which has taken `duration` of the cluster's time.
     ///
-    /// A program that may change anything counts as a change. The words of a race are exceptions.
-    /// A move takes at least `Race.quietTime`, as do the beginning and the end of a race. So a faster command made no move.
+    /// Normally any program that may change something counts as a change. Race commands are exceptions: a move,
+    /// and the start or end of a race, take at least `Race.quietTime`. So a faster command made no move.
     package func isUndoable(after duration: Duration) -> Bool {
         guard duration < Race.quietTime else { return mayHaveChanged }
         var rest = self
@@ -13,7 +13,7 @@ extension CommandRecord {
         return rest.mayHaveChanged
     }
 
-    /// Whether `effect`, which has taken no time, is the run of a word that was refused or has only shown something.
+    /// Whether `effect`, which took no time, is a run of a command that failed or only printed something.
     private func isRunWithoutMove(_ effect: Effect) -> Bool {
         guard case .run(let run) = effect.action else { return false }
         let hasFailed = failedRuns.contains(effect)
@@ -22,7 +22,7 @@ extension CommandRecord {
         case "clock": hasFailed || !run.arguments.contains("pace")
         case "controller":
             hasFailed || run.arguments.count <= 2 || run.arguments.contains("--input")
-        default: hasFailed && PuzzleDesk.faultWords.contains(effect.program)
+        default: hasFailed && PuzzleTracker.faultWords.contains(effect.program)
         }
     }
 }

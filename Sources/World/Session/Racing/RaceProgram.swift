@@ -80,7 +80,7 @@ struct RaceProgram: Applet {
         return safeguards
     }
 
-    /// Prints the components that can be actors, each with the safeguards that it can lose.
+    /// Prints the components that can be actors, each with the safeguards that can be removed.
     private func list(_ call: Call) async throws -> Int32 {
         let rows = cluster.actors.components.map { name in
             let safeguards = Safeguard.allCases.filter { $0.actors.contains(name) }

@@ -31,9 +31,9 @@ struct StepProgram: Applet {
         if words.count <= 1, let count = Int(words.first ?? "1"), count > 0 {
             return try await runReconciles(count, call)
         }
-        let turn = Puzzle.Turn((["step"] + words).joined(separator: " "))
-        if case .command = turn, let game = control.puzzles.game, game.offers(turn) {
-            try await PuzzleWords(control: control, call: call).play(turn, in: game)
+        let choice = Puzzle.Choice((["step"] + words).joined(separator: " "))
+        if case .command = choice, let game = control.puzzles.game, game.offers(choice) {
+            try await PuzzleWords(control: control, call: call).play(choice, in: game)
             return 0
         }
         guard let move = Move(words: words) else {

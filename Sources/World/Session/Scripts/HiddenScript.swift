@@ -4,17 +4,17 @@ import Machine
 import Simulation
 import Userland
 
-/// A lab's own shell script, which changes the cluster and its machines while nobody watches.
+/// A lab's own shell script, which changes the cluster and its machines without being shown.
 ///
 /// It runs on the master with the administrator's credentials, whatever the learner has done to
-/// `~/.kube/config`, in a folder that is removed afterwards. No terminal, history or recording has it,
-/// and nothing that it writes reaches the workspace folder.
+/// `~/.kube/config`, in a folder that is removed afterwards. It does not appear in any terminal,
+/// history or recording, and nothing that it writes reaches the workspace folder.
 struct HiddenScript {
     let text: String
-    /// Whether clients outside can react to it while it runs.
+    /// Whether outside clients are served while the script runs.
     var letsClientsIn = false
 
-    /// Runs it with `bash -e`. Returns its last line of output if it fails.
+    /// Runs the script with `bash -e`. Returns its last line of output if it fails.
     func run(in session: LearnerSession) -> String? {
         session.onHiddenScript?()
         let master = session.master

@@ -2,7 +2,7 @@ package import Simulation
 
 /// A shell script of a scenario. It runs as root on the master, with the learner's files and kubeconfig.
 package struct HostScript: Hashable, Sendable {
-    /// What messages call it.
+    /// The script's name in messages.
     package let file: String
     package let text: String
 
@@ -11,34 +11,34 @@ package struct HostScript: Hashable, Sendable {
         self.text = text
     }
 
-    /// What became of a script.
+    /// The result of a script.
     package struct Outcome: Sendable {
-        /// Nil if it has not ended.
+        /// The exit code; nil if the script has not ended.
         package let status: Int32?
         /// The end of what it has printed, as a screen would show it.
         package let output: [String]
-        /// The first commands that have failed with a message, and last the one at which the script
-        /// has ended with an error, or still stands.
+        /// The first commands that failed with a message, followed by the command at which the
+        /// script exited with an error or is still waiting.
         package let failures: [Failure]
-        /// For a checker, the gaps that scripts and pods have met so far.
+        /// For a checker, the unsupported features that scripts and pods have used so far.
         package var gaps: [GapLog.Entry] = []
-        /// Those of them that were met while it ran.
+        /// The entries of `gaps` that were added while this script ran.
         package var newGaps: [GapLog.Entry] = []
     }
 
     /// A command that has failed.
     package struct Failure: Hashable, Sendable {
         package enum Kind: Hashable, Sendable {
-            /// The script went on.
+            /// The script continued after the failure.
             case passedOver
             case ended(status: Int32)
-            /// The script was stopped while the command ran, since its time was over.
+            /// The script reached its time limit during this command.
             case unfinished
-            /// The same, since it computed without ever waiting.
+            /// The script reached its limit of processor time during this command.
             case busy
             /// The learner has pressed Ctrl-C.
             case interrupted
-            /// A background script is still at the command.
+            /// A background script is still running this command.
             case goesOn
             /// `message` names an asset that the scenario does not have.
             case missingAsset
@@ -47,7 +47,7 @@ package struct HostScript: Hashable, Sendable {
         package let file: String
         package let line: Int
         package let kind: Kind
-        /// The last line of its errors; may be empty.
+        /// The last line of the command's error output; may be empty.
         package let message: String
     }
 }
@@ -56,7 +56,7 @@ package struct HostScript: Hashable, Sendable {
 package struct PageScripts: Hashable, Sendable {
     /// A file that is put on a machine before the scripts start.
     package struct Asset: Hashable, Sendable {
-        /// The machine's place in the cluster; 0 is the master.
+        /// The index of the machine in the cluster; 0 is the master.
         let host: Int
         let path: String
         let contents: [UInt8]
@@ -71,28 +71,28 @@ package struct PageScripts: Hashable, Sendable {
     }
 
     package var assets: [Asset] = []
-    /// The assets that the scenario names and does not have.
+    /// The assets that the scenario names, but whose files are missing.
     package var missingAssets: [String] = []
-    /// Runs unseen.
+    /// A script whose output is not shown.
     package var background: HostScript?
-    /// Its output is shown, and the learner's shell gets what it defines.
+    /// A script whose output is shown. The learner's shell inherits its definitions.
     package var foreground: HostScript?
 
     package init() {}
 
     package var isEmpty: Bool { assets.isEmpty && background == nil && foreground == nil }
 
-    /// All that decides what they do, for a digest.
+    /// The contents of the assets and scripts, as input for a digest.
     package var sources: [[UInt8]] {
         assets.flatMap { [Array("\($0.host) \($0.path) \($0.isExecutable)".utf8), $0.contents] }
             + [background, foreground].map { Array(($0?.text ?? "").utf8) }
     }
 
-    /// What the learner is to be told.
+    /// The output and the failures to show to the learner.
     package struct Outcome: Sendable {
         package var output: [String] = []
         package var failures: [HostScript.Failure] = []
-        /// Those that were met while the scripts ran.
+        /// The unsupported features that were used while the scripts ran.
         package var gaps: [GapLog.Entry] = []
 
         package init() {}
@@ -100,8 +100,7 @@ package struct PageScripts: Hashable, Sendable {
 }
 
 extension HostScript {
-    /// The last line of a command's errors, or the one before a text that says how to use the command.
-    /// The lines of `set -x` do not count.
+    /// The last line of a command's error output before any usage text. `set -x` lines are ignored.
     package static func reason(in errors: [String]) -> String? {
         let lines = errors.filter { !$0.hasPrefix("+") && !$0.isEmpty }
         return lines.prefix { !$0.lowercased().hasPrefix("usage:") }.last ?? lines.first

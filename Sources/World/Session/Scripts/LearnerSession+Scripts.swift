@@ -3,8 +3,8 @@ import Cluster
 import Machine
 import Simulation
 
-/// Runs the scripts of a scenario. No terminal, history or recording has them, and nothing that they
-/// write reaches the workspace folder.
+/// Runs the scripts of a scenario. They do not appear in any terminal, history or recording, and
+/// nothing that they write reaches the workspace folder.
 extension LearnerSession {
     private static let profile = "/etc/profile"
     private static let bashrc = Workspace.path(of: ".bashrc")
@@ -17,7 +17,7 @@ extension LearnerSession {
             run.stop(because: wait(for: [run]) ? .unfinished : .interrupted)
             var outcome = run.outcome
             outcome.newGaps = simulation.gaps.entries(since: mark).withoutRepeats
-            // What the learner has tried on a host is no part of the scenario.
+            // Leave out the gaps that the learner's own commands on a host have caused.
             let hosts = cluster.machines.map(\.plan.name)
             outcome.gaps = simulation.gaps.entries().withoutRepeats.filter {
                 $0.place != nil || !hosts.contains($0.host)
@@ -26,7 +26,7 @@ extension LearnerSession {
         }
     }
 
-    /// Lays out a page's assets, and runs its two scripts side by side.
+    /// Writes a page's assets, and runs its two scripts concurrently.
     ///
     /// Differs: the learner gets the prompt when a scenario's scripts have ended. After five minutes the
     /// foreground script is stopped, and the background script goes on alone. Ctrl-C does the same at once.
@@ -37,7 +37,8 @@ extension LearnerSession {
         return outcome
     }
 
-    /// Lets the cluster go on while a pod on a node is starting or ending, as a person waits before the next command.
+    /// Runs the cluster while a scheduled pod is starting or terminating, as a person would wait
+    /// before the next command.
     package func letPodsSettle() {
         func isUnderWay(_ pod: Value) -> Bool {
             pod["metadata"]["deletionTimestamp"] != nil
@@ -66,7 +67,7 @@ extension LearnerSession {
                 ScriptRun($0, on: master, after: [Self.profile, Self.bashrc], isSetUp: true)
             }
             let runs = [foreground, background].compactMap(\.self)
-            // A foreground script usually waits for a file that a failed background script never makes.
+            // Stop waiting if the background script fails: the foreground script usually waits for its result.
             let hasFailed: @Sendable () -> Bool = {
                 background.map { !$0.isRunning && $0.status != 0 } ?? false
             }
@@ -125,9 +126,9 @@ extension LearnerSession {
         return !isInterrupted
     }
 
-    /// Whether Ctrl-C ends the script that runs now, live or in a replay; if so, it is noted in the log.
+    /// Whether Ctrl-C interrupts the running script, live or in a replay. An interrupt is added to the log.
     ///
-    /// A Ctrl-C for a later command is never due while a script still runs.
+    /// A recorded Ctrl-C for a later command has a later time, so it cannot be taken by mistake.
     func takeScriptInterrupt() -> Bool {
         guard mayInterruptScripts else { return false }
         if let next = nextInput, next.input == .interrupt, next.instant <= simulation.now {
@@ -144,8 +145,8 @@ extension LearnerSession {
         return home.keepingFromWorkspace(body)
     }
 
-    /// Lets the cluster go on until `runs` have ended. Each time that they have computed for
-    /// `Defaults.scriptWorkLimit`, the first that still runs is stopped.
+    /// Runs the cluster until `runs` have ended. After each `Defaults.scriptWorkLimit` of processor
+    /// time, the first script that is still running is stopped.
     ///
     /// Returns false if Ctrl-C has ended the wait.
     private func wait(

@@ -4,16 +4,16 @@ import PodNetwork
 import Simulation
 import Userland
 
-/// One `HostScript` under way, in a bash of its own.
+/// One running `HostScript`, in its own bash process.
 final class ScriptRun: Program, Sendable {
     private struct State {
         var process: RunningProcess?
         var shell: ShellSession?
         var before: ShellSession.Definitions?
         var output: [UInt8] = []
-        /// What the command under way has written to standard error.
+        /// What the current command has written to standard error.
         var errors: [UInt8] = []
-        /// The same of the last command that has failed.
+        /// The error message of the last command that has failed.
         var lastMessage = ""
         var failures: [HostScript.Failure] = []
         var isStopped = false
@@ -26,7 +26,6 @@ final class ScriptRun: Program, Sendable {
 
     /// How many bytes at the end of the output are kept.
     private static let mostBytes = 1 << 15
-    /// The most failures that are kept.
     private static let mostFailures = 3
 
     /// Starts `script` in the home of `master`, after the shell has read `startFiles`.
@@ -57,7 +56,7 @@ final class ScriptRun: Program, Sendable {
         shell.onCommandEnd { [state, file = script.file] line, hasFailed in
             let errors = Self.lines(exchange(&state.value.errors, with: []))
             guard hasFailed, !state.value.isStopped else { return state.value.lastMessage = "" }
-            // `set -x` writes its lines there, too.
+            // Standard error also contains the trace lines of `set -x`.
             let message = HostScript.reason(in: errors) ?? ""
             state.value.lastMessage = message
             if !message.isEmpty, state.value.failures.count < Self.mostFailures {
@@ -82,7 +81,7 @@ final class ScriptRun: Program, Sendable {
         return await GapLog.$script.withValue(place) { await shell.run(text: script.text) }
     }
 
-    /// Nil while it runs, and if it was stopped.
+    /// The exit code; nil while the script runs, or if it was stopped.
     var status: Int32? { state.value.isStopped ? nil : state.value.process?.exitCode }
     var isRunning: Bool { !state.value.isStopped && status == nil }
 
@@ -91,7 +90,7 @@ final class ScriptRun: Program, Sendable {
             status: status, output: Self.lines(state.value.output), failures: state.value.failures)
     }
 
-    /// Ends it and all that it has started, if it still runs.
+    /// Kills the script and its child processes, if it is still running.
     func stop(because kind: HostScript.Failure.Kind) {
         guard let root = state.value.process, isRunning else { return }
         state.value.failures.append(failure(kind))
@@ -99,11 +98,11 @@ final class ScriptRun: Program, Sendable {
         root.killWithDescendants()
     }
 
-    /// Where it stands, if it still runs.
+    /// The command that the script is currently running; empty if the script has ended.
     var standing: [HostScript.Failure] { isRunning ? [failure(.goesOn)] : [] }
 
     /// Gives `shell` the variables, aliases, functions and folder that the script has left.
-    func bequeath(to shell: ShellSession) {
+    func copyDefinitions(to shell: ShellSession) {
         guard let own = state.value.shell, let before = state.value.before else { return }
         shell.adopt(own.definitions, since: before)
     }
@@ -116,7 +115,7 @@ final class ScriptRun: Program, Sendable {
             message: pending ?? last)
     }
 
-    /// What stays on a screen: nothing before a `clear`, and of each line the part after its last carriage return.
+    /// The lines that remain on a screen: those after the last `clear`, each from its last carriage return.
     private static func lines(_ bytes: [UInt8]) -> [String] {
         let text = String(decoding: bytes, as: UTF8.self).parts(between: "\u{1B}[H").last ?? ""
         return SessionConsole.lines(Array(text.utf8)).map { line in
@@ -144,7 +143,6 @@ final class ScriptRun: Program, Sendable {
 }
 
 extension RunningProcess {
-    /// Kills a script's shell and all that it has started.
     func killWithDescendants() {
         let table = process.machine.processes
         var family = [process.id]

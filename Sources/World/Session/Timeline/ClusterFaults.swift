@@ -9,7 +9,7 @@ final class ClusterFaults: EtcdFaults {
     private let group: EtcdGroup?
     private let record: Confined<Timeline>
 
-    /// Order: before the cluster boots, so that the first election is seen.
+    /// Call this before the cluster boots, so that the first election is recorded.
     init(_ cluster: Cluster) {
         self.cluster = cluster
         simulation = cluster.simulation
@@ -34,7 +34,8 @@ final class ClusterFaults: EtcdFaults {
         return parted.filter { !named.contains($0) && $0 != bystander(of: named) }
     }
 
-    /// The load balancer, if a control-plane node is cut off: clients can then still ask the minority.
+    /// The load balancer, if a control-plane node is cut off. It stays connected to both sides, so
+    /// that clients can still reach the minority.
     func bystander(of named: [String]) -> String? {
         guard let name = cluster.topology.balancer?.name, !named.contains(name),
             cluster.controlPlanes.contains(where: { named.contains($0.plan.name) })
@@ -76,7 +77,7 @@ final class ClusterFaults: EtcdFaults {
         return (try? group.start(member)) != nil
     }
 
-    /// The time line does not tell what a lab's hidden script has done.
+    /// The timeline does not show the faults that a lab's hidden script injects.
     private func note(_ fault: String) {
         guard TypedWork.current != nil else { return }
         record.value.note(.fault(fault), at: simulation.now)
@@ -84,11 +85,11 @@ final class ClusterFaults: EtcdFaults {
 }
 
 extension Timeline {
-    fileprivate func standing(of member: String) -> Standing? { turns.last?.standings[member] }
+    fileprivate func standing(of member: String) -> Standing? { moments.last?.standings[member] }
 }
 
 extension Timeline.Standing {
-    /// Where a member stands after `event`; a dead one's log is as it was.
+    /// A member's state after `event`. A member that has crashed keeps its last log position.
     fileprivate init(_ event: EtcdGroup.Event, _ before: Self?) {
         switch event {
         case .news(let news):

@@ -4,7 +4,7 @@ import Simulation
 
 /// The session commands for injecting faults into the network and into an etcd cluster.
 enum FaultPrograms {
-    /// By name; each says what it did, which a lab may expect like any output.
+    /// The programs by name. Each prints what it did, so a lab can expect that output.
     static func programs(_ faults: any EtcdFaults, secondsFromUTC: Int, control: SessionControl)
         -> [String: any Program]
     {
@@ -26,11 +26,11 @@ private protocol FaultWord: Sendable {
     var usage: String { get }
     /// Whether it makes sense only with several members of etcd.
     var needsMembers: Bool { get }
-    /// Gives what to show, or nil for arguments that make no sense.
+    /// Runs the command. Returns the text to print, or nil if the arguments are invalid.
     ///
-    /// - Throws: A sentence for what cannot be done.
+    /// - Throws: If the fault cannot be injected. The message says why.
     func carryOut(_ arguments: [String], _ faults: any EtcdFaults) throws(FaultRefusal) -> Phrase?
-    /// Gives what to write to a file, if that is what the arguments ask for.
+    /// Returns a file to write, if the arguments ask for one.
     func picture(_ arguments: [String], _ faults: any EtcdFaults) -> (path: String, text: String)?
 }
 
@@ -91,7 +91,7 @@ private struct FaultProgram: Program {
 }
 
 extension EtcdFaults {
-    /// The machines of `etcd1,etcd2`.
+    /// Parses a comma-separated list of machines, such as `etcd1,etcd2`.
     fileprivate func group(_ text: String) throws(FaultRefusal) -> [String] {
         let names = text.split(separator: ",").map(String.init)
         for name in names { _ = try host(name) }
@@ -131,7 +131,7 @@ extension EtcdFaults {
 
 /// `partition etcd1,etcd2 etcd3,etcd4`: the machines that are not named form one more group.
 ///
-/// A `|` between the groups would be the shell's own.
+/// Groups are separated by spaces, because the shell would read `|` as a pipe.
 private struct PartitionWord: FaultWord {
     let name = "partition"
     let usage = "partition MACHINE[,MACHINE...] [GROUP...], or: partition --one-way FROM TO"
@@ -189,7 +189,7 @@ private struct HealWord: FaultWord {
 /// `crash etcd3` and `restart etcd3`.
 private struct MemberWord: FaultWord {
     let name: String
-    /// What is true of the member then.
+    /// Describes the member's state after the command.
     let outcome: Phrase
     let deed: @Sendable (any EtcdFaults, _ member: String) throws(FaultRefusal) -> Void
 

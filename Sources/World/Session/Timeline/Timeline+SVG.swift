@@ -1,6 +1,6 @@
 import Encoding
 
-/// The picture for a slide: a lane for each member, a column for each turn.
+/// Draws the timeline as SVG: a lane for each member, and a column for each moment.
 extension Timeline {
     private static let left = 90
     private static let column = 130
@@ -9,7 +9,7 @@ extension Timeline {
 
     /// A whole SVG document.
     package func svg(secondsFromUTC: Int) -> String {
-        let width = Self.left + max(1, turns.count) * Self.column + 10
+        let width = Self.left + max(1, moments.count) * Self.column + 10
         let height = Self.top + members.count * Self.lane + 40
         var lines = [
             "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"\(width)\" height=\"\(height)\" "
@@ -19,8 +19,8 @@ extension Timeline {
         for (row, name) in members.enumerated() {
             lines.append(Self.label(name, x: 8, y: laneTop(row) + 24, weight: "bold"))
         }
-        for (index, turn) in turns.enumerated() {
-            lines += drawn(turn, index, secondsFromUTC)
+        for (index, moment) in moments.enumerated() {
+            lines += drawn(moment, index, secondsFromUTC)
         }
         lines.append(legend(y: height - 14))
         lines.append("</svg>")
@@ -29,11 +29,11 @@ extension Timeline {
 
     private func laneTop(_ row: Int) -> Int { Self.top + row * Self.lane }
 
-    private func drawn(_ turn: Moment, _ index: Int, _ secondsFromUTC: Int) -> [String] {
+    private func drawn(_ moment: Moment, _ index: Int, _ secondsFromUTC: Int) -> [String] {
         let x = Self.left + index * Self.column
-        var lines = [Self.label(Self.clock(turn.instant, secondsFromUTC), x: x + 2, y: 18)]
+        var lines = [Self.label(Self.clock(moment.instant, secondsFromUTC), x: x + 2, y: 18)]
         for (row, name) in members.enumerated() {
-            guard let standing = turn.standings[name] else { continue }
+            guard let standing = moment.standings[name] else { continue }
             let y = laneTop(row) + 6
             lines.append(
                 "<rect x=\"\(x)\" y=\"\(y)\" width=\"\(Self.column)\" height=\"\(Self.lane - 12)\" "
@@ -43,10 +43,10 @@ extension Timeline {
             lines.append(
                 Self.label("log \(standing.last)/\(standing.committed)", x: x + 6, y: y + 28))
         }
-        for (row, fault) in turn.faults.enumerated() {
+        for (row, fault) in moment.faults.enumerated() {
             lines.append(Self.label(fault, x: x + 2, y: 34 + 14 * row, colour: "#b00020"))
         }
-        if !turn.faults.isEmpty {
+        if !moment.faults.isEmpty {
             lines.append(
                 "<line x1=\"\(x)\" x2=\"\(x)\" y1=\"6\" y2=\"\(laneTop(members.count))\" "
                     + "stroke=\"#b00020\" stroke-dasharray=\"4 3\"/>")
@@ -63,7 +63,7 @@ extension Timeline {
         }.joined()
     }
 
-    /// Told apart without colours, too: from light to dark.
+    /// The colours differ in brightness, so that they also work in greyscale.
     private static func colour(of role: Standing.Role) -> String {
         switch role {
         case .leader: "#7bc47f"

@@ -1,24 +1,24 @@
 import Phrases
 import Simulation
 
-/// The picture for a terminal.
+/// Draws the timeline as text for a terminal.
 extension Timeline {
     private static let screenWidth = 80
     private static let timeWidth = 14
 
-    /// One line for each turn, or two where one would not fit 80 columns: role and term, then the log.
+    /// One line for each moment. If that exceeds 80 columns, the log positions go on a second line.
     package func text(secondsFromUTC: Int) -> String {
-        let cells = turns.flatMap { $0.standings.values.map(Self.cell) }
+        let cells = moments.flatMap { $0.standings.values.map(Self.cell) }
         let whole = max(16, ((cells + members).map(\.count).max() ?? 0) + 1)
         let width = min(whole, (Self.screenWidth - Self.timeWidth) / max(1, members.count))
         var lines = [row("TIME", members, width)]
-        for turn in turns {
-            let time = Self.clock(turn.instant, secondsFromUTC)
-            for fault in turn.faults {
+        for moment in moments {
+            let time = Self.clock(moment.instant, secondsFromUTC)
+            for fault in moment.faults {
                 lines.append(time.padding(to: Self.timeWidth) + "-- " + fault)
             }
-            let cells = members.map { turn.standings[$0].map(Self.cell) ?? "-" }
-            let head = turn.faults.isEmpty ? time : ""
+            let cells = members.map { moment.standings[$0].map(Self.cell) ?? "-" }
+            let head = moment.faults.isEmpty ? time : ""
             if width == whole {
                 lines.append(row(head, cells, width))
             } else {
@@ -31,7 +31,7 @@ extension Timeline {
         return lines.map { $0 + "\n" }.joined()
     }
 
-    /// `leader 3` and `10/9`; the role is cut if it must be.
+    /// Splits a cell into two lines, such as `leader 3` and `10/9`. The role is truncated if necessary.
     private static func halves(of cell: String, width: Int) -> (upper: String, lower: String) {
         let words = cell.split(separator: " ")
         guard words.count == 3 else { return (cell, "") }
@@ -54,7 +54,7 @@ extension Timeline {
             + "\(standing.last)/\(standing.committed)"
     }
 
-    /// `22:11:11.250`, without a fraction of zero.
+    /// For example `22:11:11.250`. The fraction is omitted if it is zero.
     static func clock(_ instant: SimulatedInstant, _ secondsFromUTC: Int) -> String {
         let time = CivilTime(instant, secondsFromUTC: secondsFromUTC)
         let milliseconds = instant.nanosecondsSinceEpoch / 1_000_000 % 1000

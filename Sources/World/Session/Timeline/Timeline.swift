@@ -1,6 +1,6 @@
 package import Simulation
 
-/// What became of the members of an etcd cluster over time: roles, terms, logs, faults.
+/// The history of an etcd cluster's members: their roles, terms and logs, and the injected faults.
 ///
 /// ```
 /// TIME          etcd1          etcd2          etcd3
@@ -8,7 +8,7 @@ package import Simulation
 /// 22:11:11.250  leader 2 9/9   candidate 3 9  follower 2 9
 /// 22:11:11.262  leader 2 9/9   leader 3 10/9  follower 3 9/9
 /// ```
-/// A cell is the role, the term, and how far the log reaches, of which how much is committed.
+/// A cell shows the role, the term, the last log index and the commit index.
 package struct Timeline: Sendable, Hashable {
     /// A member's Raft state at one moment.
     package struct Standing: Sendable, Hashable {
@@ -40,41 +40,43 @@ package struct Timeline: Sendable, Hashable {
     package struct Moment: Sendable, Hashable {
         package var instant: SimulatedInstant
         package var faults: [String]
-        /// By the member's name; nobody who has not been heard of.
+        /// Keyed by member name. A member without any event so far is missing.
         package var standings: [String: Standing]
     }
 
-    /// Order: as the cluster lists them, and then as they have joined.
+    /// The initial members in the cluster's order, followed by those that joined later.
     package private(set) var members: [String]
-    /// The moments in which a role or a term changed or a fault began or ended, each with where the
-    /// logs stood at its end. Order: by time.
-    package private(set) var turns: [Moment] = []
+    /// The moments at which a role or a term changed, or a fault began or ended, in time order.
+    /// Each has the members' last log positions before the next moment.
+    package private(set) var moments: [Moment] = []
 
     package init(members: [String]) { self.members = members }
 
-    /// Notes an event: a turn, or news of a log that belong to the last one.
+    /// Records an event. A change of only the log updates the last moment instead of adding one.
     ///
-    /// Order: not before the last one.
+    /// `instant` must not be earlier than that of the last event.
     package mutating func note(_ event: Event, at instant: SimulatedInstant) {
         switch event {
         case .member(let name, let standing):
             if !members.contains(name) { members.append(name) }
-            let before = turns.last?.standings[name]
-            if before?.role != standing.role || before?.term != standing.term { turn(at: instant) }
-            turns[turns.count - 1].standings[name] = standing
+            let before = moments.last?.standings[name]
+            if before?.role != standing.role || before?.term != standing.term {
+                beginMoment(at: instant)
+            }
+            moments[moments.count - 1].standings[name] = standing
         case .fault(let text):
-            turn(at: instant)
-            turns[turns.count - 1].faults.append(text)
+            beginMoment(at: instant)
+            moments[moments.count - 1].faults.append(text)
         }
     }
 
-    /// Begins a turn, if none began within this millisecond: an election takes a few messages.
-    private mutating func turn(at instant: SimulatedInstant) {
+    /// Starts a new moment unless one began in this millisecond, so that an election stays together.
+    private mutating func beginMoment(at instant: SimulatedInstant) {
         let millisecond = instant.nanosecondsSinceEpoch / 1_000_000
-        if let last = turns.last, last.instant.nanosecondsSinceEpoch / 1_000_000 == millisecond {
+        if let last = moments.last, last.instant.nanosecondsSinceEpoch / 1_000_000 == millisecond {
             return
         }
-        let standings = turns.last?.standings ?? [:]
-        turns.append(Moment(instant: instant, faults: [], standings: standings))
+        let standings = moments.last?.standings ?? [:]
+        moments.append(Moment(instant: instant, faults: [], standings: standings))
     }
 }

@@ -2,7 +2,7 @@ import API
 package import Scenes
 import Simulation
 
-/// The traffic of a session: one generator for each Service. It describes each as an object, so that a goal can judge it.
+/// The traffic generators of a session, one for each Service. Goals can check each one as an object.
 ///
 /// ```
 /// traffic/web has {.failed} = 0
@@ -15,7 +15,7 @@ package final class TrafficBoard: Sendable {
 
     init(_ simulation: Simulation) { state = Confined(simulation, []) }
 
-    /// Those that run and those that were stopped. Order: as they were started.
+    /// The running and the stopped generators, in the order in which they were started.
     package var generators: [TrafficGenerator] { state.value }
 
     /// The generators that run, for the page's map.

@@ -16,7 +16,7 @@ package struct TrafficTarget: Hashable, Sendable {
     package var speaksHTTP = true
 }
 
-/// Sends single requests to a Service from one machine, and finds out what has become of each.
+/// Sends single requests to a Service from one machine, and determines the outcome of each.
 ///
 /// The packet's `Journey` decides the outcome. The API server's cache only tells which pod has an address,
 /// and whether that pod is being deleted.
@@ -29,7 +29,7 @@ struct TrafficClient {
     private let source: NetworkNamespace
     /// The Service's address when it was last seen.
     private var address: IPv4Address
-    /// A rule may lead to an address whose pod is gone, and the API server may be down.
+    /// The last known pod at each address, for when the pod is gone or the API server is down.
     private var backends: [IPv4Address: TrafficOutcome.Backend] = [:]
 
     init(
@@ -60,7 +60,7 @@ struct TrafficClient {
         return status < 400 ? .answered(by: backend) : .failed(.httpError)
     }
 
-    /// What the last request has cost the server that got it, also behind a proxy or without a timely answer.
+    /// The CPU cost of the last request for the server that handled it, even behind a proxy or after a timeout.
     ///
     /// - Complexity: O(nodes).
     func takeCost() -> RequestCost? {
@@ -101,8 +101,8 @@ struct TrafficClient {
         return backends[endpoint.address] ?? TrafficOutcome.Backend(pod: text, version: "unknown")
     }
 
-    /// The pod that has had `address` at an earlier request, if it still has it. A pod that is
-    /// being deleted may have given its address to another one, and pods on a host's network share theirs.
+    /// The pod that had `address` at an earlier request, if it still has it. The address of a
+    /// terminating pod may have been reused, and `hostNetwork` pods share one address.
     private func knownPod(at address: IPv4Address) -> Item? {
         guard let name = backends[address]?.pod,
             let pod = reader.item(.pod, name, in: target.namespace),
@@ -134,7 +134,7 @@ struct TrafficClient {
 
     // MARK: - Causes
 
-    /// For a packet that no rule has sent on to a pod.
+    /// The cause of failure for a packet that no Service rule has forwarded to a pod.
     private static func cause(atService end: Journey.End) -> TrafficOutcome.Cause {
         switch end {
         case .rejected, .nobodyListens: .noReadyPod
@@ -143,7 +143,7 @@ struct TrafficClient {
         }
     }
 
-    /// For a packet that a rule has sent on to `backend`.
+    /// The cause of failure for a packet that a Service rule has forwarded to `backend`.
     private func cause(of journey: Journey, to backend: TrafficOutcome.Backend)
         -> TrafficOutcome.Cause
     {

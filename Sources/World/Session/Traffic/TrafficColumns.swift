@@ -1,7 +1,7 @@
 /// Divides the requests of a record among the columns of a strip.
 ///
-/// A column has one second if that fits. Otherwise the longest stretches in which nothing began or ended are folded
-/// into one column each. Only if that is not enough does a column get more seconds.
+/// Each column covers one second if that fits. Otherwise the longest periods without any change are
+/// folded into one column each. If that is still too wide, each column covers several seconds.
 struct TrafficColumns {
     struct Column {
         let requests: Range<Int>
@@ -12,7 +12,7 @@ struct TrafficColumns {
     private static let margin = 2
 
     let columns: [Column]
-    /// Of a column that is not folded.
+    /// The seconds that an unfolded column covers.
     let seconds: Int
 
     /// At most `width` columns; `width` is at least 20.
@@ -29,7 +29,8 @@ struct TrafficColumns {
         self.columns = columns ?? []
     }
 
-    /// Nil if they do not fit. `events` are requests in ascending order, from the first to the last.
+    /// The columns; nil if they exceed `width`. `events` are sorted request numbers, including the
+    /// first and the last.
     private static func columns(_ events: [Int], seconds: Int, width: Int) -> [Column]? {
         let size = seconds * TrafficRecord.requestsPerSecond
         let places = events.map { $0 / size }

@@ -5,20 +5,20 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// Keeps up steady requests to one Service, and records their outcomes.
+/// Sends requests to one Service at a constant rate, and records their outcomes.
 ///
 /// ```
 ///   change on the network            no change for 5 s                          change
 ///     │── every request is sent ──────────│── the last 50 outcomes repeat ──────────│── sent ──
 ///                                          ▴ ▴   ▴       ▴               ▴  single checks
 /// ```
-/// A check that has a new kind of outcome counts as a change. The pauses between checks double, and begin
-/// again after each typed command. `TrafficLoad` charges the pods' CPU for the requests that are not sent.
+/// A check with a new kind of outcome counts as a change. The pause between checks doubles each time, and is
+/// reset after each typed command. `TrafficLoad` charges the pods' CPU for the requests that are not sent.
 ///
 /// Differs: in a steady stretch, `traffic` counts requests without sending them, so pods do not log them, and
 /// their own metrics do not count them.
 package final class TrafficGenerator: Sendable {
-    /// How many requests are sent after a change, and then stand for the steady stretch.
+    /// How many requests are really sent after a change. Their outcomes then repeat until the next change.
     private static let patternLength = 5 * TrafficRecord.requestsPerSecond
     private static let shortestPause: Duration = .seconds(1)
     private static let longestPause: Duration = .minutes(5)
@@ -29,7 +29,7 @@ package final class TrafficGenerator: Sendable {
         var pattern: [TrafficOutcome] = []
         var load = TrafficLoad()
         var pause = TrafficGenerator.shortestPause
-        /// Nil once it is stopped.
+        /// Nil after the generator has been stopped.
         var task: Task<Void, Never>?
     }
 
@@ -48,7 +48,7 @@ package final class TrafficGenerator: Sendable {
         alarms = WaitQueue(simulation)
         let client = TrafficClient(
             target, at: address, from: source, reader: ClusterReader(cluster))
-        // The requests outlive the command that starts them, and are none of its effects.
+        // The requests outlive the command that starts them, and do not count as its effects.
         state.value.task = TypedWork.apart {
             Peek.$current.withValue(nil) {
                 simulation.spawn("traffic") { [self] in
@@ -100,7 +100,7 @@ package final class TrafficGenerator: Sendable {
 
     private var hasPattern: Bool { state.value.pattern.count == Self.patternLength }
 
-    /// Returns the number of the next request that is to be sent, once that is due.
+    /// Waits until the next real request is due, and returns its number.
     private func waitForNextRequest() async throws(CancellationError) -> Int {
         if hasPattern {
             let pause = state.value.pause
@@ -121,11 +121,11 @@ package final class TrafficGenerator: Sendable {
         if state.value.pattern.isEmpty { state.value.load.sample = [] }
         state.value.load.sample.append(cost)
         state.value.pattern.append(outcome)
-        // The stretch begins with this request, so its outcome comes first.
+        // The new stretch begins with this request, so its outcome is the first of the pattern.
         let pattern = hasPattern ? [outcome] + state.value.pattern.dropLast() : [outcome]
         state.value.record.begin(pattern, at: request)
         state.value.pause = Self.shortestPause
-        // The requests that were due while a slow server was answering this one are not sent, either.
+        // Requests that became due while a slow server was answering also count as unsent.
         let due = max(1, state.value.record.request(dueFrom: simulation.now) - request)
         let unsent = hasPattern ? 1 : Double(due - 1) / Double(due)
         state.value.load.spread(rate: unsent * Double(TrafficRecord.requestsPerSecond))

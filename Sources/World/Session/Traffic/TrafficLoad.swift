@@ -2,8 +2,8 @@ import Machine
 
 /// Charges containers for the requests that `traffic` counts without sending them.
 ///
-/// The sent requests are a sample. If 20 of 50 have reached one container, and each costs 100 ms,
-/// then ten unsent requests a second keep it busy with 0.4 CPUs.
+/// The requests that are sent serve as a sample. If 20 of 50 reached one container, and each costs
+/// 100 ms, then ten unsent requests a second keep it busy with 0.4 CPUs.
 struct TrafficLoad {
     private struct Charge {
         let cpu: CPUGroup
@@ -14,7 +14,7 @@ struct TrafficLoad {
     var sample: [RequestCost?] = []
     private var charges: [Charge] = []
 
-    /// Spreads `rate` unsent requests a second like the sample, in place of the earlier load.
+    /// Replaces the load with `rate` unsent requests per second, distributed like the sample.
     mutating func spread(rate: Double) {
         var next: [Charge] = []
         for case let cost? in sample where rate > 0 {

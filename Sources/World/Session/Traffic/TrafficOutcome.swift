@@ -1,4 +1,4 @@
-/// What has become of one request of `traffic`.
+/// The outcome of one request of `traffic`.
 package enum TrafficOutcome: Hashable, Sendable {
     case answered(by: Backend)
     case failed(Cause)
@@ -10,7 +10,7 @@ package enum TrafficOutcome: Hashable, Sendable {
         package let version: String
     }
 
-    /// Why a request has failed. Labs know a cause by its raw value.
+    /// Why a request has failed. Labs refer to a cause by its raw value.
     package enum Cause: String, Sendable, CaseIterable, Codable {
         /// The Service has no endpoint, so the node's rules refuse the connection.
         case noReadyPod

@@ -7,8 +7,8 @@ import Phrases
 import Simulation
 import Userland
 
-/// `traffic service/NAME` starts steady requests, plain `traffic` shows what has become of them, `traffic reset`
-/// counts afresh, and `traffic stop` ends them.
+/// `traffic service/NAME` starts sending requests, plain `traffic` shows their outcomes,
+/// `traffic reset` resets the counts, and `traffic stop` stops sending.
 struct TrafficProgram: Applet {
     static let usage = "[service/NAME[:PORT] [-n NAMESPACE] [--tcp] | reset | stop]"
 
@@ -73,7 +73,7 @@ struct TrafficProgram: Applet {
 
     // MARK: - Arguments
 
-    /// Without a port, the Service's first TCP port is meant.
+    /// If no port is given, the Service's first TCP port is used.
     private func target(_ words: [String], namespace: String) throws -> TrafficTarget {
         let parts = words.joined(separator: "/").split(separator: ":", maxSplits: 1).map(
             String.init)

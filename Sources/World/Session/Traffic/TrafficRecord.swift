@@ -1,6 +1,6 @@
 package import Simulation
 
-/// The outcomes of a row of requests, which are `interval` apart and numbered from 0.
+/// The outcomes of a series of requests, which are `interval` apart and numbered from 0.
 ///
 /// ```
 ///   request   0 1 2 3 4 5 6 7 8 9 ...       684000
@@ -19,11 +19,11 @@ package struct TrafficRecord: Sendable {
         let pattern: [TrafficOutcome]
     }
 
-    /// The requests that have had one outcome.
+    /// The requests that had the same outcome.
     package struct Tally: Sendable {
         package let outcome: TrafficOutcome
         package var count: Int
-        /// From the first of them to the last.
+        /// The range from the first to the last of these requests.
         package var requests: ClosedRange<Int>
     }
 
@@ -45,13 +45,13 @@ package struct TrafficRecord: Sendable {
         return Int((start.duration(to: instant).nanoseconds + step - 1) / step)
     }
 
-    /// Adds a stretch at `request`. The one before it lasts until then.
+    /// Starts a stretch at `request`, and extends the previous stretch up to that request.
     mutating func begin(_ pattern: [TrafficOutcome], at request: Int) {
         extend(to: request)
         stretches.append(Stretch(requests: request..<request + 1, pattern: pattern))
     }
 
-    /// Lets the last stretch go on up to, but without, `request`.
+    /// Extends the last stretch up to `request`, exclusive.
     mutating func extend(to request: Int) {
         guard let last = stretches.last, request > count else { return }
         stretches[stretches.count - 1].requests = last.requests.lowerBound..<request
@@ -64,7 +64,7 @@ package struct TrafficRecord: Sendable {
         stretches.last.map { $0.pattern[($0.requests.count - 1) % $0.pattern.count] }
     }
 
-    /// One tally for each outcome among `requests`. Order: as the outcomes first occurred.
+    /// One tally for each outcome among `requests`, in the order of first occurrence.
     package func tallies(in requests: Range<Int> = 0..<Int.max) -> [Tally] {
         var tallies: [Tally] = []
         var positions: [TrafficOutcome: Int] = [:]

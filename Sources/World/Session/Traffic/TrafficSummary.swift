@@ -3,9 +3,9 @@ package import Simulation
 /// The totals of a `TrafficRecord`.
 package struct TrafficSummary: Sendable {
     package private(set) var answered = 0
-    /// The pods that have answered. Order: by their first answer.
+    /// The pods that have answered, in the order of their first answer.
     package private(set) var backends: [TrafficOutcome.Backend] = []
-    /// How many requests have failed for each cause. Order: by the first failure.
+    /// How many requests have failed for each cause, in the order of the first failure.
     package private(set) var failures: [(cause: TrafficOutcome.Cause, count: Int)] = []
     /// Nil if no request has failed.
     package let longestOutage: (start: SimulatedInstant, length: Duration)?
@@ -26,7 +26,7 @@ package struct TrafficSummary: Sendable {
 
     package var failed: Int { failures.reduce(0) { $0 + $1.count } }
 
-    /// The images that have answered. Order: by their first answer.
+    /// The images that have answered, in the order of their first answer.
     package var versions: [String] {
         var seen: Set<String> = []
         return backends.map(\.version).filter { seen.insert($0).inserted }

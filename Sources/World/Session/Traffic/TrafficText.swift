@@ -61,7 +61,7 @@ struct TrafficText {
         return answers + [Row(label: label, mark: "x", outcomes: failures)]
     }
 
-    /// The names of pods and images differ at their ends.
+    /// Truncates a long name at its start, because names of pods and images differ at their ends.
     private static func label(_ name: String) -> String {
         name.count <= longestLabel ? name : "..." + name.suffix(longestLabel - 3)
     }
@@ -88,7 +88,7 @@ struct TrafficText {
         return ["", axis(layout, indent: indent)] + lines + ["", legend.text(in: language)]
     }
 
-    /// The time of the first column, and of each that follows a fold, where there is room.
+    /// The time axis. It labels the first column and each column after a fold, where there is room.
     private func axis(_ layout: TrafficColumns, indent: Int) -> String {
         var line = ""
         for (index, column) in layout.columns.enumerated()

@@ -10,7 +10,7 @@ final class FailureMemory: Sendable {
         var last: (run: Int, conclusion: Conclusion, gaps: [GapLog.Entry])?
         /// The marks of the `GapLog` before and after the command that has ended last.
         var gapMarks = (before: 0, after: 0)
-        /// The start of a program that has sent something last, at the previous look.
+        /// The ID of the last program run that had sent traffic at the previous call of `look`.
         var newestRun: Int?
         /// How many entries of the trail have been examined.
         var examined = 0
@@ -37,15 +37,15 @@ final class FailureMemory: Sendable {
         state.value.last = Examiner(reader).conclusion(about: failed).map { (failed.run, $0, gaps) }
     }
 
-    /// What Kubarium has lacked for the command that has ended last, and since.
+    /// The unsupported features that were used since the start of the last finished command.
     var latestGaps: [GapLog.Entry] { gapLog.entries(since: state.value.gapMarks.before) }
 
-    /// What it has lacked for the command of `exchange`.
+    /// The unsupported features that the command of `exchange` has used.
     func gaps(about exchange: Exchange) -> [GapLog.Entry] {
         state.value.last.flatMap { $0.run == exchange.run ? $0.gaps : nil } ?? []
     }
 
-    /// Whether the entries since the last call can have changed which exchange has failed last.
+    /// Whether the new entries since the last call may change which exchange was the last to fail.
     private func hasNews(in trail: Trail) -> Bool {
         let examined = exchange(&state.value.examined, with: trail.addedCount)
         return Exchange.all(of: trail.entries(ofRunsSince: examined)).contains {
@@ -53,7 +53,7 @@ final class FailureMemory: Sendable {
         }
     }
 
-    /// Nil if the command of `exchange` has not ended yet.
+    /// The saved verdict on `exchange`; nil if its command has not ended yet.
     func conclusion(about exchange: Exchange) -> Conclusion? {
         state.value.last.flatMap { $0.run == exchange.run ? $0.conclusion : nil }
     }

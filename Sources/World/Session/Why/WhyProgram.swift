@@ -9,7 +9,7 @@ import Userland
 /// Plain `why` explains the last request or connection that has failed.
 struct WhyProgram: Applet {
     static let usage = "[KIND/NAME] [-n NAMESPACE] [--all], as in: why pod/web"
-    /// With the command, the verdict and the next prompt, this fills 24 rows. Unit: lines.
+    /// With the command, the verdict and the next prompt, this height fills 24 rows. Unit: lines.
     private static let storyHeight = 17
 
     let reader: ClusterReader
@@ -47,13 +47,13 @@ struct WhyProgram: Applet {
             isElsewhere || isOneOfSeveral ? ["\(subject) in namespace \(subject.namespace):"] : []
         let entries = CausalChain(reader.history).entries(leadingTo: subject)
         let verdict = lines(of: examiner.conclusion(about: subject))
-        // A machine's gaps include whatever the learner has typed on it; only a setting can explain its state.
+        // For a node, show only unsupported settings. Its other gaps come from commands typed on it.
         let related = call.simulation.gaps.entries().filter { entry in
             if case .setting = entry.gap { return entry.host == subject.name }
             return entry.host == subject.name && subject.kind != "Node"
         }
         guard call.process.streams.isOutputTerminal else {
-            // A script takes the verdict from the end of the output.
+            // Print the verdict last, because scripts read it from the end of the output.
             let history = story.lines(entries, height: .max)
             return try await say(heading + history + verdict + lines(of: related), call)
         }
@@ -89,7 +89,7 @@ struct WhyProgram: Applet {
         return try await say(typed + lines(of: then) + note + lines(of: gaps), call)
     }
 
-    /// The last few of the things that Kubarium has lacked.
+    /// Describes the last three unsupported features among `gaps`.
     private func lines(of gaps: [GapLog.Entry]) -> [String] {
         gaps.withoutRepeats.filter { !$0.isToldElsewhere }.suffix(3)
             .map {

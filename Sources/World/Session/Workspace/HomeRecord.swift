@@ -3,7 +3,7 @@ import Encoding
 package import Machine
 import Simulation
 
-/// What a session's programs did in the master's home, tied to the entries of its log.
+/// Records the file operations of a session's programs in the master's home, by log entry.
 package final class HomeRecord {
     private let files: FileSystem
     private let journal: FileJournal
@@ -11,25 +11,24 @@ package final class HomeRecord {
     private var lastSeen: [FileOperation: Int] = [:]
     private var fresh: Set<FileOperation> = []
     private var entryCount = 0
-    /// The outside files that no program has read yet, by inode number.
+    /// The workspace files that no program has read yet, by inode number.
     private var unread: [UInt64: FileEdit] = [:]
-    /// For each path, its newest outside file, and the last content there that a program knew.
+    /// For each path, the inode of its newest workspace file, and the last content that a program saw.
     private var newest: [String: (inode: UInt64, known: [UInt8])] = [:]
     /// The paths that were given as `OutsideFile.unread`.
     private var placeholders: Set<String> = []
     /// The names at the top of the home that only a hidden script has made.
     private var hiddenNames: Set<String> = []
-    /// The id of the first command that a course has typed the last time.
+    /// The ID of the first command in the latest series of commands that a course has typed.
     private var firstOfCourse = 0
 
-    /// Starts to record.
     init(_ files: FileSystem, _ simulation: Simulation) {
         self.files = files
         journal = FileJournal(simulation, directory: String(Workspace.home.dropFirst()))
         files.journal = journal
     }
 
-    /// Notes that entry `index` of the log comes now.
+    /// Call this before entry `index` is added to the log.
     func willTakeEntry(_ index: Int) {
         collect()
         entryCount = index + 1
@@ -57,7 +56,7 @@ package final class HomeRecord {
         return Set(lastSeen.filter { $0.value > index }.map(\.key.name)).sorted()
     }
 
-    /// The content of the home's file `name`, without counting as a read; nil if it is no file.
+    /// The content of the home's file `name`; nil if it is not a file. No read is recorded.
     package func contents(of name: String) -> [UInt8]? { files.presence(name).contents }
 
     /// A file of the home.
@@ -71,7 +70,7 @@ package final class HomeRecord {
         }
     }
 
-    /// The files that typed commands and editors have written, and those called `others`, by name.
+    /// The files that typed commands and editors have written, plus the files `others`, by name.
     package func writtenFiles(and others: [String] = []) -> [String: File] {
         var written: [String: File] = [:]
         let empty = Set(pathsWithoutContent.compactMap(Workspace.name))
@@ -85,14 +84,14 @@ package final class HomeRecord {
         return written
     }
 
-    /// The names at the top of the home, without counting as a look.
+    /// The top-level names in the home. Listing them is not recorded as a read.
     package var topNames: [String] {
         journal.unrecorded { (try? files.list(Workspace.home)) ?? [] }
     }
 
-    /// The first `limit` files of the home, without counting as a look. Hidden files and folders are left out.
+    /// The first `limit` files of the home, except hidden files and folders. No read is recorded.
     ///
-    /// Order: those in fewer folders first.
+    /// Files nearer to the top come first.
     package func visibleFiles(limit: Int) -> [String] {
         journal.unrecorded {
             var found: [String] = []
@@ -114,30 +113,30 @@ package final class HomeRecord {
         }
     }
 
-    /// The names at the top without what hidden scripts have made, unless the learner has changed it since.
+    /// The top-level names, except those that a hidden script created and the learner has not changed.
     package var learnersTopNames: [String] {
         let changed = names(changedSince: -1).flatMap(Mirror.lineage)
         return topNames.filter { !hiddenNames.contains($0) || changed.contains($0) }
     }
 
-    /// Runs a hidden script: what it does in the home is no operation.
+    /// Runs a hidden script without recording its file operations in the home.
     func keepingFromWorkspace<Result>(_ body: () -> Result) -> Result {
         let before = topNames
         defer { hiddenNames.formUnion(Set(topNames).subtracting(before)) }
         return journal.takingOnlyTypedWork(body)
     }
 
-    /// From now on only what typed commands do is an operation: not what a pod does, nor a script's child.
+    /// From now on, records only the operations of typed commands, not those of pods or scripts.
     package func trustOnlyTypedWork() { journal.takeOnlyTypedWork() }
 
-    /// Notes that a course begins, or ceases, to type. What its commands do is no operation, not even later.
+    /// Marks the start or the end of commands that a course types. Their operations are never recorded.
     func noteCourseTypes(_ begins: Bool, nextCommand: Int) {
         if begins { firstOfCourse = nextCommand }
         journal.distrust(commands: min(firstOfCourse, nextCommand)..<(begins ? .max : nextCommand))
     }
 
-    /// Whether a script, a pod or a course's command has changed the home since the last call, without
-    /// that being an operation.
+    /// Whether a script, a pod or a course's command has made an unrecorded change in the home
+    /// since the last call.
     package func takeHiddenChange() -> Bool { journal.takeIgnoredChange() }
 
     // MARK: - Files from outside
@@ -146,7 +145,7 @@ package final class HomeRecord {
     func take(_ file: OutsideFile, at path: String, _ instant: SimulatedInstant) {
         let inode = Self.inode(path, instant)
         var known = contents(of: String(path.dropFirst(Workspace.home.count + 1))) ?? []
-        // A proof lacks the content of a file that nobody has read, so that must not count.
+        // A proof omits the content of unread files, so compare with the last content that was read.
         if let last = newest[path],
             unread[last.inode]?.new == known || journal.unrecorded({ files.isUnread(path) })
         {
@@ -160,7 +159,7 @@ package final class HomeRecord {
         try? files.take(file, at: path, inode: inode)
     }
 
-    /// The outside files that programs have begun to read since the last call.
+    /// The workspace files that programs have read for the first time since the last call.
     package func takeNewlyRead() -> [FileEdit] {
         journal.takeNewlyRead().compactMap { unread.removeValue(forKey: $0) }
     }
@@ -170,7 +169,7 @@ package final class HomeRecord {
         journal.unrecorded { placeholders.filter(files.isUnread).sorted() }
     }
 
-    /// Returns what a replay needs of each of `entries` to show the same bytes: nil for an outside
+    /// Returns what a replay needs of each of `entries` to show the same bytes: nil for a workspace
     /// file that no program has seen, and only the size of one that no program has read.
     func neededParts(of entries: [InputLogEntry]) -> [InputLogEntry?] {
         var needed: Set<String> = []
@@ -193,7 +192,7 @@ package final class HomeRecord {
         }
     }
 
-    /// Depends on the entry alone, so that leaving other entries out does not change it.
+    /// The inode number depends only on the entry, so that omitting other entries does not change it.
     private static func inode(_ path: String, _ instant: SimulatedInstant) -> UInt64 {
         let digest = Digest.sha256.bytes(of: Array("\(instant.nanosecondsSinceEpoch) \(path)".utf8))
         return digest.prefix(5).reduce(0) { $0 << 8 | UInt64($1) } + OutsideFile.firstInode

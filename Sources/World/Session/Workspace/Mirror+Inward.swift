@@ -2,21 +2,21 @@ package import Machine
 import UserFiles
 import Encoding
 
-/// From the folder to the session.
+/// Copies changes from the workspace folder to the session.
 extension Mirror {
-    /// Gives the session, through `feed`, what has changed in the folder; the first time, all that
-    /// it lacks. `feed` must put the file into `files` before it returns.
+    /// Passes each change in the folder to `feed`. The first call passes every file that the
+    /// session lacks. `feed` must put the file into `files` before it returns.
     ///
-    /// A dot file such as `.env` often holds secrets, and `grep -r` would put it into the proof. So it
-    /// comes in only once it is among `named`, the files that the next command names.
+    /// A dot file such as `.env` often holds secrets, and `grep -r` would put it into the proof. So
+    /// it is copied only when it is among `named`, the files that the next command names.
     ///
-    /// Order: after `carryOut`, so that no command's work is replaced before the folder has it.
+    /// Call this after `carryOut`, so that a command's changes are saved before they can be replaced.
     package mutating func takeIn(
         to files: FileSystem, named: Set<String> = [], feed: (String, OutsideFile) -> Void
     ) {
         leftOut = [:]
         var present = look(named: named)
-        // What is inside a folder goes before the folder.
+        // Remove a folder's contents before the folder itself.
         for name in memory.known.keys.sorted(by: >)
         where present[name] == nil && !memory.refused.contains(name) {
             memory.known[name] = nil
@@ -35,15 +35,14 @@ extension Mirror {
     }
 
     /// What `look` has found under a name.
-    private enum Sight {
+    private enum ScanResult {
         case read(Workspace.Presence, Known?)
         /// A file that the session has already. It was not read.
         case unchanged
     }
 
-    /// The folder's files and folders that are to be mirrored. Those that are mirrored already come
-    /// first: a new one never takes the place of another.
-    private mutating func look(named: Set<String>) -> [String: Sight] {
+    /// The files and folders to mirror. At the file limit, those that are already mirrored have priority.
+    private mutating func look(named: Set<String>) -> [String: ScanResult] {
         let entries = workspace.folder.entries(limit: Defaults.workspaceNames) {
             Direction(ofFolder: $0) == .both
         }
@@ -66,10 +65,10 @@ extension Mirror {
                 if !entry.isFolder { count += 1 }
             }
         }
-        var present: [String: Sight] = [:]
+        var present: [String: ScanResult] = [:]
         let before = exchange(&lastRead, with: [:])
         for name in names where !memory.refused.contains(name) {
-            present[name] = sight(of: name, after: before[name])
+            present[name] = scan(of: name, after: before[name])
         }
         return present
     }
@@ -77,15 +76,15 @@ extension Mirror {
     /// The dot files that programs read although no command names them.
     private static let settingsFiles: Set<Substring> = [".dockerignore", ".helmignore", ".vimrc"]
 
-    /// Whether `name` is a dot file that comes in only if a command names it.
+    /// Whether `name` is a dot file that is copied only if a command names it.
     private static func isWithheld(_ name: String) -> Bool {
         Direction(ofFile: name) == .inward
             && !settingsFiles.contains(name.split(separator: "/").last ?? "")
     }
 
-    /// Nil if there is nothing to mirror.
-    private mutating func sight(of name: String, after last: (version: FileVersion, known: Known?)?)
-        -> Sight?
+    /// Reads `name` from the folder unless it is unchanged; nil if there is nothing to mirror.
+    private mutating func scan(of name: String, after last: (version: FileVersion, known: Known?)?)
+        -> ScanResult?
     {
         let version = workspace.settledVersion(of: name)
         if let last, last.version == version,
@@ -100,7 +99,7 @@ extension Mirror {
         case .other(let problem):
             leftOut[name] = Self.reason(problem)
             return nil
-        // A proof that came into the session could be in the next proof again.
+        // Skip proofs, or each new proof could contain the previous one.
         case .file(let contents, _) where RecordingText.begins(contents):
             leftOut[name] = Self.savedSession
             lastRead[name] = version.map { ($0, nil) }
@@ -126,7 +125,7 @@ extension Mirror {
                 leftOut[name] = "the session has a folder of that name"
                 return
             }
-            // `chmod +x` in the session holds until the folder's own bit changes.
+            // Keep a `chmod +x` from the session until the executable bit changes in the workspace.
             let keepsBit = old?.isExecutable == isExecutable && Known(inside)?.isExecutable == true
             file = .file(contents, isExecutable: isExecutable || keepsBit)
             if inside == .file(contents, isExecutable: isExecutable || keepsBit) {
@@ -143,7 +142,7 @@ extension Mirror {
                 "the lab has changed \(name), which is the workspace's; the session has yours again"
             )
         }
-        // Content that the folder never had: a dot file's, or that of a session from elsewhere.
+        // Save content that the folder never had, such as an edited dot file, before replacing it.
         if let own = inside.contents, own != outside.contents,
             old.map({ isInward && !$0.has(own) }) ?? true
         {

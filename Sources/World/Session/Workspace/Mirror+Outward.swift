@@ -4,9 +4,9 @@ import Foundation
 package import Machine
 import UserFiles
 
-/// From the session to the folder.
+/// Copies changes from the session to the workspace folder.
 extension Mirror {
-    /// Does in the folder what `operations` did in the session. `cause` is the command.
+    /// Applies the session's `operations` to the folder. `cause` is the command that made them.
     package mutating func carryOut(
         _ operations: [FileOperation], from files: FileSystem, cause: String
     ) {
@@ -19,8 +19,8 @@ extension Mirror {
         memory.refused = memory.refused.filter { files.presence($0) != .absent }
     }
 
-    /// The same for what `skip` has typed. It adds files, and changes those that are still as in
-    /// `labFiles`. Any other file of the folder is the learner's, and stays.
+    /// Like `carryOut`, for commands that `skip` has typed. It adds new files, and changes only
+    /// files that still equal `labFiles`. All other files belong to the learner and are kept.
     package mutating func carryOutSolution(
         _ operations: [FileOperation], from files: FileSystem, labFiles: [String: [UInt8]]
     ) {
@@ -33,9 +33,9 @@ extension Mirror {
         solutionMayChange.map { $0[name] != contents } ?? false
     }
 
-    /// Does in the folder what `undo` did in the session: `names` are as they were before the command.
+    /// Applies an `undo` to the folder. In `files`, `names` are back in their state before the command.
     ///
-    /// `spared` are the names that were changed from outside since the command began.
+    /// `spared` are the names that were changed in the folder since the command began. They are kept.
     package mutating func takeBack(
         _ names: [String], sparing spared: Set<String>, from files: FileSystem, cause: String
     ) {
@@ -44,9 +44,9 @@ extension Mirror {
             written: files.expanded(names).filter { !spared.contains($0) }, files, cause)
     }
 
-    /// Creates in the folder those of `names` that only the session has; changes no file there.
+    /// Copies those of `names` that exist only in the session to the folder. No file is overwritten.
     ///
-    /// Returns the files among `names` that the folder has otherwise than the session.
+    /// Returns the files among `names` whose content differs between the folder and the session.
     @discardableResult
     package mutating func offer(_ names: [String], from files: FileSystem) -> [String] {
         let new = files.expanded(names).filter {
@@ -72,7 +72,7 @@ extension Mirror {
         var keeper = FileKeeper(cause: cause, trash: workspace.trash)
         for name in removed {
             switch (memory.known[name], files.presence(name)) {
-            // The command has put something of the same kind there again.
+            // The command has created a file or folder of the same name again.
             case (.folder?, .folder), (.file?, .file), (.file?, .other(.tooBig)): break
             default: remove(name, &keeper)
             }
@@ -104,11 +104,11 @@ extension Mirror {
             let isFull = error == .system(ENOTEMPTY)
             notes.append(stays + (isFull ? "it holds other files" : error.description))
         }
-        // What has stayed comes back into the session as new.
+        // If the file was not removed, `takeIn` copies it to the session as a new file.
         memory.known[name] = nil
     }
 
-    /// Of several files with one content, only the permissions that all had are remembered.
+    /// If several files have the same content, only the permission bits that they share are kept.
     private mutating func remember(_ mode: UInt32, of contents: [UInt8]) {
         guard !contents.isEmpty else { return }
         if memory.modes.count >= 2 * Defaults.mirroredFiles { memory.modes = [:] }
@@ -148,7 +148,7 @@ extension Mirror {
         let old = memory.known[name]
         switch workspace.presence(name) {
         case .file(contents, let isExecutable):
-            // The session has not been given a bit that was changed outside; `takeIn` will see it.
+            // Keep the old executable bit, so that `takeIn` detects a change made in the folder.
             accept(name, .file(contents, isExecutable: old?.isExecutable ?? isExecutable))
         case .absent:
             let mode = memory.modes.isEmpty ? nil : memory.modes[Digest.sha256.hex(contents)]
@@ -180,7 +180,7 @@ extension Mirror {
         memory.refused.remove(name)
     }
 
-    /// The session keeps its file. It is offered again after each command, and that is said once.
+    /// Marks a file as not written, and reports that once. The write is retried after each command.
     private mutating func refuse(_ name: String, _ why: String) {
         if memory.refused.insert(name).inserted { notes.append(notWritten(name, why)) }
     }

@@ -3,7 +3,7 @@ import Encoding
 import Machine
 import UserFiles
 
-/// Keeps one session's home and a workspace folder alike.
+/// Keeps one session's home and a workspace folder in sync.
 ///
 /// ```
 ///              takeIn: what differs from `known`            carryOut: what programs did
@@ -19,10 +19,11 @@ import UserFiles
 /// | removed it | changed it | the session gets the folder's file |
 ///
 /// **Invariants**
-/// 1. The folder changes only at names that a `FileOperation` covers. That the session lacks a file
-///    never removes one, so a new or replayed cluster cannot.
-/// 2. A file is changed only if it is the one that the session was given, and through `FileKeeper`.
-/// 3. Files and their number are bounded (`Defaults`). What is not mirrored is said once.
+/// 1. The folder changes only at names that a `FileOperation` covers. A file is never removed just
+///    because the session lacks it, so a new or replayed cluster removes nothing.
+/// 2. A file is changed only through `FileKeeper`, and only if it still has the content that the
+///    session last saw.
+/// 3. The size and number of files are limited (`Defaults`). Each skipped file is reported once.
 package struct Mirror: Sendable {
     let workspace: Workspace
     /// What a later session of the same attempt needs to tell removed files from new ones.
@@ -31,27 +32,27 @@ package struct Mirror: Sendable {
     var isAttached = false
     /// Whether a hidden script has run since the last `takeIn`.
     var mayBeScripted = false
-    /// What each file was when it was read last. It is not read again while its version stays.
-    /// `known` is nil for a saved session.
+    /// The version of each file when it was last read. A file is read again only if its version
+    /// changes. `known` is nil for a saved session.
     var lastRead: [String: (version: FileVersion, known: Known?)] = [:]
-    /// Set while the work of `skip` is carried out: the only files that it may change, as the lab has them.
+    /// Set during `carryOutSolution`: the files that `skip` may change, with the lab's original content.
     var solutionMayChange: [String: [UInt8]]?
     /// What is in the folder and not in the session, and why.
     var leftOut: [String: String] = [:]
-    /// The notes that are not to be said again.
+    /// The notes that have already been shown.
     package var said: Set<String> = []
     var notes: [String] = []
 
-    /// The state of a mirror after its last exchange.
+    /// The state of a mirror after its last sync.
     package struct Memory: Hashable, Sendable, Codable {
         /// The workspace's path.
         package let folder: String
-        /// What the folder had, by name, when the session got it or wrote it.
+        /// The content of each name in the folder at its last sync with the session.
         var known: [String: Known] = [:]
-        /// What commands wrote and the folder did not take; offered again after each command.
+        /// The files that could not be written to the folder. They are retried after each command.
         var refused: Set<String> = []
-        /// The permissions of files that commands removed, by the digest of their content. The session
-        /// does not know them, and a file that is moved or brought back must not lose them.
+        /// The permissions of removed files, by the digest of their content. The session does not
+        /// store permissions, so this lets a moved or restored file keep them.
         var modes: [String: UInt32] = [:]
     }
 
@@ -77,14 +78,14 @@ package struct Mirror: Sendable {
         }
     }
 
-    /// A mirror for a session; `memory` counts only if it is of the same folder.
+    /// Creates a mirror. `memory` is ignored unless it belongs to the same folder.
     package init(_ workspace: Workspace, memory: Memory? = nil) {
         self.workspace = workspace
         let path = workspace.folder.path
         self.memory = memory.flatMap { $0.folder == path ? $0 : nil } ?? Memory(folder: path)
     }
 
-    /// Takes the files that `file` entries have written as known, for a session without a `Memory`.
+    /// Marks the files of `file` entries as known. Use this for a session without a `Memory`.
     package mutating func recall(_ entries: [InputLogEntry]) {
         for case .file(let path, let contents) in entries.map(\.input) {
             guard let name = Workspace.name(inHome: path) else { continue }
@@ -92,8 +93,8 @@ package struct Mirror: Sendable {
         }
     }
 
-    /// Says that a hidden script, or a course, changes the home. The next `takeIn` undoes that for the folder's files,
-    /// or a later command would carry the script's work out.
+    /// Announces that a hidden script or a course will change the home. The next `takeIn` restores the
+    /// workspace's files, so that a later command does not copy the script's changes to the folder.
     package mutating func expectHiddenScript() {
         isAttached = false
         mayBeScripted = true
@@ -127,7 +128,7 @@ package struct Mirror: Sendable {
 }
 
 extension String {
-    /// The text with `?` for each character that would move the cursor, as a file's name may have.
+    /// The text with `?` in place of each control character, which a file name may contain.
     package var withoutControlCharacters: String {
         String(
             String.UnicodeScalarView(
@@ -136,7 +137,7 @@ extension String {
 }
 
 extension FileSystem {
-    /// What the home has under `name`, without counting as a program's look. Links are `.other`.
+    /// What the home has under `name`. No read is recorded. Links are `.other`.
     func presence(_ name: String) -> Workspace.Presence {
         func look() -> Workspace.Presence {
             let path = Workspace.path(of: name)
@@ -152,7 +153,7 @@ extension FileSystem {
         return journal?.unrecorded(look) ?? look()
     }
 
-    /// The names below the home's folder `name`, parents first, without counting as a look.
+    /// The names below the home's folder `name`, parents first. No read is recorded.
     func names(below name: String) -> [String] {
         let list = { self.descendants(of: Workspace.path(of: name)).map { name + "/" + $0 } }
         return journal?.unrecorded(list) ?? list()

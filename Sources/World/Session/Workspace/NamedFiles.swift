@@ -10,7 +10,7 @@ import Userland
 /// echo .env >> .gitignore                         .gitignore
 /// ```
 struct NamedFiles {
-    /// The paths below the home. Most of them are other words of the line, and no file has such a name.
+    /// Candidate paths below the home. Most are just words of the line, and do not name a file.
     private(set) var names: Set<String> = []
     private let process: Process
     /// The working directory at the present place in the line.
@@ -38,7 +38,7 @@ struct NamedFiles {
     private mutating func take(_ word: String, of program: String?) {
         if word.hasPart("$(") || word.hasPart("`") { return add(word) }
         if program == "echo" || program == "printf" || word.hasPrefix("--exclude") { return }
-        // A line with only a name is text, as in a here-document for `.gitignore`.
+        // Ignore a line with only a name, such as a line of a here-document for `.gitignore`.
         if program == nil, !word.hasPart("/"), !word.hasPart("=") { return }
         if program == "cd" { folder = path(of: word) } else { add(word) }
     }

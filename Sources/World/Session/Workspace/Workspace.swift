@@ -20,7 +20,7 @@ package struct Workspace: Sendable {
     /// `trash` takes what commands remove or replace. Kubarium's `ownFolders`, such as those of its state
     /// and of a kept cluster, are left out.
     ///
-    /// - Throws: Unless `path` is a readable folder, and none of those.
+    /// - Throws: If `path` is not a readable folder, or is one of `ownFolders`.
     package init(path: String, trash: Trash = .standard, ownFolders: [String] = []) throws(Failure)
     {
         var isFolder: ObjCBool = false
@@ -44,13 +44,13 @@ package struct Workspace: Sendable {
         self.trash = trash
     }
 
-    /// The name below the home of a path of the master; nil for paths elsewhere.
+    /// Converts a path on the master to a path relative to the home; nil if it is outside the home.
     package static func name(inHome path: String) -> String? {
         path.utf8.starts(with: (home + "/").utf8)
             ? String(decoding: path.utf8.dropFirst(home.utf8.count + 1), as: UTF8.self) : nil
     }
 
-    /// The master's path of a name of the folder.
+    /// The path on the master for a name in the workspace folder.
     package static func path(of name: String) -> String { home + "/" + name }
 
     /// What the folder has under a name.
@@ -74,7 +74,7 @@ package struct Workspace: Sendable {
         }
     }
 
-    /// Nil unless a regular file is there that has not changed a moment ago.
+    /// The version of a regular file; nil if there is no such file, or it has changed very recently.
     func settledVersion(of name: String) -> FileVersion? {
         (try? folder.place(name))?.version.flatMap { $0.isSettled ? $0 : nil }
     }
@@ -107,7 +107,7 @@ package struct Workspace: Sendable {
         }
         do throws(FileProblem) {
             var keeper = FileKeeper(cause: "save \(name)", trash: trash)
-            // A proof has every typed line, and the files that commands have read.
+            // Only the owner may read a proof: it has every typed line, and the files that were read.
             try keeper.write(contents, to: place, mode: 0o600)
             return keeper.keptEntries
         } catch { throw notWritten(name, error) }
@@ -117,20 +117,20 @@ package struct Workspace: Sendable {
         Failure(description: "\(name) is not written to the workspace \(folder.path): \(problem)")
     }
 
-    /// The name here of a file of the master; nil unless it is mirrored both ways.
+    /// The workspace name for a path on the master; nil unless the file is mirrored both ways.
     package func name(of path: String) -> String? {
         Self.name(inHome: path).flatMap { Direction(ofFile: $0) == .both ? $0 : nil }
     }
 
-    /// The file on the learner's machine that an editor may open, with `contents` in it.
+    /// Makes sure that the file on the learner's machine has `contents`, and returns its path for an editor.
     ///
-    /// Nil if something else is in its place, or if it cannot be written.
+    /// Returns nil if the file has other content, or cannot be written.
     package func prepareForEditor(_ name: String, _ contents: [UInt8]) -> String? {
         let present = presence(name)
         guard present == .absent || present.contents == contents,
             let place = try? folder.place(name, creating: true)
         else { return nil }
-        // An editor would write through a hard link.
+        // Break a hard link first, or the editor would also change the other file.
         var keeper = FileKeeper(cause: "edit \(name)", trash: trash)
         guard place.hasOneName || (try? keeper.write(contents, to: place)) != nil else {
             return nil
@@ -138,19 +138,19 @@ package struct Workspace: Sendable {
         return place.path
     }
 
-    /// What an editor left; nil if it left nothing that may be read.
+    /// The contents of the file `name` after editing; nil if it is missing or cannot be read.
     package func contents(of name: String) -> [UInt8]? { presence(name).contents }
 }
 
 /// Which way a name below the workspace is mirrored.
 enum Direction {
     case both
-    /// A project's dot file, such as `.env`: the session can get it, and cannot change the folder's.
+    /// A project's dot file, such as `.env`. It is copied to the session, but never back.
     case inward
-    /// A dot folder with what is in it, or a file that sets up the master's own shell.
+    /// A dot folder and its contents, or a shell start-up file. These are not mirrored.
     case neither
 
-    /// The master has its own; those of a real home folder would break its prompt.
+    /// The master has its own versions. Those from a real home folder would break its prompt.
     private static let shellFiles: Set<String> = [
         ".bash_history", ".bash_login", ".bash_logout", ".bash_profile", ".bashrc", ".profile",
     ]

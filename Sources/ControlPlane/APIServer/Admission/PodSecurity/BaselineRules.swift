@@ -1,7 +1,7 @@
 import API
 import Encoding
 
-/// The checks of the `baseline` level, which forbid known ways from a container to its node.
+/// The checks of the `baseline` level, which forbid known privilege escalations from a container to its node.
 ///
 /// Upstream: kubernetes pod-security-admission/policy/check_*.go.
 enum BaselineRules {
@@ -102,7 +102,7 @@ enum BaselineRules {
     }
 
     @Sendable static func seccomp(_ subject: PodSecuritySubject) -> PodSecurityViolation? {
-        // Earlier rules read only annotations, which no kubelet follows any more.
+        // Before v1.19, the rule read only annotations, which kubelets now ignore.
         guard subject.minorVersion >= 19 else { return nil }
         func type(_ context: Value?) -> String? {
             let type = context["seccompProfile"]["type"].string
@@ -164,7 +164,7 @@ enum BaselineRules {
                 + "securityContext.seLinuxOptions: \((types + others).joined(separator: "; "))")
     }
 
-    /// The safe sysctls that the first rules did not allow, with the minor version that has added each.
+    /// The sysctls that were declared safe later, each with the minor version that added it.
     private static let laterSysctls = [
         "net.ipv4.ip_local_reserved_ports": 27, "net.ipv4.tcp_keepalive_time": 29,
         "net.ipv4.tcp_fin_timeout": 29, "net.ipv4.tcp_keepalive_intvl": 29,

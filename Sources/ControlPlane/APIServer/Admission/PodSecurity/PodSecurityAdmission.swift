@@ -3,7 +3,7 @@ import Encoding
 import Kinds
 import Simulation
 
-/// Holds pods to the Pod Security Standard that their namespace's labels name.
+/// Enforces the Pod Security Standard that a namespace's labels select.
 ///
 /// ```
 /// pod-security.kubernetes.io/enforce=baseline     refuses the pod

@@ -8,7 +8,7 @@ import Encoding
 ///
 /// Upstream: kubernetes pod-security-admission/policy. The order is that of the checks' names.
 enum PodSecurityChecks {
-    /// What `pod`, or a template of pods, does that `level` forbids in Kubernetes 1.`minorVersion`.
+    /// The rules of `level` in Kubernetes 1.`minorVersion` that a pod or a pod template violates.
     static func violations(
         of pod: Value, level: PodSecurityPolicy.Level, minorVersion: Int = .max
     ) -> [PodSecurityViolation] {
@@ -68,7 +68,7 @@ enum PodSecurityChecks {
 struct PodSecuritySubject: Sendable {
     let pod: Value
     let spec: Value?
-    /// Of the whole pod.
+    /// The pod-level security context.
     let context: Value?
     /// All kinds of containers, in the order in which upstream visits them.
     let containers: [Value]
@@ -85,18 +85,17 @@ struct PodSecuritySubject: Sendable {
             + (spec["ephemeralContainers"].array ?? [])
     }
 
-    /// Since v1.25, the rules about Linux's own fields spare a Windows pod.
+    /// Since v1.25, Windows pods are exempt from the rules about Linux-only fields.
     var isExemptAsWindows: Bool { minorVersion >= 25 && spec["os"]["name"].string == "windows" }
 
     /// Since v1.35, a pod in its own user namespace may run as root, which is unprivileged on the host.
     var isExemptAsUserNamespace: Bool { minorVersion >= 35 && spec["hostUsers"].bool == false }
 
-    /// The names of the containers that `condition` holds for.
     func names(where condition: (Value) -> Bool) -> [String] {
         containers.filter(condition).map { $0["name"].string ?? "" }
     }
 
-    /// `container "a"`, `containers "a", "b"`.
+    /// Formats container names for a message: `container "a"` or `containers "a", "b"`.
     static func containers(_ names: [String]) -> String {
         "\(plural("container", names.count)) \(quoted(names))"
     }
@@ -107,7 +106,7 @@ struct PodSecuritySubject: Sendable {
         texts.map(GoText.quoted).joined(separator: ", ")
     }
 
-    /// Each text once, in order of the alphabet.
+    /// The texts without duplicates, sorted alphabetically.
     static func distinct(_ texts: [String]) -> [String] { Set(texts).sorted() }
 
     /// Names the pod and containers that set a field: `pod and containers "a", "b"`.

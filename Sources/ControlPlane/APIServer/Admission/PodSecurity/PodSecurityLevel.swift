@@ -15,7 +15,7 @@ struct PodSecurityPolicy: Hashable, Sendable {
 
     var text: String { "\(level.rawValue):\(version)" }
 
-    /// The 30 of `v1.30`; `Int.max` for `latest`.
+    /// The minor version, such as 30 for `v1.30`; `Int.max` for `latest`.
     var minorVersion: Int { Self.isVersion(version) ? Int(version.dropFirst(3)) ?? .max : .max }
 
     static let prefix = "pod-security.kubernetes.io/"
@@ -29,7 +29,6 @@ struct PodSecurityPolicy: Hashable, Sendable {
         if let label = labels[Self.prefix + mode + "-version"] { version = label }
     }
 
-    /// What is wrong with the labels of a namespace.
     static func problems(_ labels: [String: String]) -> [FieldError] {
         var errors: [FieldError] = []
         for mode in ["enforce", "audit", "warn"] {

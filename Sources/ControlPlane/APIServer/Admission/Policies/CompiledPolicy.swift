@@ -7,7 +7,7 @@ struct CompiledPolicy: Sendable {
     let name: String
     let value: Value
     let conditions: MatchConditions
-    /// What its expressions may use.
+    /// The variables that the policy's expressions may use, with their types.
     let declared: [String: CELType]
     private let variables: [String: Program]
 
@@ -24,14 +24,14 @@ struct CompiledPolicy: Sendable {
         conditions = MatchConditions(spec["matchConditions"].array ?? [], variables: declared)
     }
 
-    /// An expression of the policy; nil if it cannot be compiled, which validation refuses.
+    /// Compiles an expression of the policy. Returns nil if that fails, which validation normally prevents.
     func program(
         _ source: String?, _ functions: FunctionTable = AdmissionExpressions.functions
     ) -> Program? {
         source.flatMap { try? Program($0, variables: declared, functions: functions) }
     }
 
-    /// The variables' values, each found when it is first asked for and then kept.
+    /// The values of the variables. Each is evaluated on first use and then cached.
     func lookup(_ bindings: [String: CELValue]) -> PolicyVariables {
         PolicyVariables(bindings: bindings, programs: variables)
     }
@@ -48,7 +48,7 @@ final class PolicyVariables {
         self.programs = programs
     }
 
-    /// `variables.x` comes as one name, before `variables` itself is asked for.
+    /// The evaluator looks up `variables.x` as a single name before it tries `variables`.
     func value(of name: String, _ budget: inout Budget) throws(CELError) -> CELValue? {
         if let value = bindings[name] { return value }
         guard name.hasPrefix("variables.") else { return nil }

@@ -7,13 +7,13 @@ struct MutationRules: PolicyRules {
     struct Mutation: Sendable {
         let expression: String
         let program: Program
-        /// Whether it gives a list of operations, not a part of an object.
+        /// Whether the expression returns a list of JSON patch operations instead of a partial object.
         let isJSONPatch: Bool
     }
     let policy: CompiledPolicy
     let mutations: [Mutation]
 
-    /// Whether it is asked again if another policy has changed the object after it.
+    /// Whether the policy runs again if a later policy has changed the object.
     var isReinvoked: Bool { policy.value["spec"]["reinvocationPolicy"].string == "IfNeeded" }
 
     init(_ value: Value) {
@@ -36,8 +36,8 @@ struct MutationRules: PolicyRules {
 ///   Object{spec: Object.spec{replicas: 3}}                   merged as server-side apply merges
 ///   [JSONPatch{op: "add", path: "/spec/replicas", value: 3}] done one after another
 /// ```
-/// Policies are asked in the order of their names. One that wants it (`reinvocationPolicy:
-/// IfNeeded`) is asked a second time if others changed the object after it.
+/// Policies run in the order of their names. A policy with `reinvocationPolicy: IfNeeded` runs a
+/// second time if a later policy has changed the object.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/policy/mutating.
 struct MutatingAdmissionPolicy: AdmissionPlugin {
@@ -104,7 +104,7 @@ struct MutatingAdmissionPolicy: AdmissionPlugin {
         return request.object != before
     }
 
-    /// Each mutation sees what those before it have made of the object.
+    /// Each mutation sees the result of the previous mutations.
     private func change(
         _ request: inout AdmissionRequest, _ rules: MutationRules, _ parameter: Value?
     ) throws(CELError) {
@@ -148,7 +148,7 @@ struct MutatingAdmissionPolicy: AdmissionPlugin {
             : try Self.merged(
                 value, into: object,
                 request.bodyKind.map { MergeShape(of: $0) } ?? resource.mergeShape)
-        // Brought into the schema's form, without what the schema does not know.
+        // Normalize the result to the schema, which drops unknown fields.
         return (try? Schema.shared.decode(result, as: request.shownKind))?.value ?? result
     }
 
@@ -186,7 +186,7 @@ struct MutatingAdmissionPolicy: AdmissionPlugin {
 }
 
 extension MergeShape {
-    /// Where `value` has lists, maps or structs that can only be replaced as a whole.
+    /// The paths in `value` of atomic lists, maps and structs, which can only be replaced as a whole.
     ///
     /// Upstream: kubernetes apiserver/pkg/admission/plugin/policy/mutating/patch/smd.go
     /// validatePatch.

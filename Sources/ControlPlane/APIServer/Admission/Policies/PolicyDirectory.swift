@@ -2,7 +2,7 @@ import API
 import CEL
 import Simulation
 
-/// A kind of policy, compiled.
+/// The compiled form of a validating or mutating policy.
 protocol PolicyRules: Sendable {
     var policy: CompiledPolicy { get }
     init(_ value: Value)
@@ -25,7 +25,7 @@ final class PolicyDirectory<Rules: PolicyRules>: Sendable {
     /// By the policy's UID and version.
     private let compiled: Confined<[String: Rules]>
 
-    /// `resource` is the policies' name: `validatingadmissionpolicies`.
+    /// `resource` is the resource name of the policies, such as `validatingadmissionpolicies`.
     init(_ registry: Registry, _ resource: String, bindings: String) {
         self.registry = registry
         func named(_ name: String) -> GroupVersionResource {
@@ -39,10 +39,9 @@ final class PolicyDirectory<Rules: PolicyRules>: Sendable {
 
     var hasBindings: Bool { registry.hasAny(bindings) }
 
-    /// Each policy that is about such requests, with each binding that wants it here; in the order
-    /// of their names.
+    /// The pairs of policy and binding that match `request`, sorted by name.
     func matching(_ request: AdmissionRequest) -> [PolicyHook<Rules>] {
-        // Never applied to its own configuration: a broken one could not be removed.
+        // Policies never apply to admission configuration, so that a broken policy can always be removed.
         guard request.resource.group != policies.group else { return [] }
         let bindings = registry.cachedList(bindings)
         let labels = registry.namespaceObject(of: request)["metadata"]["labels"].stringMap ?? [:]

@@ -13,8 +13,8 @@ struct PolicyParameters {
         reference = binding["spec"]["paramRef"]
     }
 
-    /// The parameters to evaluate the policy with, once each: `[nil]` if it takes none, empty if
-    /// they are missing and may be.
+    /// The parameter objects; the policy is evaluated once for each. Returns `[nil]` if the policy
+    /// takes no parameters, and an empty list if they are missing and the binding allows that.
     ///
     /// - Throws: If required parameters are missing.
     func find(

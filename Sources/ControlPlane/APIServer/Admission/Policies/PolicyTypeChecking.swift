@@ -4,10 +4,10 @@ import Kinds
 
 /// Type-checks a policy's expressions against the kinds it matches; warnings go to its status.
 ///
-/// A policy is stored whatever its expressions assume of an object; this looks a second time, with
-/// the types of the objects that its rules name.
+/// A policy is stored even if its expressions use fields that do not exist. This controller then
+/// checks the expressions against the types of the objects that the policy's rules name.
 ///
-/// The API server type-checks admission policies; upstream's controller manager does.
+/// Here the API server does the type checking. Upstream, the controller manager does it.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/policy/validating/typechecking.go.
 final class PolicyTypeChecking: ServerController {
@@ -83,7 +83,7 @@ final class PolicyTypeChecking: ServerController {
         }
     }
 
-    /// The kinds that the rules name; a star names too many to say anything of.
+    /// The kinds that the rules name. Wildcards are skipped, because they match too many kinds.
     private func kinds(in constraints: Value?) -> [ServedResource] {
         var found: [ServedResource] = []
         for rule in constraints["resourceRules"].array ?? [] {

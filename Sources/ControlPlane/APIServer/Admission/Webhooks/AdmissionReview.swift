@@ -5,7 +5,7 @@ import Encoding
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/webhook/request/admissionreview.go.
 enum AdmissionReview {
-    /// `request` is as the webhook wants to see it, `original` as the client made it.
+    /// `request` is converted to the webhook's version; `original` is the request as the client sent it.
     static func question(
         _ request: AdmissionRequest, original: AdmissionRequest, uid: String
     ) -> Value {
@@ -128,7 +128,7 @@ enum AdmissionReview {
         } catch { throw WebhookFailure("received undecodable patch in webhook response: \(error)") }
     }
 
-    /// The refusal as the client sees it: at least 400, and who refused.
+    /// The rejection that the client sees. Its code is at least 400, and its message names the webhook.
     static func denial(_ name: String, _ status: Value?) -> Status {
         let who = "admission webhook \(GoText.quoted(name)) denied the request"
         let message = status["message"].string ?? ""

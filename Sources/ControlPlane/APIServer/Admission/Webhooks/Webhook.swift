@@ -17,7 +17,7 @@ struct Webhook: Sendable {
 
     var ignoresFailures: Bool { value["failurePolicy"].string == "Ignore" }
     var isReinvoked: Bool { value["reinvocationPolicy"].string == "IfNeeded" }
-    /// Whether it may be asked about a dry run.
+    /// Whether the webhook may be called for a dry run.
     var allowsDryRun: Bool {
         ["None", "NoneOnDryRun"].contains(value["sideEffects"].string)
     }
@@ -32,7 +32,7 @@ struct Webhook: Sendable {
 }
 
 extension WebhookTarget {
-    /// As a `clientConfig` names a server: by a URL, or by a Service.
+    /// Reads a `clientConfig`, which names a server by URL or by Service.
     ///
     /// Upstream: kubernetes apiserver/pkg/util/webhook/client.go.
     init(clientConfig config: Value?, timeout: Duration) {

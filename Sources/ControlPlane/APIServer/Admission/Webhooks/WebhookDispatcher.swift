@@ -11,7 +11,7 @@ struct WebhookDispatcher: Sendable {
     let registry: Registry
     let transport: any WebhookTransport
     let authorizer: any Authorizer
-    /// `admit` for those that may change the object, else `validating`.
+    /// `admit` for mutating webhooks, otherwise `validating`.
     let type: Phase
 
     enum Phase: String { case admit, validating }
@@ -27,7 +27,7 @@ struct WebhookDispatcher: Sendable {
 
     /// The webhooks that want to see `request`, in order.
     func webhooks(for request: AdmissionRequest) -> [Webhook] {
-        // Never applied to its own configuration: a broken one could not be removed.
+        // Webhooks never apply to admission configuration, so that a broken webhook can always be removed.
         guard request.resource.group != "admissionregistration.k8s.io" else { return [] }
         let configurations = registry.cachedList(resource)
         let labels =
@@ -39,9 +39,9 @@ struct WebhookDispatcher: Sendable {
         }
     }
 
-    /// Whether the webhook's conditions hold.
+    /// Whether the webhook's match conditions are true.
     ///
-    /// - Throws: 403 if that is not known and matters.
+    /// - Throws: 403 if a condition cannot be evaluated and the failure policy is `Fail`.
     private func isWanted(
         _ webhook: Webhook, _ request: AdmissionRequest
     ) throws(Status) -> Bool {
@@ -63,7 +63,7 @@ struct WebhookDispatcher: Sendable {
     ///
     /// `shown` is the request in the webhook's version.
     ///
-    /// - Throws: Its refusal, or 500 if the call fails and the policy is `Fail`.
+    /// - Throws: The webhook's rejection, or 500 if the call fails and the policy is `Fail`.
     func ask(
         _ webhook: Webhook, _ request: AdmissionRequest, shown: AdmissionRequest
     ) async throws(Status) -> AdmissionReview.Answer? {
@@ -114,9 +114,9 @@ struct WebhookDispatcher: Sendable {
 
 /// Calls mutating webhooks, which may change objects before they are stored.
 ///
-/// Webhooks are asked one after another, by configuration name. One that wants it
-/// (`reinvocationPolicy: IfNeeded`) is asked a second time if others changed the object after it,
-/// also if they did so in the second round.
+/// Webhooks are called one after another, sorted by configuration name. A webhook with
+/// `reinvocationPolicy: IfNeeded` is called a second time if another webhook changed the object
+/// after its first call, even if that change happened in the second round.
 ///
 /// Upstream: kubernetes apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go.
 struct MutatingAdmissionWebhook: AdmissionPlugin {
@@ -160,7 +160,7 @@ struct MutatingAdmissionWebhook: AdmissionPlugin {
         return decoded != object
     }
 
-    /// In the schema's form, without what the schema does not know.
+    /// Normalizes a patched object to the schema, which drops unknown fields.
     private func canonical(_ patched: Value, _ request: AdmissionRequest) -> Value {
         if request.bodyKind == nil,
             let custom = dispatcher.registry.resource(request.resource)?.custom

@@ -1,9 +1,9 @@
 /// How the API server reaches an admission webhook.
 ///
-/// The cluster gives it a way over the simulated network to a Service, and, where real sockets are
-/// open, to a URL.
+/// The cluster's implementation reaches a Service over the simulated network. If real sockets are
+/// enabled, it can also reach a URL.
 package protocol WebhookTransport: Sendable {
-    /// Posts `body`, a JSON AdmissionReview, and gives the answer's body.
+    /// Posts `body`, a JSON AdmissionReview, and returns the response body.
     ///
     /// - Throws: If the call fails, with Go's error text.
     func post(_ body: [UInt8], to target: WebhookTarget) async throws(WebhookFailure) -> [UInt8]
@@ -15,7 +15,7 @@ package struct WebhookTarget: Sendable {
     package var url: String
     /// A Service of the cluster; nil for a server at `url`.
     package var service: Service?
-    /// PEM text of the authorities that its certificate is checked against.
+    /// The PEM certificates of the CAs that verify the webhook's certificate.
     package var authorities: String
     package var timeout: Duration
 
@@ -39,7 +39,7 @@ package struct WebhookTarget: Sendable {
 /// Why a webhook did not answer.
 package struct WebhookFailure: Error, Sendable, Codable, CustomStringConvertible {
     package var description: String
-    /// Whether the server did answer, but not what was asked for.
+    /// Whether the server responded, but with an unexpected response.
     private(set) var isAnswer = false
 
     package init(_ description: String) { self.description = description }
@@ -69,7 +69,7 @@ package struct WebhookFailure: Error, Sendable, Codable, CustomStringConvertible
     }
 }
 
-/// Reaches nothing: for a server without a network.
+/// A transport whose calls always fail, for a server without a network.
 package struct NoWebhooks: WebhookTransport {
     package init() {}
 

@@ -9,13 +9,13 @@ import Simulation
 ///   stored v1 ───────────────▶ request: desiredAPIVersion v2, objects ───▶ webhook
 ///   served v2 ◀─────────────── response: convertedObjects ◀───────────────┘
 /// ```
-/// The webhook may change everything but the object's identity: of its metadata only labels and
-/// annotations are taken over.
+/// The webhook may change everything except the object's identity. In the metadata, only its
+/// changes to labels and annotations are kept.
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apiserver/conversion/webhook_converter.go.
 struct ConversionWebhook: Sendable {
     private let target: WebhookTarget
-    /// `apiextensions.k8s.io/v1`, or what older webhooks know.
+    /// The API version of the ConversionReview: `apiextensions.k8s.io/v1`, or an older version.
     private let reviewVersion: String
     private let transport: any WebhookTransport
     private let simulation: Simulation
@@ -36,9 +36,9 @@ struct ConversionWebhook: Sendable {
         self.simulation = simulation
     }
 
-    /// `objects` in `version`; those that are in it already are not sent.
+    /// Converts `objects` to `version`. Objects that already have that version are not sent.
     ///
-    /// - Throws: 500 if the webhook does not answer, refuses, or answers nonsense.
+    /// - Throws: 500 if the webhook does not answer, reports a failure, or sends an invalid response.
     func convert(
         _ objects: [Value], to version: GroupVersion
     ) async throws(Status) -> [Value] {
@@ -120,7 +120,7 @@ struct ConversionWebhook: Sendable {
         return converted
     }
 
-    /// The converted object with what a webhook may not touch as it was.
+    /// Validates a converted object, and restores the metadata that a webhook may not change.
     private static func checked(
         _ converted: Value, from original: Value, version: String, at index: Int
     ) throws(WebhookFailure) -> Value {

@@ -6,9 +6,9 @@ import Simulation
 /// ```
 /// WatchCache ─▶ Watcher ─▶ waiting ─▶ webhook ─▶ selector ─▶ the client's stream
 /// ```
-/// The cache has objects as they are stored and does not wait; so they queue here, and keep their
-/// order. What the selector asks for may be a field that only the served version has: it judges the
-/// object before and after the change as the webhook shows them.
+/// The cache holds objects in their stored version and cannot wait for a webhook, so events queue
+/// here in order. The selector may use a field that only the served version has, so it is applied
+/// to the converted old and new objects.
 final class ConvertedChanges: Sendable {
     /// Brings stored objects into the version that is watched.
     typealias Conversion = @Sendable ([Value]) async throws(Status) -> [Value]
@@ -33,7 +33,7 @@ final class ConvertedChanges: Sendable {
     func take(_ event: WatchEvent) { waiting.send(.event(event)) }
     func end() { waiting.finish() }
 
-    /// Hands everything on to `watcher` until the watch ends; a failure is its last event.
+    /// Forwards the converted events to `watcher` until the watch ends. A failure is sent as the last event.
     func start(for watcher: Watcher) {
         simulation.spawn("conversion of a watch") { [self] in
             while let item = try? await waiting.next() {

@@ -4,14 +4,14 @@ import CEL
 /// The compiled CEL rules of a schema, in a tree of its shape; branches without rules are left out.
 struct RuleTree: Sendable {
     let schema: StructuralSchema
-    /// What `self` is here; nil where no rule can stand.
+    /// The type of `self` at this node; nil if no rule can be placed here.
     let type: CELType?
     let rules: [ValidationRule]
     private let members: [String: RuleTree]
-    /// For members that all others share a schema with, and for items: one or none.
+    /// The subtree for `additionalProperties` or for list items. It has at most one element.
     private let others: [RuleTree]
 
-    /// Nil if there is no rule in `schema` nor below it.
+    /// Nil if neither `schema` nor its nested schemas have a rule.
     init?(_ schema: StructuralSchema, name: String = "object", isRoot: Bool = true) {
         self.schema = schema
         let type = SchemaTypes.type(of: schema, name: name, isRoot: isRoot)

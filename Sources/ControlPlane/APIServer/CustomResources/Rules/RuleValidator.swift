@@ -8,7 +8,7 @@ import Kinds
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go.
 struct RuleValidator {
     private var errors: [FieldError] = []
-    /// What was so before an update already, which is therefore not refused.
+    /// Violations in values that an update does not change. They do not cause a rejection.
     private var oldErrors: [FieldError] = []
     private var budget = Budget(Self.budget)
     private var isExhausted = false
@@ -28,13 +28,13 @@ struct RuleValidator {
         return validator.errors
     }
 
-    /// In place of the rules, where the object's shape is wrong already.
+    /// The error that is reported instead of evaluating the rules if the object's structure is invalid.
     static let unchecked = FieldError.invalid(
         "<nil>", .null,
         "some validation rules were not checked because the object was invalid; correct the "
             + "existing errors to complete validation")
 
-    /// Whether after such an error nothing can be said by rules.
+    /// Whether `error` prevents the evaluation of the CEL rules.
     static func blocks(_ error: FieldError) -> Bool {
         [.notSupported, .required, .tooLong, .tooMany, .typeInvalid].contains(error.kind)
     }

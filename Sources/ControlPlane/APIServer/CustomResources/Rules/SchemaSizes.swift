@@ -10,7 +10,7 @@ struct SchemaSizes: SizedType {
     /// Unit: bytes of the largest request. Source: etcd's and the API server's limit.
     private static let requestMax = 3.0 * 1024 * 1024
 
-    /// Not what has fields of its own: comparing such objects costs nothing by estimate.
+    /// False for an object with named fields, whose comparison has an estimated cost of zero.
     var isMap: Bool { if case .only = schema.additional { true } else { false } }
 
     var sizeMax: Double {
@@ -38,7 +38,7 @@ struct SchemaSizes: SizedType {
     /// How many values of this schema, each with a comma, fit into one request.
     var countMax: Double { (Self.requestMax / (Self.least(schema) + 1)).rounded(.down) }
 
-    /// How many values a list or a map says that it may hold; nil if it does not say.
+    /// The declared maximum number of items in a list or a map; nil if there is no such limit.
     var countDeclared: Double? { limit(schema.type == "array" ? "maxItems" : "maxProperties") }
 
     private func limit(_ name: String) -> Double? {
@@ -65,14 +65,14 @@ struct SchemaSizes: SizedType {
 
     private static let leastFormatted = ["date": 12.0, "date-time": 21, "duration": 3]
 
-    /// Unit: bytes of the shortest value as JSON.
+    /// The size of the shortest valid value as JSON. Unit: bytes.
     private static func least(_ schema: StructuralSchema) -> Double {
         switch schema.type {
         case "boolean": return 4
         case "string": return leastFormatted[schema.source["format"].string ?? ""] ?? 2
         case "array": return 2
         case "object":
-            // The braces; a colon, two quotes and perhaps a comma for each required member.
+            // Count the braces, plus a colon, two quotes and a comma for each required field.
             return (schema.source["required"].array ?? []).reduce(2) { sum, name in
                 guard let name = name.string, let member = schema.property(name),
                     member.defaultValue == nil

@@ -3,12 +3,12 @@ import CEL
 
 /// Converts a structural schema to a CEL type.
 ///
-/// Fields whose type is not known are left out, so an expression that asks for them is refused.
+/// Fields whose type is not known are left out, so an expression that uses them is rejected.
 ///
 /// Upstream: kubernetes apiserver/pkg/cel/common/schemas.go SchemaDeclType.
 enum SchemaTypes {
-    /// The type of `schema`, called `name`; nil where there is nothing to say of it. The root of an
-    /// object also has its kind and its name.
+    /// The CEL type of `schema`, called `name`; nil if the schema has no usable type. The root type
+    /// also has the object's kind and name.
     static func type(of schema: StructuralSchema, name: String, isRoot: Bool) -> CELType? {
         if schema.isIntOrString { return .dyn }
         switch schema.type {

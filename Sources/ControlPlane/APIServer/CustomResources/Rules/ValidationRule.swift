@@ -11,13 +11,13 @@ struct ValidationRule: Sendable {
     let message: String
     let reason: String
     let fieldPath: String
-    /// Whether `oldSelf` is an optional, so that the rule counts on creation too.
+    /// Whether `oldSelf` is an optional, so that the rule also applies on creation.
     let hasOptionalOldSelf: Bool
     let usesOldSelf: Bool
     let program: Result<Program, CompileIssues>
     let messageProgram: Result<Program, CompileIssues>?
 
-    /// A rule that compares an object with what it was: it counts on updates only.
+    /// Whether the rule compares a value with its old value, and therefore applies only to updates.
     var isTransition: Bool { usesOldSelf && !hasOptionalOldSelf }
 
     init(_ source: Value, type: CELType) {
@@ -35,7 +35,7 @@ struct ValidationRule: Sendable {
         usesOldSelf = (try? program.get())?.mentions("oldSelf") ?? false
     }
 
-    /// The message, or what the rule says if it has none.
+    /// The rule's message, or its expression if it has no message.
     var shownRule: String { (message.isEmpty ? rule : message).trimmed }
 
     /// The error for a `value` at `path` that fails the rule. Lists and objects are too large to

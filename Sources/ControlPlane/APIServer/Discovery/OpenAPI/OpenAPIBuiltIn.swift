@@ -5,7 +5,8 @@ import Encoding
 /// The documents of built-in groups, which are the same for every server of the process: each is
 /// made when it is first asked for.
 ///
-/// Nothing waits here: should two threads come at once, both make one and one is kept.
+/// Threads do not wait for each other. If two request the same document at once, both build it and
+/// one result is kept.
 final class OpenAPIBuiltIn: Sendable {
     static let shared = OpenAPIBuiltIn()
 

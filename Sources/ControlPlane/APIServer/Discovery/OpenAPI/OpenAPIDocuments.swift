@@ -6,8 +6,8 @@ import Simulation
 /// The OpenAPI documents of a server, each built on first use and cached until a
 /// CustomResourceDefinition changes its content.
 ///
-/// The index names each document with a hash of its content. At that address it may be kept for
-/// ever; kubectl does so, and asks for a document only once.
+/// The index gives each document a URL with a hash of its content. Clients may cache such a URL
+/// forever, so kubectl downloads each document only once.
 ///
 /// Upstream: k8s.io/kube-openapi/pkg/handler3/handler.go, .../pkg/handler/handler.go.
 ///
@@ -17,7 +17,7 @@ final class OpenAPIDocuments: Sendable {
     /// A document as it is sent.
     struct Document: Sendable {
         var bytes: [UInt8]
-        /// In upper-case hexadecimal.
+        /// The hash of the content, in upper-case hexadecimal.
         var hash: String
 
         init(_ bytes: [UInt8]) {
@@ -28,10 +28,10 @@ final class OpenAPIDocuments: Sendable {
     private struct State {
         /// The generation of the registry's catalog that the cached documents describe.
         var generation = 0
-        /// Those of custom resources, by what follows `/openapi/v3/`.
-        var third: [String: Document] = [:]
-        /// The one document of v2, and its two forms.
-        var second: Value?
+        /// The v3 documents of custom resources, keyed by the path after `/openapi/v3/`.
+        var v3: [String: Document] = [:]
+        /// The single v2 document, and its two encodings.
+        var v2: Value?
         var json: Document?
         var protobuf: Document?
     }
@@ -45,7 +45,7 @@ final class OpenAPIDocuments: Sendable {
         state = Confined(registry.simulation, State())
     }
 
-    /// What is at `path`; nil if it is no document.
+    /// The response for `path`; nil if the path is not an OpenAPI document.
     func respond(_ path: String, _ request: APIRequest) -> APIResponse? {
         forgetOld()
         if path == "/openapi/v2" {
@@ -62,14 +62,14 @@ final class OpenAPIDocuments: Sendable {
         }
         if path == "/openapi/v3" {
             var response = answer(index, request)
-            // Upstream leaves it to Go to guess what this is.
+            // Upstream sets no Content-Type, so Go detects plain text.
             response.headers["Content-Type"] = "text/plain; charset=utf-8"
             response.headers["Etag"] = nil
             return response
         }
         guard path.hasPrefix("/openapi/v3/") else { return nil }
         let name = String(path.dropFirst("/openapi/v3/".count))
-        guard let document = third(name) else { return nil }
+        guard let document = v3(name) else { return nil }
         guard Negotiation.best(of: [MediaType.json], for: request) != nil else {
             return writer.nothing(status: 406)
         }
@@ -113,13 +113,13 @@ final class OpenAPIDocuments: Sendable {
         state.value = State(generation: generation)
     }
 
-    private func third(_ name: String) -> Document? {
+    private func v3(_ name: String) -> Document? {
         if let document = OpenAPIBuiltIn.shared.document(name) { return document }
-        if let document = state.value.third[name] { return document }
+        if let document = state.value.v3[name] { return document }
         let catalog = registry.ownCatalog
         let remote = registry.remoteDocuments[name]
         guard remote != nil || OpenAPIV3.names(catalog).contains(name) else { return nil }
-        return kept(\.third[name]) {
+        return kept(\.v3[name]) {
             Document(
                 JSONWriter.compact(
                     remote
@@ -135,7 +135,7 @@ final class OpenAPIDocuments: Sendable {
     private var index: Document {
         var paths: [Object.Member] = []
         for name in OpenAPIV3.names(registry.ownCatalog) + registry.remoteDocuments.keys.sorted() {
-            guard let document = third(name) else { continue }
+            guard let document = v3(name) else { continue }
             let address = Value.string(Self.address(name, document))
             paths.append((name: name, value: ["serverRelativeURL": address]))
         }
@@ -143,17 +143,17 @@ final class OpenAPIDocuments: Sendable {
             JSONWriter.compact(["paths": .object(Object(uniqueMembers: paths))]))
     }
 
-    private var second: Value {
-        kept(\.second) {
+    private var v2: Value {
+        kept(\.v2) {
             OpenAPIV2.document(registry.ownCatalog, custom: registry.customKinds)
         }
     }
-    private var json: Document { kept(\.json) { Document(JSONWriter.compact(second)) } }
+    private var json: Document { kept(\.json) { Document(JSONWriter.compact(v2)) } }
     private var protobuf: Document {
-        kept(\.protobuf) { Document(OpenAPIV2Protobuf.encode(second)) }
+        kept(\.protobuf) { Document(OpenAPIV2Protobuf.encode(v2)) }
     }
 
-    /// What is at that place, made now if nothing is.
+    /// Returns the value that is cached at `place`, and builds it first if necessary.
     private func kept<Part>(_ place: WritableKeyPath<State, Part?>, _ make: () -> Part) -> Part {
         if let part = state.value[keyPath: place] { return part }
         let part = make()

@@ -7,7 +7,7 @@ import API
 /// meta/v1.Time           io.k8s.apimachinery.pkg.apis.meta.v1.Time
 /// websites.example.com   com.example.v1.Website
 /// ```
-/// Source: the packages of Go that upstream's types live in.
+/// Source: the Go packages of upstream's types.
 enum OpenAPINames {
     /// Which of the two versions of OpenAPI a document is written in.
     enum Version: Sendable {
@@ -19,7 +19,7 @@ enum OpenAPINames {
         func reference(_ name: String) -> Value { ["$ref": .string(root + name)] }
     }
 
-    /// The name of a built-in type by that of `Schema`.
+    /// The OpenAPI name of a built-in type, given its name in `Schema`.
     static func type(_ name: String) -> String { Schema.openAPIName(of: name) }
 
     /// The name of a custom resource's type: the group backwards, the version, the kind.
@@ -33,7 +33,8 @@ enum OpenAPINames {
         Schema.shared.type(of: kind).map { type($0.name) }
     }
 
-    /// `rbac.authorization.k8s.io` as `rbacAuthorization`, `` as `core`: upstream's tags.
+    /// Upstream's tag for a group: `rbacAuthorization` for `rbac.authorization.k8s.io`, `core` for
+    /// the core group.
     static func tag(_ group: String) -> String {
         guard !group.isEmpty else { return "core" }
         let name = group.hasSuffix(".k8s.io") ? String(group.dropLast(7)) : group

@@ -1,22 +1,22 @@
 import API
 
-/// What one method does at one path, before it is written in either version of OpenAPI.
+/// One HTTP method at one path, independent of the OpenAPI version.
 struct OpenAPIOperation: Sendable {
     /// In lower case: `get`.
     var method: String
-    /// `readCoreV1NamespacedPod`: client generators make their functions' names of it.
+    /// An ID such as `readCoreV1NamespacedPod`, from which client generators derive function names.
     var id: String
-    /// `core_v1`: client generators make their classes of it.
+    /// A tag such as `core_v1`, from which client generators derive class names.
     var tag: String
     var description: String
-    /// `x-kubernetes-action`; nil where no resource is meant.
+    /// `x-kubernetes-action`; nil for a non-resource path.
     var action: String?
     var kind: GroupVersionKind?
     var parameters: [OpenAPIParameter] = []
     /// The type of the body; nil for none.
     var body: String?
     var isBodyRequired = true
-    /// Which status codes answer with `answer`.
+    /// The status codes whose response has the type `answer`.
     var codes = ["200"]
     /// The type of the answer; nil for text.
     var answer: String?
@@ -57,7 +57,6 @@ struct OpenAPIOperation: Sendable {
         return isCustom ? types : types + ["application/strategic-merge-patch+json"]
     }
 
-    /// The status codes with what they mean.
     var meanings: [(code: String, text: String, hasAnswer: Bool)] {
         let names = ["200": "OK", "201": "Created", "202": "Accepted"]
         return codes.map { ($0, names[$0] ?? "", true) } + [("401", "Unauthorized", false)]

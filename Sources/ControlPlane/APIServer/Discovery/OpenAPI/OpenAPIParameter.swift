@@ -75,7 +75,7 @@ struct OpenAPIParameter: Hashable, Sendable {
     static let exec = [OpenAPIParameter("command", "the command with its arguments")] + attach
     static let ports = [OpenAPIParameter("ports", "the ports to forward", type: "integer")]
 
-    /// As a document of that version writes it.
+    /// The parameter in the format of the given OpenAPI version.
     func value(_ version: OpenAPINames.Version) -> Value {
         var value = Object([
             ("name", .string(name)), ("in", isInPath ? "path" : "query"),

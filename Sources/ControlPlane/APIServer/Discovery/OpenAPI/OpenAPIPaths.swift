@@ -1,6 +1,6 @@
 import API
 
-/// The paths of a group version, each with its operations, as upstream calls and sorts them.
+/// The paths of a group version, each with its operations, named and sorted as upstream does.
 ///
 /// ```
 /// /api/v1/namespaces/{namespace}/pods          list, create, deleteCollection
@@ -28,7 +28,7 @@ struct OpenAPIPaths {
 
     private var base: String { version.group.isEmpty ? "/api/v1" : "/apis/\(version)" }
     private var tag: String { "\(OpenAPINames.tag(version.group))_\(version.version)" }
-    /// `CoreV1`.
+    /// The group and version in operation IDs, such as `CoreV1`.
     private var prefix: String {
         OpenAPINames.capitalized(OpenAPINames.tag(version.group))
             + OpenAPINames.capitalized(version.version)

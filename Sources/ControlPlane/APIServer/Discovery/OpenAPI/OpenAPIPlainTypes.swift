@@ -1,6 +1,6 @@
 import API
 
-/// Types that are a string, a number or anything: they have names but no fields.
+/// Named types without fields: their values are strings, numbers or arbitrary JSON.
 ///
 /// Upstream: kubernetes apimachinery, the `OpenAPISchemaType` methods of these types.
 enum OpenAPIPlainType: String, CaseIterable {
@@ -19,7 +19,7 @@ enum OpenAPIPlainType: String, CaseIterable {
     case schemaOrStrings =
         "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrStringArray"
 
-    /// What an untyped field holds, which its name and its type's tell.
+    /// The type of an untyped field, determined from the names of the field and of its parent type.
     static func any(in type: String, field: String) -> OpenAPIPlainType {
         guard type == "apiextensions/v1.JSONSchemaProps" else {
             return field == "fieldsV1" ? .fields : .raw

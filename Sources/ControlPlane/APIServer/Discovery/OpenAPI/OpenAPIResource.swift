@@ -4,9 +4,9 @@ import Kinds
 /// The paths and operations of one resource.
 struct OpenAPIResource {
     let resource: APIResource
-    /// `/apis/apps/v1`.
+    /// The path prefix, such as `/apis/apps/v1`.
     let base: String
-    /// `AppsV1`.
+    /// The group and version in operation IDs, such as `AppsV1`.
     let prefix: String
     let tag: String
     let custom: CustomKind?
@@ -26,10 +26,10 @@ struct OpenAPIResource {
 
     private var scope: String { resource.isNamespaced ? "/namespaces/{namespace}" : "" }
     private var places: [OpenAPIParameter] { resource.isNamespaced ? [.namespace] : [] }
-    /// `NamespacedPod`.
+    /// The resource in operation IDs, such as `NamespacedPod`.
     private var subject: String { (resource.isNamespaced ? "Namespaced" : "") + resource.kind }
 
-    /// The name of a kind's type: of this resource's, of its lists', of a subresource's.
+    /// The type name for `kind`, which is the kind of this resource, of its list or of a subresource.
     private func type(_ kind: GroupVersionKind) -> String? {
         if let custom, kind.groupVersion == custom.resource.groupVersion {
             return OpenAPINames.custom(kind.groupVersion, kind: kind.kind)
@@ -141,7 +141,7 @@ struct OpenAPIResource {
             .returnsDeletedObject
     }
 
-    /// Read, replace and patch of an object or a part of it, as far as the verbs go.
+    /// The read, replace and patch operations of an object or a subresource, for the supported verbs.
     private func changes(
         verbs: [String], rest: String, of what: String, type: String?,
         kind: GroupVersionKind? = nil
@@ -210,7 +210,7 @@ struct OpenAPIResource {
         "get": "get", "create": "post", "update": "put", "patch": "patch", "delete": "delete",
     ]
 
-    /// Operations that join the client with a container, a port or a server.
+    /// Operations that connect the client to a container, a port or a server.
     private func connections(
         _ part: APIResource.Subresource, path: String, rest: String
     ) -> [OpenAPIPath] {

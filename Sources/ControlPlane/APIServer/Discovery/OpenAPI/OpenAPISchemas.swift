@@ -2,13 +2,13 @@ import API
 
 /// The API's types as JSON schemas, for both versions of OpenAPI.
 ///
-/// Version 3 lets nothing stand beside a `$ref`, so there a field that refers to a type does so in
-/// an `allOf` of one.
+/// Version 3 allows no other keyword beside a `$ref`, so a field that refers to a type wraps the
+/// `$ref` in an `allOf`.
 ///
 /// OpenAPI schemas show defaults only for fields that are list keys.
 struct OpenAPISchemas {
     private let version: OpenAPINames.Version
-    /// Which kinds have a type, by its name.
+    /// The kinds that each type represents, by type name.
     private let kinds: [String: [GroupVersionKind]]
     private let custom: [CustomKind]
 
@@ -20,7 +20,7 @@ struct OpenAPISchemas {
         }
     }
 
-    /// The kinds of resources, of their lists and of what is sent to their subresources.
+    /// The kinds of the resources, of their lists and of their subresources' bodies.
     private static func kinds(of catalog: ResourceCatalog) -> [GroupVersionKind] {
         var kinds = catalog.kinds
         for resource in catalog.resources {
@@ -38,7 +38,7 @@ struct OpenAPISchemas {
         return (kinds + machinery).filter { seen.insert($0).inserted }
     }
 
-    /// The types that `names` (those of the documents) mean and all types that they are made of.
+    /// The schemas of the types `names` (OpenAPI names) and of all types that they refer to.
     func closure(of names: Set<String>) -> Object {
         var pending = names
         var found: [String: Value] = [:]
@@ -59,7 +59,7 @@ struct OpenAPISchemas {
         return Object(uniqueMembers: sorted.map { (name: $0.key, value: $0.value) })
     }
 
-    /// What the `$ref`s of a document name.
+    /// The names of the types that the `$ref`s in `value` refer to.
     static func references(in value: Value, below root: String) -> Set<String> {
         switch value {
         case .object(let object):
@@ -118,8 +118,8 @@ struct OpenAPISchemas {
             schema = Object([("allOf", [["$ref": reference]])])
         }
         schema["description"] = description
-        // Upstream gives an empty default to fields that must have one of a few values, too, which
-        // makers of clients refuse.
+        // Upstream also gives enum fields an empty default. It is omitted here, because client
+        // generators reject it.
         let values = Discovery.strings(field.allowed)
         if field.allowed.isEmpty {
             schema["default"] = SchemaMergeType.shape(named: type.name).keyDefault(field.name)
@@ -160,7 +160,7 @@ struct OpenAPISchemas {
         }
     }
 
-    /// With what patches have to know of the field.
+    /// Adds the extensions that describe how patches merge the field.
     private func annotate(_ schema: inout Object, _ field: FieldSchema) {
         switch field.list {
         case .map(let keys):

@@ -1,7 +1,7 @@
 import API
 
-/// The OpenAPI v2 document: all group versions in one. Client generators read it, and kubectl where
-/// it finds a kind in no v3 document.
+/// The OpenAPI v2 document: all group versions in one. Client generators read it, and kubectl reads
+/// it for a kind that is in no v3 document.
 ///
 /// Shared parameters in OpenAPI v2 have plain names; upstream's names contain a hash.
 enum OpenAPIV2 {
@@ -35,7 +35,6 @@ enum OpenAPIV2 {
         ]
     }
 
-    /// The parameters that the paths refer to.
     private static func shared(_ paths: [OpenAPIPath]) -> Value {
         var found: [String: Value] = [:]
         for path in paths {
@@ -48,7 +47,8 @@ enum OpenAPIV2 {
         return .object(Object(uniqueMembers: sorted.map { (name: $0.key, value: $0.value) }))
     }
 
-    /// Those in a path are written where they stand, and so are the two called `path`.
+    /// Whether a parameter is defined once and referenced. Path parameters, the two parameters
+    /// called `path`, and those of `log` and `exec` are written inline.
     private static func isShared(_ parameter: OpenAPIParameter) -> Bool {
         !parameter.isInPath && parameter != .rest
             && !(OpenAPIParameter.log + OpenAPIParameter.exec).contains(parameter)

@@ -5,7 +5,7 @@ import Encoding
 ///
 /// Source: the field numbers of github.com/google/gnostic-models openapiv2/OpenAPIv2.proto.
 enum OpenAPIV2Protobuf {
-    /// Two ways of writing the same: as it is answered, and as kubectl asks for it.
+    /// Two spellings of the same media type: the one in responses, and the one that kubectl requests.
     static let mediaTypes = [".", "@"].map {
         "application/com.github.proto-openapi.spec.v2\($0)v1.0+protobuf"
     }
@@ -176,7 +176,7 @@ extension WireWriter {
         for item in value.array ?? [] { text(field, item) }
     }
 
-    /// A message of a name and a value, as the entries of maps are.
+    /// Writes a message with a name and a value, which is how map entries are encoded.
     fileprivate mutating func named(
         _ field: Int, _ name: String, _ fill: (inout WireWriter) -> Void
     ) {
@@ -186,7 +186,7 @@ extension WireWriter {
         }
     }
 
-    /// An `Any`, whose value is YAML, of which JSON is a part.
+    /// Writes an `Any`. Its value must be YAML, and JSON is valid YAML.
     fileprivate mutating func yaml(_ field: Int, _ value: Value) {
         message(field) { $0.bytes(2, JSONWriter.compact(value)) }
     }

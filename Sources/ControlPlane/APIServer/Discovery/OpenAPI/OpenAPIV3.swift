@@ -22,7 +22,7 @@ enum OpenAPIV3 {
         version.group.isEmpty ? "api/\(version)" : "apis/\(version)"
     }
 
-    /// The group version that a document is about; nil for one of the others.
+    /// The group and version that a document describes; nil for other documents.
     static func groupVersion(_ name: String) -> GroupVersion? {
         let parts = name.split(separator: "/").map(String.init)
         switch (parts.first, parts.count) {
@@ -44,7 +44,7 @@ enum OpenAPIV3 {
         }
         let members = paths.map { (name: $0.path, value: value(of: $0)) }
         let listed = Value.object(Object(uniqueMembers: members))
-        // Every kind of the version is described, also one that no operation answers with.
+        // Describe every kind of the version, even a kind that no operation returns.
         var used = OpenAPISchemas.references(in: listed, below: OpenAPINames.Version.v3.root)
         let kinds = catalog.kinds.filter { $0.groupVersion == groupVersion(name) }
         used.formUnion(kinds.compactMap(OpenAPINames.kind))

@@ -5,7 +5,7 @@ import Kinds
 ///
 /// Upstream: kubernetes pkg/apis/authorization/validation/validation.go.
 enum AccessReviewRules {
-    /// All problems of a review of this kind; none for a kind that asks nothing.
+    /// The validation errors of a review; empty for a kind that has no fields to validate.
     ///
     /// `namespace` is that of the request's path.
     static func problems(of review: Value, kind: String, namespace: String) -> FieldErrorList {
@@ -21,7 +21,7 @@ enum AccessReviewRules {
         }
     }
 
-    /// Exactly one thing is asked for: a resource or a path.
+    /// A review must ask about exactly one of a resource and a non-resource path.
     private static func subject(_ spec: Value?) -> FieldErrorList {
         switch (spec["resourceAttributes"], spec["nonResourceAttributes"]) {
         case (nil, nil):
@@ -47,7 +47,7 @@ enum AccessReviewRules {
         GoStruct.shown(path, as: "authorization/v1.NonResourceAttributes")
     }
 
-    /// A selector is one text or a list of requirements.
+    /// A selector must be either a string or a list of requirements.
     private static func selector(_ selector: Value?, _ path: String) -> FieldErrorList {
         guard let selector else { return [] }
         let text = selector["rawSelector"].string ?? ""
@@ -76,10 +76,10 @@ enum AccessReviewRules {
         ]
     }
 
-    /// A question has no name and no labels; `but` are the members that it may have.
+    /// A review must have empty metadata, except for the fields in `allowed`.
     private static func metadata(of review: Value, but allowed: [String]) -> FieldErrorList {
         let metadata = review["metadata"].object ?? Object()
-        // Clients may write what an object does not have as null or as nothing.
+        // Clients may send an unset field as null or as an empty value.
         let nothing: [Value] = [.null, "", 0, [:], []]
         let silent = allowed + ["creationTimestamp", "managedFields"]
         let others = metadata.filter { !nothing.contains($0.value) && !silent.contains($0.name) }

@@ -10,7 +10,7 @@ enum ComponentStatuses {
     static let warning = "v1 ComponentStatus is deprecated in v1.19+"
     private static let names = ["etcd-0", "scheduler", "controller-manager"]
     private static let ports = ["scheduler": 10259, "controller-manager": 10257]
-    /// How long etcd has for its answer. Source: upstream's `probeTimeOut`.
+    /// The timeout for etcd's response. Source: upstream's `probeTimeOut`.
     private static let probeLimit = Duration.seconds(20)
 
     static func respond(
@@ -77,7 +77,7 @@ enum ComponentStatuses {
         }
     }
 
-    /// Asks the component on the API server's own machine; nil if it is healthy.
+    /// Checks the component on the API server's own machine. Returns nil if it is healthy.
     private static func problem(atPort port: Int, _ connection: any KubeletConnection) async
         -> String?
     {

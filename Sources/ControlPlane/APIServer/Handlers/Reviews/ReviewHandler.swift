@@ -15,7 +15,7 @@ struct ReviewHandler: Sendable {
     let tokens: TokenAuthenticator
     let issuer: String
     let rules: RBACIndex
-    /// A kubelet asks the same two questions at each scrape.
+    /// Caches the `managedFields` of reviews, because a kubelet sends the same two reviews for each scrape.
     let createdFields: Confined<[GroupVersionResource: CreatedFields]>
 
     /// Nil if `resource` is not a review.
@@ -29,7 +29,7 @@ struct ReviewHandler: Sendable {
         var review = try await admitted(context, resource)
         let problems = AccessReviewRules.problems(
             of: review, kind: resource.kind, namespace: context.info.namespace)
-        // Upstream leaves out which kind of review it is.
+        // Upstream's error omits the kind of the review.
         guard problems.isEmpty else { throw .invalid(group: group, kind: "", name: "", problems) }
         switch resource.kind {
         case "SelfSubjectAccessReview":
@@ -41,7 +41,7 @@ struct ReviewHandler: Sendable {
                 throw .badRequest("no namespace on request")
             }
             review["status"] = rulesStatus(review["spec"], user: context.user)
-            // The answer is another object than the question.
+            // The response does not repeat the request's metadata and spec.
             review["metadata"] = .object(Object())
             review["spec"] = .object(Object())
         case "SelfSubjectReview":
@@ -60,7 +60,7 @@ struct ReviewHandler: Sendable {
             ordered, status: 201, negotiation: try Negotiation(context.request, isWhole: true))
     }
 
-    /// The question as it is to be answered: decoded, and judged by admission.
+    /// The review after decoding and admission.
     private func admitted(
         _ context: RequestContext, _ resource: ServedResource
     ) async throws(Status) -> Value {
@@ -91,7 +91,6 @@ struct ReviewHandler: Sendable {
 
     // MARK: - Access reviews
 
-    /// The user whose access is reviewed.
     private static func subject(_ spec: Value?) -> UserInfo {
         var extra: [String: [String]] = [:]
         for (key, values) in spec["extra"].object ?? Object() {
@@ -123,8 +122,8 @@ struct ReviewHandler: Sendable {
         return status
     }
 
-    /// A selector as a query would have it: `spec.nodeName=a`. What that cannot say is left out, which
-    /// asks for more than is meant.
+    /// Formats a selector as in a query: `spec.nodeName=a`. Requirements that cannot be written
+    /// this way are omitted, which makes the reviewed request broader.
     private static func text(of selector: Value?) -> String {
         if let text = selector["rawSelector"].string, !text.isEmpty { return text }
         return (selector["requirements"].array ?? []).compactMap { requirement in
@@ -152,7 +151,7 @@ struct ReviewHandler: Sendable {
             resources.append(value)
         }
         let grants = rules.grants(of: user, namespace: spec["namespace"].string ?? "")
-        // What holds everywhere comes first.
+        // Cluster-wide rules come first.
         for grant in grants.filter(\.binding.namespace.isEmpty)
             + grants.filter({ !$0.binding.namespace.isEmpty })
         {

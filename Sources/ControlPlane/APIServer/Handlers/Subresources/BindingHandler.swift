@@ -3,7 +3,7 @@ import Encoding
 import Kinds
 import Simulation
 
-/// Puts a pod on a node: what a scheduler posts.
+/// Handles the Binding that a scheduler posts to assign a pod to a node.
 ///
 /// Upstream: kubernetes pkg/registry/core/pod/storage/storage.go assignPod.
 struct BindingHandler: Sendable {

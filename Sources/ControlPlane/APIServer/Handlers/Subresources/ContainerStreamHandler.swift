@@ -26,14 +26,14 @@ struct ContainerStreamHandler: Sendable {
 
     /// The node whose kubelet is asked.
     ///
-    /// - Throws: 400 if the pod is on none, and 404 if there is no such node.
+    /// - Throws: 400 if the pod is not scheduled, and 404 if there is no such node.
     private func node(of pod: Value) async throws(Status) -> String {
         let node = pod["spec"]["nodeName"].string ?? ""
         guard !node.isEmpty else {
             let name = pod["metadata"]["name"].string ?? ""
             throw .badRequest("pod \(name) does not have a host assigned")
         }
-        // Upstream says so of a pod, though it means the node.
+        // Upstream's error says `pods`, although the missing object is the node.
         guard try await registry.node(node) != nil else {
             throw .notFound(GroupResource(group: "", resource: "pods"), node)
         }
@@ -82,7 +82,7 @@ struct ContainerStreamHandler: Sendable {
         return response
     }
 
-    /// What the query asks for, which is judged before anybody looks for the pod.
+    /// Parses the query, which is validated before the pod is looked up.
     private static func logRequest(
         _ query: APIRequest, _ target: ResourceHandler.Target
     ) throws(Status) -> ContainerLogRequest {
@@ -149,7 +149,8 @@ struct ContainerStreamHandler: Sendable {
         guard name == "attach" || !request.command.isEmpty else {
             throw .badRequest("you must specify at least 1 command for the container")
         }
-        // Over SPDY the kubelet's own answer is passed on; a WebSocket is there before it is asked.
+        // With SPDY, a connection error is returned as the HTTP response. A WebSocket is opened
+        // before the kubelet is contacted.
         if query.headers["Upgrade"]?.lowercased() == "spdy/3.1" {
             try await kubelets.dial(node: node)
         }
@@ -165,7 +166,7 @@ struct ContainerStreamHandler: Sendable {
         return APIResponse(status: 101, body: .upgrade(.command(command)))
     }
 
-    /// The container that is meant: the only one, or the one that is named.
+    /// The container to use: the named one, or else the pod's only container.
     static func container(_ named: String, of pod: Value) throws(Status) -> String {
         let name = pod["metadata"]["name"].string ?? ""
         func names(_ list: String) -> [String] {

@@ -53,7 +53,7 @@ struct EvictionHandler: Sendable {
         Pod(pod).isActive && Pod(pod).status.phase != "Pending"
     }
 
-    /// Notes on a pod why it goes, for those who look at pods that have ended.
+    /// Adds the condition that records why the pod is being deleted.
     private static func marked(
         at now: SimulatedInstant
     ) -> @Sendable (Value) throws(Status) -> Value {
@@ -65,8 +65,8 @@ struct EvictionHandler: Sendable {
         }
     }
 
-    /// Whether a pod that is not ready may go though its budget has nothing to give: it serves
-    /// nobody, and is not counted as healthy.
+    /// Whether an unready pod may be evicted even if its budget allows no disruptions. Such a pod
+    /// serves no traffic and does not count as healthy.
     private static func isFree(_ pod: Value, under budget: Value) -> Bool {
         if Pod(pod).isReady { return false }
         if budget["spec"]["unhealthyPodEvictionPolicy"].string == "AlwaysAllow" { return true }
@@ -110,7 +110,7 @@ struct EvictionHandler: Sendable {
         }
     }
 
-    /// The controller has not counted yet: ask again.
+    /// The error that asks the client to retry, because the controller has not processed the budget yet.
     private static func unobserved(_ budget: Value) -> Status {
         let name = budget["metadata"]["name"].string ?? ""
         return .tooManyRequests(

@@ -10,7 +10,7 @@ import Simulation
 /// Redirects (`Location`) are changed in the same way; links to other hosts stay.
 /// Upstream: kubernetes apimachinery/pkg/util/proxy/transport.go.
 struct ProxiedLinks: Sendable {
-    /// What stands before the server's own paths.
+    /// The proxy's path, which is prepended to the server's own paths.
     private let prefix: String
 
     /// `target` is the path that the server sees, `path` the one that the client asked for.
@@ -51,7 +51,7 @@ struct ProxiedLinks: Sendable {
         return page
     }
 
-    /// A path of the server as a path of the proxy.
+    /// Converts a path on the server to a path through the proxy.
     private func link(_ link: String) -> String {
         let isElsewhere = link.contains("://") || link.hasPrefix("//") || link.hasPrefix("#")
         if link.isEmpty || isElsewhere || link.hasPrefix(prefix) { return link }
@@ -66,7 +66,7 @@ struct ProxiedLinks: Sendable {
         "longdesc", "manifest", "poster", "profile", "src", "usemap",
     ]
 
-    /// Looks for `name="value"` inside of tags, and leaves all else as it is.
+    /// Rewrites the links in `name="value"` attributes inside tags. All other text is unchanged.
     private func page(_ bytes: [UInt8]) -> [UInt8] {
         var result = [UInt8]()
         var index = 0

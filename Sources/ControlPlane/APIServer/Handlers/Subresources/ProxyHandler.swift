@@ -8,7 +8,7 @@ import Simulation
 ///   /api/v1/namespaces/default/services/https:web:main/proxy/a/b?c=d
 ///                                       scheme name port      path and query, as they are
 /// ```
-/// Links in the answers are made to lead through the proxy, too (`ProxiedLinks`).
+/// Links in the responses are rewritten to go through the proxy (`ProxiedLinks`).
 /// Differs: the `proxy` subresource does not forward WebSockets.
 /// Upstream: kubernetes apimachinery/pkg/util/proxy, pkg/registry/core/{pod,service,node}/rest.
 struct ProxyHandler: Sendable {
@@ -77,7 +77,7 @@ struct ProxyHandler: Sendable {
         _ name: ProxyName, _ target: ResourceHandler.Target
     ) async throws(Status) -> ProxyBackend {
         let service = try await target.store.get(namespace: target.namespace, name: name.name)
-        // Endpoints know the service's ports by name; one without a name has none there, too.
+        // Endpoints identify the Service's ports by name. An unnamed port is also unnamed there.
         var portName = name.port
         if let number = Int(name.port) {
             let port = service["spec"]["ports"].array?.first { $0["port"].int == number }
@@ -104,7 +104,7 @@ struct ProxyHandler: Sendable {
 
     // MARK: - What is passed on
 
-    /// The path behind `/proxy`, still encoded; empty if it ends there.
+    /// The still-encoded path after `/proxy`; empty if nothing follows.
     private static func path(behind path: String) -> String {
         let segments = path.split(separator: "/", omittingEmptySubsequences: false)
         guard let place = segments.dropFirst(4).firstIndex(of: "proxy"),
@@ -120,7 +120,7 @@ struct ProxyHandler: Sendable {
             status: 301, headers: HTTPHeaders([("Location", location)]), body: .bytes([]))
     }
 
-    /// The headers without what was meant for the API server or for the connection.
+    /// The headers to forward, without those that are meant for the API server or the connection.
     static func forwarded(_ request: APIRequest) -> HTTPHeaders {
         let own: Set<String> = [
             "authorization", "connection", "keep-alive", "te", "trailer", "transfer-encoding",

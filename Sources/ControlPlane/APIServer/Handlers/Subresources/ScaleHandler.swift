@@ -48,7 +48,7 @@ struct ScaleHandler: Sendable {
         return respond(try Self.scale(of: result.object, resource), target)
     }
 
-    /// Applying a Scale is applying the replicas of the object that it is the scale of.
+    /// Server-side apply of a Scale, which applies the replica count to the scaled object.
     private func apply(
         _ context: RequestContext, _ target: ResourceHandler.Target,
         _ options: RequestOptions
@@ -80,7 +80,8 @@ struct ScaleHandler: Sendable {
         _ scale: Value, _ target: ResourceHandler.Target
     ) -> APIResponse {
         var shown = scale
-        // A representer would sort the members of a custom resource; its scale is a built-in type.
+        // Skip the representer for plain output: it sorts the fields of custom resources, but a
+        // Scale is built in.
         if target.representer.representation != .object {
             shown = target.representer.object(scale)
         }
@@ -99,7 +100,7 @@ struct ScaleHandler: Sendable {
                 "the name of the object (\(given)) does not match the name on the URL (\(name))")
         }
         let replicas = scale["spec"]["replicas"].int ?? 0
-        // Of a custom resource this is a field like others, which its own validation judges.
+        // For a custom resource, the schema validates the replica count like any other field.
         guard replicas >= 0 || resource.custom != nil else {
             throw .invalid(
                 kind, name,
@@ -112,7 +113,7 @@ struct ScaleHandler: Sendable {
         let paths = resource.custom?.scale ?? .builtIn
         var object = ScalePaths.set(
             .int(Int64(replicas)), at: paths.specReplicas[...], in: object)
-        // What the scale says of the object must be true of it.
+        // Copy the Scale's identity and version, so that they act as preconditions for the update.
         for member in ["namespace", "uid", "resourceVersion"] {
             guard let text = scale["metadata"][member].string, !text.isEmpty else { continue }
             object["metadata"][member] = .string(text)
@@ -120,10 +121,10 @@ struct ScaleHandler: Sendable {
         return object
     }
 
-    /// The scale that an object's own fields say.
+    /// Builds the Scale from an object's fields.
     ///
-    /// - Throws: 500 for a custom resource that does not say how many replicas it wants, if that is
-    ///   not just about to be written.
+    /// - Throws: 500 for a custom resource without a desired replica count, unless the request is
+    ///   about to set the count.
     static func scale(
         of object: Value, _ resource: ServedResource, mayLackReplicas: Bool = false
     ) throws(Status) -> Value {
@@ -155,7 +156,7 @@ struct ScaleHandler: Sendable {
 
     private static func selector(_ object: Value) -> String? {
         let selector = object["spec"]["selector"]
-        // A ReplicationController has a plain map.
+        // The selector of a ReplicationController is a plain map.
         if object["kind"].string == "ReplicationController" {
             return Selector(matching: selector.stringMap ?? [:]).description
         }

@@ -3,8 +3,8 @@ import Simulation
 
 /// Runs admission for requests to subresources.
 enum SubresourceAdmission {
-    /// `body` is what was posted, of `kind`; `old` what it is to replace. Returns the body as webhooks
-    /// want it.
+    /// `body` is the posted object of `kind`, and `old` is the object that it replaces. Returns the
+    /// body as mutated by webhooks.
     ///
     /// - Throws: As `admitPart` does.
     @discardableResult
@@ -21,7 +21,7 @@ enum SubresourceAdmission {
         return try await target.store.admission.admitPart(request)
     }
 
-    /// The options of a stream, as its query names them.
+    /// Runs admission for a stream, with the options from its query.
     static func checkConnect(
         _ context: RequestContext, _ target: ResourceHandler.Target, _ subresource: String
     ) async throws(Status) {

@@ -11,7 +11,7 @@ struct SubresourceHandler: Sendable {
     let issuer: TokenIssuer
     let authorizer: any Authorizer
 
-    /// `name` is the subresource; that it exists is known already.
+    /// `name` is the subresource. The caller has already checked that it exists.
     func handle(
         _ context: RequestContext, target: ResourceHandler.Target, name: String
     ) async throws(Status) -> APIResponse {
@@ -81,7 +81,7 @@ struct SubresourceHandler: Sendable {
         try await BindingHandler(writer: writer).handle(context, target, pod: pod)
     }
 
-    /// Replaces a namespace's `spec.finalizers`; without any it ends if it is being deleted.
+    /// Replaces a namespace's `spec.finalizers`. A terminating namespace is removed when none are left.
     private func finalize(
         _ context: RequestContext, _ target: ResourceHandler.Target
     ) async throws(Status) -> APIResponse {

@@ -2,8 +2,7 @@ import API
 import Encoding
 import Simulation
 
-/// Makes a token for a service account: what a kubelet asks for each pod, and
-/// `kubectl create token`.
+/// Issues a token for a service account, as requested by kubelets and by `kubectl create token`.
 ///
 /// Upstream: kubernetes pkg/registry/core/serviceaccount/storage/token.go.
 struct TokenRequestHandler: Sendable {
@@ -46,7 +45,7 @@ struct TokenRequestHandler: Sendable {
             group: "authentication.k8s.io", version: "v1", resource: "tokenrequests"),
         kind: "TokenRequest", isNamespaced: true, verbs: ["create"])
 
-    /// The request with everything that it may leave to the server.
+    /// The request with defaults for the fields that the client omitted.
     private func filled(
         _ posted: Value, _ context: RequestContext, _ target: ResourceHandler.Target,
         _ options: RequestOptions
@@ -130,7 +129,7 @@ struct TokenRequestHandler: Sendable {
         (object["metadata"]["name"].string ?? "", object["metadata"]["uid"].string ?? "")
     }
 
-    /// - Throws: 404, and 409 if the object is another one than the reference means.
+    /// - Throws: 404 if the object does not exist, and 409 if its uid differs from the reference's.
     private func find(
         _ name: String, _ reference: Value, in namespace: String
     ) async throws(Status) -> Value {

@@ -10,8 +10,8 @@
 ///   branch               position:4  keySize:4  page:8
 /// ```
 /// Numbers are little-endian, and positions are counted from the element itself. A page with a long
-/// value goes on in the next `overflow` pages. The value of a bucket's name is its root page; a small
-/// bucket may have root 0, and its only page behind that number.
+/// value continues in the next `overflow` pages. The value for a bucket's name is the number of its
+/// root page. A small bucket may have root 0, followed inline by its only page.
 ///
 /// Upstream: go.etcd.io/bbolt page.go, bucket.go, db.go.
 enum BoltPage {

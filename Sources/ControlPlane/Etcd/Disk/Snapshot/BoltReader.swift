@@ -23,7 +23,7 @@ struct BoltReader {
             let page = UInt64(littleEndian: element.value.prefix(8))
             let items =
                 page == 0
-                // The bucket's only page stands behind its two numbers.
+                // An inline bucket's only page follows the two numbers of its header.
                 ? try Self.elements(of: Array(element.value.dropFirst(16)), .leaf)
                 : try reader.elements(below: page)
             buckets.append(
@@ -44,7 +44,7 @@ struct BoltReader {
         var value: [UInt8]
     }
 
-    /// The root page of the newer of the two meta pages that are whole.
+    /// The root page from the newer of the two meta pages, ignoring a damaged one.
     private func root() throws(EtcdError) -> UInt64 {
         var newest: (transaction: UInt64, root: UInt64)?
         for start in [0, BoltPage.size] where file.count >= start + BoltPage.size {
@@ -63,7 +63,7 @@ struct BoltReader {
         return newest.root
     }
 
-    /// What the leaves of a tree hold, in their order.
+    /// The elements in the leaves of a tree, in key order.
     private mutating func elements(below root: UInt64) throws(EtcdError) -> [Element] {
         guard pagesLeft > 0, let start = Int(exactly: root)?.pageStart,
             start + BoltPage.size <= file.count
@@ -87,7 +87,7 @@ struct BoltReader {
         }
     }
 
-    /// The elements of one page; those of a branch have the number of their page as value.
+    /// The elements of one page. In a branch page, each value is the number of a child page.
     private static func elements(
         of page: [UInt8], _ kind: BoltPage.Kind
     ) throws(EtcdError) -> [Element] {
@@ -117,7 +117,7 @@ struct BoltReader {
 }
 
 extension Int {
-    /// Where the page of this number begins; nil for one beyond all files.
+    /// The byte offset of the page with this number; nil if it is too large for any file.
     fileprivate var pageStart: Int? {
         let (start, isTooFar) = multipliedReportingOverflow(by: BoltPage.size)
         return isTooFar || start < 0 || start > Int.max / 2 ? nil : start

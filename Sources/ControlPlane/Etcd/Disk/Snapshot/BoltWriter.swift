@@ -19,7 +19,6 @@ struct BoltWriter {
 
     private init() {}
 
-    /// The whole file.
     static func file(of buckets: [BoltBucket]) -> [UInt8] {
         var writer = BoltWriter()
         let names = buckets.sorted { $0.name < $1.name }.map { bucket in
@@ -51,7 +50,7 @@ struct BoltWriter {
         }
     }
 
-    /// Shares elements out to pages, as many to each as it holds, one at least.
+    /// Distributes elements over pages. Each page gets as many as fit, and at least one.
     private static func fill(_ elements: [Element]) -> [[Element]] {
         var pages: [[Element]] = [[]]
         var size = BoltPage.headSize
@@ -90,7 +89,7 @@ struct BoltWriter {
         return bytes + [UInt8](repeating: 0, count: count * BoltPage.size - bytes.count)
     }
 
-    /// Both meta pages say the same, with their own numbers.
+    /// Builds a meta page. The two meta pages differ only in their numbers.
     private func meta(_ number: UInt64, root: UInt64) -> [UInt8] {
         var meta: [UInt8] = []
         for word in [BoltPage.magic, BoltPage.version, UInt32(BoltPage.size), 0] {
@@ -112,7 +111,7 @@ extension FixedWidthInteger {
         stride(from: 0, to: Self.bitWidth, by: 8).map { UInt8(truncatingIfNeeded: self >> $0) }
     }
 
-    /// Reads as many bytes as the number has; the most significant first or last.
+    /// Reads an integer from its bytes, in little-endian or big-endian order.
     init(littleEndian bytes: some Sequence<UInt8>) {
         self = bytes.enumerated().reduce(0) {
             $0 | Self(truncatingIfNeeded: $1.element) << (8 * $1.offset)

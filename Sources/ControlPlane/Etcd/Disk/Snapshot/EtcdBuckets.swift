@@ -198,12 +198,12 @@ private struct UserRow: WireMessage {
 }
 
 extension PasswordHash {
-    /// Unit: bytes of SHA-256, which is what stands at the end.
+    /// The size of the SHA-256 digest at the end of a row's hash. Unit: bytes.
     private static let digestBytes = 32
 
     fileprivate var rowBytes: [UInt8] { salt + digest }
 
-    /// Another etcd's hash is kept, and no password matches it.
+    /// A hash from a real etcd is preserved, but no password matches it.
     fileprivate init(rowBytes: [UInt8]) {
         self.init(
             salt: rowBytes.dropLast(Self.digestBytes), digest: rowBytes.suffix(Self.digestBytes))

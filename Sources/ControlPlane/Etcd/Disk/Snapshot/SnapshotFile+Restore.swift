@@ -1,13 +1,13 @@
 package import Simulation
 
 extension EtcdProcess {
-    /// Makes a data directory of a snapshot: the keys, leases and users in it, for a new cluster.
+    /// Creates the data directory of a new cluster from a snapshot's keys, leases and users.
     ///
-    /// Members and the log's index are not taken over, so that no member of the old cluster can
-    /// take the new one for its own. The term is, because it counts the cluster's starts, and each
-    /// start needs random numbers of its own: otherwise a new object gets the uid of a restored one.
+    /// The members and the log index are not restored, so that no old member can mistake the new cluster for
+    /// its own. The term is restored, because it counts the cluster's starts and each start needs different
+    /// random numbers. Otherwise a new object could get the uid of a restored one.
     ///
-    /// - Throws: `.disk` with a sentence if the snapshot is damaged, or the directory is in use.
+    /// - Throws: `.disk` if the snapshot is damaged, or the directory is in use.
     ///
     /// Upstream: etcd etcdutl/snapshot/v3_snapshot.go `Restore`.
     package static func restore(
@@ -35,10 +35,9 @@ extension EtcdProcess {
         disk.close()
     }
 
-    /// Gives the space of what was compacted in a data directory back, while no etcd uses it.
+    /// Frees the space of compacted data in a data directory that no etcd is using.
     ///
-    /// - Throws: `.disk` with a sentence if there are no data, if they are damaged, or if somebody
-    ///   uses them.
+    /// - Throws: `.disk` if the directory has no data, is damaged, or is in use.
     package static func defragment(_ directory: String) throws(EtcdError) {
         guard sizeOfFile(directory + "/etcd.db") != nil else {
             throw .disk("etcd: there are no data in \(directory)")

@@ -1,16 +1,16 @@
 import Digests
 import Encoding
 
-/// The file that `etcdctl snapshot save` writes: everything of one member, and a hash of it.
+/// The file that `etcdctl snapshot save` writes: all data of one member, followed by a hash.
 ///
 /// ```
 ///   a bbolt file (`BoltPage`), whose buckets are etcd's own (`EtcdBuckets`)   SHA-256
 ///                          whole pages                                       32 bytes
 /// ```
-/// A real `etcdutl` reads and restores it, and this one a real etcd's.
+/// A real `etcdutl` can restore this file, and Kubarium can restore a real etcd's snapshot.
 ///
-/// A file whose length is not 32 more than a multiple of 512 has no hash; one whose hash is not
-/// that of what stands before it was cut or changed. Neither is read.
+/// A file has no hash unless its length is 32 more than a multiple of 512. A file whose hash does
+/// not match was truncated or modified. Both are rejected.
 ///
 /// Upstream: etcd etcdutl/snapshot/v3_snapshot.go `hasChecksum`, `saveDB`.
 struct SnapshotFile: Sendable {
@@ -26,7 +26,7 @@ struct SnapshotFile: Sendable {
         return file + Digest.sha256.bytes(of: file)
     }
 
-    /// - Throws: `.disk` with a sentence if this is not a complete snapshot.
+    /// - Throws: `.disk` if this is not a complete snapshot.
     init(_ file: [UInt8]) throws(EtcdError) {
         guard file.count % Self.blockBytes == Self.hashBytes else {
             throw .disk("snapshot missing hash but --skip-hash-check=false")
@@ -40,7 +40,7 @@ struct SnapshotFile: Sendable {
         buckets = try BoltReader.buckets(in: body)
     }
 
-    /// - Throws: `.disk` with a sentence if the buckets do not hold what etcd's do.
+    /// - Throws: `.disk` if the buckets are not in etcd's format.
     var contents: DiskContents {
         get throws(EtcdError) {
             do { return try DiskContents(buckets) } catch {
@@ -50,19 +50,19 @@ struct SnapshotFile: Sendable {
     }
 }
 
-/// What `etcdutl snapshot status` says of a file.
+/// The output of `etcdutl snapshot status` for a file.
 package struct SnapshotStatus: Sendable, Hashable {
     /// CRC-32C of the names of all buckets and of all that is in them.
     package var hash: UInt32
     package var revision: Int64 = 0
-    /// In all buckets.
+    /// The number of keys in all buckets.
     package var totalKeys = 0
     /// Unit: bytes, without the hash at the end.
     package var totalSize: Int64
-    /// Empty for a file of before etcd 3.6, which has none.
+    /// The storage version; empty for a file from before etcd 3.6.
     package var version: String
 
-    /// - Throws: `.disk` with a sentence if it is not a whole snapshot.
+    /// - Throws: `.disk` if it is not a whole snapshot.
     package init(of file: [UInt8]) throws(EtcdError) {
         let buckets = try SnapshotFile(file).buckets
         var crc = CRC32C()
@@ -89,7 +89,7 @@ package enum RevisionBump {
     /// Returns `snapshot` with a revision that is higher by `amount`, and all earlier ones compacted.
     /// A client that has seen newer data than the snapshot's must then list again.
     ///
-    /// - Throws: `.disk` with a sentence if it is not a whole snapshot, or the revision would overflow.
+    /// - Throws: `.disk` if it is not a whole snapshot, or the revision would overflow.
     package static func apply(_ amount: Int64, to snapshot: [UInt8]) throws(EtcdError) -> [UInt8] {
         var contents = try SnapshotFile(snapshot).contents
         guard amount < Int64.max / 2 - contents.header.revision else {

@@ -33,8 +33,8 @@ struct ProtobufDecoder {
         var maps: [Int: MemberCollector] = [:]
     }
 
-    /// Reads a message that has the fields at `positions`. Their paths share the first `level`
-    /// numbers: a message that is embedded fills fields of the outer type.
+    /// Reads a message with the fields at `positions`, whose paths share the first `level` numbers.
+    /// An embedded message fills fields of the outer type.
     private func read(
         _ bytes: ArraySlice<UInt8>, _ type: TypeSchema, _ positions: ArraySlice<Int>, level: Int,
         into slots: inout Slots, depth: Int
@@ -173,7 +173,7 @@ struct ProtobufDecoder {
         return time.isGoZero ? .null : .string(time.rfc3339(fractionDigits: fractionDigits))
     }
 
-    /// The fields of a small message, the last of each number.
+    /// The fields of a small message. If a number repeats, the last value wins.
     private struct Parts {
         var fields: [Int: WireReader.Payload] = [:]
 

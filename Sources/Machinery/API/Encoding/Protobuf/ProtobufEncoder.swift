@@ -12,8 +12,8 @@ struct ProtobufEncoder {
         try write(object, type, type.wireOrder[...], level: 0, into: &writer)
     }
 
-    /// Adds the fields at `positions`, whose paths share their first `level` numbers: those of one
-    /// embedded message.
+    /// Adds the fields at `positions`. Their paths share the first `level` numbers, so they form
+    /// one embedded message.
     private func write(
         _ object: Object, _ type: TypeSchema, _ positions: ArraySlice<Int>, level: Int,
         into writer: inout WireWriter

@@ -12,7 +12,7 @@ enum NaturalOrder {
         let isLetterB = b[index].properties.isAlphabetic
         if isLetterA, isLetterB { return a[index] < b[index] }
         if isLetterA || isLetterB { return isLetterB }
-        // Zeros inside a longer number count as its digits: 101 and 10 differ at the last place.
+        // A zero after other digits is not a leading zero, as in 101 and 10.
         var start: Int64 = 0
         if a[index] == "0" || b[index] == "0" {
             let before = a[..<index].reversed().prefix { isDigit($0) }

@@ -1,6 +1,6 @@
 import Encoding
 
-/// What an unquoted word means: go-yaml's reading of YAML 1.1, as kubectl uses it.
+/// Resolves unquoted scalars by go-yaml's rules for YAML 1.1, which kubectl uses.
 ///
 /// Upstream: go.yaml.in/yaml/v2 resolve.go resolve
 enum YAMLResolver {
@@ -65,7 +65,7 @@ enum YAMLResolver {
     }
 
     private static func plain(_ text: String) throws(YAMLError) -> Value {
-        // A longer text that starts with a letter is none of the words below.
+        // A longer text that starts with a letter cannot be one of the special words below.
         if text.utf8.count > 5, let first = text.utf8.first, first >= UInt8(ascii: "A") {
             return .string(text)
         }
@@ -104,7 +104,7 @@ enum YAMLResolver {
         }
     }
 
-    /// `12:30:45` was a number in base 60 in YAML 1.1: go-yaml quotes it for other readers' sake.
+    /// `12:30:45` is a base-60 number in YAML 1.1, so go-yaml quotes it for other parsers.
     private static func isBase60(_ text: String) -> Bool {
         var groups = text.split(separator: ":", omittingEmptySubsequences: false)
         guard groups.count > 1, let head = groups.first else { return false }
@@ -127,7 +127,7 @@ enum YAMLResolver {
 
     // MARK: Numbers
 
-    /// A number in any of go-yaml's forms; nil for anything else, as for a time.
+    /// Parses a number in any of go-yaml's forms; nil for other text, such as a time.
     static func number(_ text: String, mayBeInteger: Bool = true) -> Value? {
         if !mayBeInteger { return float(text) }
         if YAMLTimestamp.matches(text) { return nil }

@@ -6,7 +6,7 @@ import Encoding
 struct YAMLScalarEmitter {
     /// A line is folded at the first space beyond this column.
     private static let bestWidth = 80
-    /// A longer key is written behind a question mark.
+    /// A longer key is written as an explicit key, after `? `.
     private static let simpleKeyMax = 128
 
     private(set) var output: [UInt8] = []
@@ -24,7 +24,7 @@ struct YAMLScalarEmitter {
 
     mutating func endLine() { if column > 0 { lineBreak() } }
 
-    /// An indicator such as `-` or `:`, after which a value wants a space.
+    /// Writes an indicator such as `-` or `:`. A value that follows it needs a space.
     mutating func raw(_ text: String) {
         space()
         append(text)
@@ -69,7 +69,7 @@ struct YAMLScalarEmitter {
 
     // MARK: Scalars
 
-    /// Writes `name:`; false if the name is too long for that and stands behind a question mark.
+    /// Writes `name:`. Returns false if the name is too long, and was written after `? ` instead.
     mutating func key(_ name: String, indent: Int) -> Bool {
         let isSimple =
             name.utf8.count <= Self.simpleKeyMax
@@ -180,7 +180,7 @@ struct YAMLScalarEmitter {
         }
     }
 
-    /// A `|` block: lines as they are, the end told by `-` (none) or `+` (several).
+    /// Writes a `|` block. `-` marks text without a final newline, and `+` text with several.
     private mutating func literal(_ text: String, indent: Int) {
         var hints = "|"
         let scalars = Array(text.unicodeScalars)

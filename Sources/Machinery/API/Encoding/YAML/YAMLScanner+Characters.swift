@@ -1,6 +1,6 @@
 /// How the scanner looks at bytes.
 extension YAMLScanner {
-    /// The byte so many ahead; 0 past the end.
+    /// The byte `ahead` positions after the current one; 0 past the end.
     subscript(ahead: Int) -> UInt8 {
         let index = mark.index + ahead
         return index < bytes.count ? bytes[index] : 0

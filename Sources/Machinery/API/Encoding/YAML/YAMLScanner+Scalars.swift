@@ -2,7 +2,7 @@
 extension YAMLScanner {
     mutating func scanAnchorName(from start: YAMLMark) throws(YAMLError) -> String {
         skip()
-        // Swift 6.3 reads `mark` too early here when it optimizes single files.
+        // Use `start`, because Swift 6.3 reads `mark` too early when it optimizes single files.
         let first = start.index + 1
         while isNameByte(self[0]) { skip() }
         let follower = self[0]
@@ -72,12 +72,12 @@ extension YAMLScanner {
         return flowLevel > 0 && ",?[]{}".utf8.contains(self[0]) && !isFlowQuestion()
     }
 
-    /// go-yaml lets a question mark stand inside a plain scalar in flow context.
+    /// go-yaml allows a question mark inside a plain scalar in flow context.
     private func isFlowQuestion() -> Bool {
         self[0] == UInt8(ascii: "?") && !isBlankOrEnd(1)
     }
 
-    /// Folds the white space between words or lines; true if it held a line break.
+    /// Folds the white space between words or lines. Returns true if it had a line break.
     private mutating func skipPlainSpace(
         into pending: inout [UInt8], indent: Int
     ) throws(YAMLError) -> Bool {
@@ -255,7 +255,7 @@ extension YAMLScanner {
         return (chomping, increment)
     }
 
-    /// Passes empty lines and indentation; finds out the indentation if it is not yet known (0).
+    /// Skips empty lines and indentation. If `indent` is 0, detects the indentation.
     private mutating func scanBlockBreaks(indent: inout Int) throws(YAMLError) -> [UInt8] {
         var breaks: [UInt8] = []
         var deepest = 0

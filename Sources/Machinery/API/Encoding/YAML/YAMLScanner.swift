@@ -1,15 +1,15 @@
-/// Forms the tokens of YAML 1.1 out of bytes, as libyaml's scanner does.
+/// Splits YAML 1.1 into tokens, as libyaml's scanner does.
 ///
-/// The difficulty of YAML is the *simple key*: that `name` in `name: web` is a key shows only at
-/// the colon. So the scanner remembers, for each level of flow brackets, where a key may have
-/// begun, and on a colon inserts the key token there, behind tokens already formed. Tokens are
-/// therefore handed out only when no possible key stands before them.
+/// The difficulty of YAML is the *simple key*: in `name: web`, only the colon reveals that `name`
+/// is a key. So the scanner remembers, for each level of flow brackets, where a key may have begun,
+/// and on a colon inserts the key token there, among the queued tokens. A token is therefore
+/// returned only when no possible key precedes it.
 ///
 /// Source: YAML 1.1 §§ 5 to 9; the error texts are libyaml's, which go-yaml shares.
 struct YAMLScanner {
     /// A token that becomes a key if a colon follows.
     private struct SimpleKey {
-        /// Nothing but a key may stand here, since it begins a block mapping's line.
+        /// Whether the token must be a key, because it begins a line of a block mapping.
         var isRequired: Bool
         var tokenNumber: Int
         var mark: YAMLMark
@@ -37,7 +37,7 @@ struct YAMLScanner {
     var parentIndent: Int { max(indent, 0) }
     var rawIndent: Int { indent }
 
-    /// The next token, which stays the next until it is taken.
+    /// The next token, without consuming it.
     mutating func peek() throws(YAMLError) -> YAMLToken {
         while try needsMoreTokens() { try fetchToken() }
         return tokens[0]
@@ -293,7 +293,7 @@ struct YAMLScanner {
         for _ in 0..<width { skip() }
     }
 
-    /// Scans a token that may be a simple key and after which, on its line, none may begin.
+    /// Scans a token that may be a simple key. No other key may begin after it on its line.
     private mutating func fetchSimple(
         _ scan: (inout YAMLScanner, YAMLMark) throws(YAMLError) -> YAMLToken.Kind
     ) throws(YAMLError) {

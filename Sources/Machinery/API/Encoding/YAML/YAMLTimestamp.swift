@@ -1,4 +1,4 @@
-/// The dates that go-yaml takes for timestamps, and therefore quotes when they are strings.
+/// The dates that go-yaml treats as timestamps, and therefore quotes when they are strings.
 enum YAMLTimestamp {
     /// `2006-1-2`, or with `T`, `t` or a space and `15:4:5.999`, and a zone or none.
     static func matches(_ text: String) -> Bool {

@@ -1,8 +1,7 @@
 /// Prints a value tree as `kubectl -o yaml` does.
 ///
-/// Members are sorted by go-yaml's natural order, lists stand at the indentation of their key,
-/// strings are quoted only where a reader would otherwise take them for something else, and lines
-/// fold at 80 columns.
+/// Members are sorted by go-yaml's natural order, lists have the indentation of their key, strings
+/// are quoted only if a parser would otherwise misread them, and lines fold at 80 columns.
 ///
 /// Upstream: go.yaml.in/yaml/v2 encode.go, emitterc.go
 package struct YAMLWriter {

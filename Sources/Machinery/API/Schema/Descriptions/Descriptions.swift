@@ -12,7 +12,7 @@
 package struct Descriptions: Sendable {
     package static let shared = Descriptions(DescriptionData.texts)
 
-    /// By `core/v1.Pod` and `core/v1.Pod spec`; `* spec` for fields of that name anywhere.
+    /// Keyed by `core/v1.Pod` or `core/v1.Pod spec`. `* spec` applies to that field in any type.
     private let sentences: [String: String]
 
     private init(_ texts: [(group: String, text: String)]) {

@@ -17,8 +17,8 @@ struct GzipProgram: Applet {
         for name in options.operands.isEmpty ? ["-"] : options.operands {
             do {
                 if name != "-", !shows { try check(name, expands: expands) }
-                let isInVain = !expands && (name == "-" || shows) && call.process.output.discards
-                let bytes = try await isInVain ? call.contentToSumUp(name) : call.content(name)
+                let isDiscarded = !expands && (name == "-" || shows) && call.process.output.discards
+                let bytes = try await isDiscarded ? call.contentOrSpin(name) : call.content(name)
                 let result = try expands ? expand(bytes, name) : Gzip.compress(bytes)
                 if name == "-" || shows {
                     try await call.write(result)
@@ -33,7 +33,7 @@ struct GzipProgram: Applet {
         return status
     }
 
-    /// A file is replaced by one whose name says what became of it.
+    /// Checks the suffix: a file to expand must end in `.gz`, and a file to compress must not.
     private func check(_ name: String, expands: Bool) throws {
         if expands, !name.hasSuffix(Self.suffix) {
             throw AppletFailure("\(name): unknown suffix -- ignored")

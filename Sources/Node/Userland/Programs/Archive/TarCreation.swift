@@ -2,7 +2,7 @@ import Encoding
 import Machine
 import Simulation
 
-/// `tar -c`: files and directories of the command line as an archive.
+/// `tar -c`: creates an archive of the files and directories on the command line.
 struct TarCreation {
     private let call: Call
     private let options: TarOptions
@@ -46,7 +46,7 @@ struct TarCreation {
                         + "(missing -f option?)\n" + TarProgram.Fatal.notRecoverable)
             }
             try await call.write(bytes)
-            // Standard output is the archive; the names must go elsewhere.
+            // The archive goes to standard output, so the names go to standard error.
             if options.isVerbose { try await call.process.error.write(names) }
             return
         }

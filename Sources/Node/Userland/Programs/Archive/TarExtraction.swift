@@ -6,7 +6,7 @@ import Simulation
 struct TarExtraction {
     private let call: Call
     private let options: TarOptions
-    /// What a shell's `umask` is here.
+    /// The default `umask` of a shell.
     private static let mask: UInt16 = 0o022
 
     init(_ call: Call, _ options: TarOptions) {
@@ -57,7 +57,7 @@ struct TarExtraction {
         options.names.isEmpty || options.names.contains { Self.covers($0, name) }
     }
 
-    /// A directory's name stands for all that is below it.
+    /// Whether `wanted` selects the member `name`. A directory selects everything below it.
     private static func covers(_ wanted: String, _ name: String) -> Bool {
         let plain = wanted.hasSuffix("/") ? String(wanted.dropLast()) : wanted
         return name == plain || name.hasPrefix(plain + "/")
@@ -89,7 +89,7 @@ struct TarExtraction {
                 group: 0, inode: 0, links: 1))
     }
 
-    /// Owner and size share nineteen columns, the size at their right end.
+    /// The owner and the right-aligned size, which together fill 19 columns.
     private func ownerAndSize(_ member: TarArchive.Member) -> String {
         let user = member.userName.isEmpty ? String(member.user) : member.userName
         let group = member.groupName.isEmpty ? String(member.group) : member.groupName
@@ -130,7 +130,7 @@ struct TarExtraction {
         if member.kind == .directory {
             if old?.kind != .directory { try files.makeDirectory(path) }
         } else if let old {
-            // A file of that name is replaced, not written into: it may be a link to elsewhere.
+            // Replace an existing file instead of writing into it, because it may be a link.
             if old.kind == .directory { throw .isDirectory }
             try files.remove(path)
         }
@@ -160,7 +160,7 @@ struct TarExtraction {
         return keepsAll || options.keepsModes ? member.mode : member.mode & ~Self.mask
     }
 
-    /// root gives files their owners back, by name if the machine knows it; others keep their own.
+    /// Sets a file's owner. Root restores the archive's owner; other users own the file themselves.
     private func own(_ path: String, _ member: TarArchive.Member) throws(FileError) {
         let process = call.process
         guard isRoot, options.keepsOwners else { return try call.process.own(path) }
@@ -169,7 +169,7 @@ struct TarExtraction {
         if user != 0 || group != 0 { try call.files.setOwner(path, user: user, group: group) }
     }
 
-    /// Gives the filled directories their times and their modes, which may forbid writing. The innermost come first.
+    /// Sets the times and modes of the directories, innermost first. This comes last because a mode may forbid writing.
     private func finish(_ directories: [TarArchive.Member]) {
         for member in directories.reversed() where !options.toOutput {
             let parts = member.name.split(separator: "/").dropFirst(options.stripped)

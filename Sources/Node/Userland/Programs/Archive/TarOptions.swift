@@ -11,28 +11,28 @@ struct TarOptions: Sendable {
     var foreignCompressor: String?
     var isVerbose = false
     var toOutput = false
-    /// `-p`: an ordinary user, too, gets the archive's permission bits; root always does.
+    /// `-p`: keep the archive's permission bits. For root, this is the default.
     var keepsModes = false
-    /// `--no-same-permissions`: root, too, lets its umask take bits away.
+    /// `--no-same-permissions`: apply the umask, even for root.
     var appliesMask = false
     /// `-m`: files get the time of extraction as their modification time.
     var touches = false
-    /// Not with `-o`: root gives files the owners that the archive names.
+    /// Whether root restores the owners that the archive names. `-o` turns this off.
     var keepsOwners = true
-    /// How many directories are taken off the front of a member's name.
+    /// How many leading directories are removed from each member's name.
     var stripped = 0
     var names: [String] = []
 
     static let tryHelp = "Try 'tar --help' or 'tar --usage' for more information.\n"
     private static let usageStatus: Int32 = 64
 
-    /// Why a command line is refused, in tar's words.
+    /// An invalid command line, with tar's error message.
     struct Refusal: Error {
         var text: String
         var status: Int32
     }
 
-    /// Stands for an option that has no letter.
+    /// A placeholder letter for `--strip-components`, which has no short form.
     private static let stripLetter: Character = "#"
     private static let maskLetter: Character = "%"
     private static let long: [String: Character] = [
@@ -51,7 +51,7 @@ struct TarOptions: Sendable {
     init(_ arguments: [String]) throws(Refusal) {
         var parser = Parser(rest: arguments[...])
         if let first = arguments.first, !first.hasPrefix("-") {
-            // The old style: letters without a dash, their values behind them in order.
+            // The old style: option letters without a dash, followed by their values in order.
             parser.rest.removeFirst()
             for letter in first { try parser.take(letter, attached: nil) }
         }

@@ -17,7 +17,7 @@ struct TarProgram: Applet {
         static let notRecoverable = "tar: Error is not recoverable: exiting now\n"
     }
 
-    /// What tar says at its end if anything went wrong on the way.
+    /// The last message that tar prints if an earlier error did not stop it.
     static let delayedFailure = "tar: Exiting with failure status due to previous errors\n"
 
     func main(_ call: Call) async throws -> Int32 {
@@ -44,8 +44,8 @@ struct TarProgram: Applet {
         }
     }
 
-    /// Makes sure that `-C` names a directory; names of files are meant from there (`tarPath`), the
-    /// archive's own is not.
+    /// Checks that `-C` names a directory. File operands are relative to it (`tarPath`), but the
+    /// archive's path is not.
     private func check(_ directory: String, _ call: Call) throws {
         let path = call.process.resolve(directory)
         do throws(FileError) {
@@ -67,7 +67,7 @@ struct TarProgram: Applet {
                     + "tar (child): Error is not recoverable: exiting now\n"
                     + "tar: Child returned status 2\n" + Fatal.notRecoverable)
         }
-        // GNU tar looks at a file's first bytes even without -z; not at a pipe's.
+        // GNU tar detects gzip in a file even without -z, but not in a pipe.
         guard options.isGzip || (options.file != "-" && Gzip.isGzip(bytes)) else { return bytes }
         do throws(Gzip.Failure) {
             return try Gzip.expand(bytes, limit: ShellLimits.inputBytes)
@@ -90,7 +90,7 @@ struct TarProgram: Applet {
                         + "(missing -f option?)\n" + Fatal.notRecoverable)
             }
             guard !isFiltered else { return try await call.all(of: call.process.input) }
-            // The archive ends at its own mark: a client may keep the connection open, or just close it.
+            // Stop at the end-of-archive marker, because a client may keep the connection open.
             var bytes = [UInt8]()
             var header = 0
             while let more = try await call.process.input.read(upTo: .max) {
@@ -120,7 +120,7 @@ struct TarProgram: Applet {
 }
 
 extension Gzip.Failure {
-    /// gzip's words.
+    /// The error message that gzip prints.
     var text: String {
         switch self {
         case .notGzip: "not in gzip format"
@@ -134,7 +134,7 @@ extension Gzip.Failure {
 }
 
 extension Call {
-    /// A name on tar's command line as a path, `-C` considered.
+    /// Resolves a name on tar's command line, relative to the directory of `-C` if given.
     func tarPath(_ name: String, _ options: TarOptions) -> String {
         guard let directory = options.directory, !name.hasPrefix("/") else {
             return process.resolve(name)

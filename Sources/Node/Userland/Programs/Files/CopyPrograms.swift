@@ -22,7 +22,7 @@ struct CopyProgram: Applet {
         }
     }
 
-    /// Whether a file that is there may be replaced; makes its backup.
+    /// Whether an existing target may be replaced. Makes a backup if the options ask for one.
     private func mayReplace(
         _ target: String, with status: FileStatus, _ call: Call, _ options: Options
     ) async throws -> Bool {
@@ -117,7 +117,7 @@ struct CopyProgram: Applet {
                 () throws(FileError) in
                 guard isNew else { return }
                 try call.process.checkWriteDirectory(of: to)
-                // The user must be allowed to enter the directory and to fill it.
+                // The user needs permission to enter the directory and to create files in it.
                 try call.files.makeDirectory(to, mode: mode | 0o700)
                 try call.process.own(to)
             }
@@ -202,7 +202,8 @@ struct CopyProgram: Applet {
 }
 
 extension Call {
-    /// Runs `body` for each source with its new name: `SOURCE DEST`, `SOURCE... DIRECTORY` or `-t DIRECTORY SOURCE...`.
+    /// Runs `body` for each source and its target path, given as `SOURCE DEST`, `SOURCE...
+    /// DIRECTORY` or `-t DIRECTORY SOURCE...`.
     func forEachTarget(
         _ options: Options, _ body: (_ source: String, _ target: String) async throws -> Void
     ) async throws -> Int32 {

@@ -8,7 +8,7 @@ struct DiskDumpProgram: Applet {
     static let usage =
         "[if=FILE] [of=FILE] [bs=N] [count=N] [skip=N] [seek=N] [conv=notrunc|fsync]"
 
-    /// The words `name=value`.
+    /// The operands of the form `name=value`.
     private struct Settings {
         var input = "-"
         var output: String?
@@ -34,7 +34,7 @@ struct DiskDumpProgram: Applet {
                 case "seek": seek = try HeadProgram.count(parts[1])
                 case "status": isQuiet = parts[1] == "none"
                 case "conv", "oflag", "iflag":
-                    // Every write is on the disk at once, and every block is full.
+                    // These flags have no effect: writes are synchronous, and blocks are full.
                     let flags = parts[1].split(separator: ",")
                     if let other = flags.first(where: {
                         !["notrunc", "fsync", "fdatasync", "direct", "dsync", "fullblock"].contains(
@@ -60,7 +60,7 @@ struct DiskDumpProgram: Applet {
 
     func main(_ call: Call) async throws -> Int32 {
         let settings = try Settings(call.arguments)
-        // A block is held whole: the shortest way to run out of memory.
+        // A whole block is held in memory, so a large `bs` can exceed the memory limit.
         try call.process.allocate(max(0, settings.blockSize))
         let (size, overflows) = settings.blockSize.multipliedReportingOverflow(by: settings.count)
         if settings.input == "/dev/zero", let name = settings.output, !name.hasPrefix("/dev/"),
@@ -80,7 +80,7 @@ struct DiskDumpProgram: Applet {
         var full = 0
         var partial = 0
         var written = 0
-        try await call.pour(into: sink, isEndless: isEndless) {
+        try await call.writeOrSpin(into: sink, isEndless: isEndless) {
             for _ in 0..<settings.skip { _ = try await block(of: settings.blockSize, from: source) }
             while full + partial < settings.count {
                 let bytes = try await block(of: settings.blockSize, from: source)
@@ -126,7 +126,7 @@ struct DiskDumpProgram: Applet {
         return 0
     }
 
-    /// Where to write, and what stands behind that place and stays unless it is overwritten.
+    /// Opens the output. Also returns the old bytes from the start offset on, if they are kept.
     private func open(_ settings: Settings, _ call: Call) throws -> (any ByteSink, [UInt8]) {
         guard let name = settings.output else { return (call.process.output, []) }
         let old = (try? call.process.readFile(name)) ?? []
@@ -144,7 +144,7 @@ struct DiskDumpProgram: Applet {
         return (sink, settings.truncates ? [] : Array(old.dropFirst(start)))
     }
 
-    /// Up to `size` bytes; fewer at the end only.
+    /// Reads `size` bytes, or fewer at the end of the input.
     private func block(of size: Int, from source: any ByteSource) async throws -> [UInt8] {
         var block: [UInt8] = []
         while block.count < size, let bytes = try await source.read(upTo: size - block.count) {

@@ -24,7 +24,8 @@ enum FileMode {
         return text
     }
 
-    /// Applies `755`, `u+x`, `go-w`, `g=u` or `a=r` to a mode; nil if `word` is invalid. A clause that names nobody leaves out `mask`.
+    /// Applies `755`, `u+x`, `go-w`, `g=u` or `a=r` to a mode; nil if `word` is invalid. A clause
+    /// without `u`, `g`, `o` or `a` skips the bits in `mask`.
     static func apply(_ word: String, to mode: UInt16, isDirectory: Bool, mask: UInt16 = 0)
         -> UInt16?
     {
@@ -61,7 +62,7 @@ enum FileMode {
 }
 
 extension FileStatus {
-    /// As `stat` says it.
+    /// The file type as `stat` prints it.
     var kindName: String {
         switch kind {
         case .file: size == 0 ? "regular empty file" : "regular file"
@@ -107,13 +108,13 @@ extension Process {
     }
 }
 
-/// Sizes for people: `4.0K`, `1.2M`.
+/// Human-readable sizes: `4.0K`, `1.2M`.
 enum HumanSize {
     static func render(_ bytes: Int, _ call: Call) -> String {
         call.isGNU ? roundedUp(bytes) : render(bytes)
     }
 
-    /// GNU's way: rounded up, with a digit after the point only below 10.
+    /// GNU's format: rounded up, with one decimal only for values below 10.
     static func roundedUp(_ bytes: Int, base: Int = 1024) -> String {
         guard bytes >= base else { return String(bytes) }
         var value = Double(bytes)
@@ -126,7 +127,7 @@ enum HumanSize {
         return String(bytes)
     }
 
-    /// BusyBox's way: one digit after the point, below 1024 the plain number.
+    /// BusyBox's format: one decimal, or the plain number below 1024.
     static func render(_ bytes: Int) -> String {
         var value = Double(max(0, bytes))
         guard value >= 1024 else { return String(bytes) }

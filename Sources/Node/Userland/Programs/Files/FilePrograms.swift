@@ -17,7 +17,7 @@ enum FilePrograms {
         ("mktemp", SmallProgram("[-dtu] [-p DIRECTORY] [TEMPLATE]", mktemp)),
     ]
 
-    /// Makes a directory and those above it that are missing.
+    /// Creates a directory and its missing parents.
     static func makeDirectories(_ name: String, _ call: Call, isVerbose: Bool) async throws {
         for end in name.indices.dropFirst().filter({ name[$0] == "/" }) + [name.endIndex]
         where !call.files.isDirectory(call.process.resolve(String(name[..<end]))) {
@@ -84,7 +84,7 @@ enum FilePrograms {
         let isForced = options.last(of: "f", "i") == "f"
         let asks = options.last(of: "f", "i") == "i"
         if !isForced { try options.expectOperands(1...) }
-        /// One by one only where that shows.
+        /// Removes a directory's entries one by one only when prompting or with `-v`.
         func remove(_ name: String, depth: Int) async throws {
             let path = call.process.resolve(name)
             let complaint = "\(call.cannot) remove '\(name)'"
@@ -244,7 +244,7 @@ enum FilePrograms {
         }
     }
 
-    /// Runs `body` for each operand, and with `-R` for all below it.
+    /// Runs `body` for each operand, and with `-R` for everything below it.
     private static func change(
         _ call: Call, _ options: Options, _ body: (String, FileStatus) throws -> Void
     ) async throws -> Int32 {

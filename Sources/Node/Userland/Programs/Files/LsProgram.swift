@@ -68,7 +68,7 @@ struct LsProgram: Applet {
         }
 
         private func item(_ name: String, _ path: String, isArgument: Bool = false) -> Item? {
-            // With -l a link given as an argument is shown itself, unless a slash or a dot leads behind it.
+            // With -l, a link argument is not followed unless it ends in `/`, `/.` or `/..`.
             let leadsBehind = ["", ".", ".."].contains(name.parts(between: "/").last ?? "")
             let follows =
                 options.has("L") || options.has("H") && isArgument
@@ -116,7 +116,7 @@ struct LsProgram: Applet {
 
         private func sorted(_ items: [Item]) -> [Item] {
             var result = items.sorted { $0.name.utf8.lexicographicallyPrecedes($1.name.utf8) }
-            // Sorting by enumerated position keeps equal ones in the order of their names.
+            // The position breaks ties, so that equal items stay sorted by name.
             switch options.last(of: "S", "t", "v", "X") {
             case "S": result = stably(result) { $0.status.size > $1.status.size }
             case "t": result = stably(result) { $0.status.modified > $1.status.modified }
@@ -181,7 +181,7 @@ struct LsProgram: Applet {
             }
         }
 
-        /// What stands before the name, with BusyBox's widths; a negative one aligns to the left.
+        /// The columns before the name, with BusyBox's widths. A negative width aligns to the left.
         private func cells(_ item: Item) -> [(text: String, width: Int)] {
             let status = item.status
             let isHuman = options.has("h")
@@ -258,7 +258,7 @@ enum ListTime {
 
 /// Names in columns, filled downwards.
 enum Columns {
-    /// As many columns as fit, with two blanks between them. BusyBox makes each as wide as the longest name.
+    /// Uses as many columns as fit, two spaces apart. In BusyBox, each is as wide as the longest name.
     static func layOut(_ names: [String], width: Int, areEqual: Bool) -> [String] {
         guard let longest = names.map(\.count).max() else { return [] }
         for count in (1...max(1, min(names.count, width / (areEqual ? longest + 2 : 3)))).reversed()

@@ -56,7 +56,7 @@ enum PathPrograms {
         return status
     }
 
-    /// The path without links; nil where one leads nowhere.
+    /// The path with all links resolved; nil if a link cannot be resolved.
     static func canonical(_ process: Process, _ path: String) -> String? {
         var pending = Array(process.resolve(path).split(separator: "/").map(String.init).reversed())
         var done = ""
@@ -103,7 +103,7 @@ enum PathPrograms {
         return found.count == options.operands.count ? 0 : 1
     }
 
-    /// The path without links, if as much of it exists as `-e` or `-m` demand; by default its directory.
+    /// The path with all links resolved. Its directory must exist; with `-e` the whole path, with `-m` no part of it.
     private static func resolved(_ name: String, _ call: Call, _ options: Options) -> String? {
         canonical(call.process, name).flatMap {
             options.has("m") || call.files.exists(options.has("e") ? $0 : Path.parent($0))
@@ -337,7 +337,7 @@ enum PathPrograms {
 }
 
 extension Process {
-    /// The executable files of that name along `path`.
+    /// The executable files called `name` in the directories of `path`.
     func programs(named name: String, path: String) -> [String] {
         (name.contains("/")
             ? [name] : path.split(separator: ":").map { Path.join(String($0), name) }).filter {
@@ -348,7 +348,7 @@ extension Process {
 }
 
 extension FileSystem {
-    /// Reports that the current program shows the entry of `path`, which is a look at its directory.
+    /// Records that the current program has read the directory that contains `path`.
     func noteLookUp(of path: String) {
         let directory = Path.parent(path)
         TypedWork.noteRead(.file(path: (try? realPath(directory)) ?? directory))

@@ -14,20 +14,20 @@ struct DigProgram: Applet {
         "TXT": .txt, "ANY": .any,
     ]
 
-    /// What the command line asks for.
+    /// The parsed command line.
     private struct Request {
         private static let parts: Set<String> = [
             "cmd", "comments", "question", "answer", "authority", "additional", "stats",
         ]
 
         private static let switches = parts.union(["short", "search", "showsearch", "tcp"])
-        /// What Kubarium's `dig` does anyway.
+        /// Flags that are accepted because they describe the default behavior of this `dig`.
         private static let defaults = ["+recurse", "+noedns", "+nocookie", "+nodnssec", "+notrace"]
 
         var names: [String] = []
         var type = DNSType.a
         var server: String?
-        /// Flags after `+`, without those that `+no...` took back.
+        /// The `+` flags that are set and not cancelled by `+no...`.
         var flags = parts
         var limit = NameResolver.limit
         var tries = NameResolver.tries
@@ -114,7 +114,7 @@ struct DigProgram: Applet {
         return 0
     }
 
-    /// `host`: the same answers as sentences.
+    /// `host`: looks up a name like `dig`, and prints the answers as sentences.
     static let host = SmallProgram("[-t TYPE] NAME [SERVER]") { call in
         let options = try Options(call, "t=")
         var resolver = NameResolver(call.process)
@@ -196,7 +196,7 @@ struct DigProgram: Applet {
         row(["\(record.name).", "\(record.timeToLive)", "IN", name(record.type), data(record)])
     }
 
-    /// Puts the cells at the columns 0, 24, 32, 40 and 48 with tabs, or one blank after a long cell.
+    /// Aligns the cells with tabs at columns 0, 24, 32, 40 and 48. One space follows a cell that is too long.
     private static func row(_ cells: [String]) -> String {
         var line = cells[0]
         var column = cells[0].count

@@ -45,7 +45,7 @@ package struct NFSExport: Sendable {
         guard let export = offer as? NFSExport else {
             throw StartFailure("mount.nfs: Protocol not supported")
         }
-        // When its first connection has broken, the client connects again.
+        // If the first connection has broken, the client reconnects.
         let outage: @Sendable () -> FileError? = {
             if route.path.isOpen, route.offer is NFSExport { return nil }
             if (try? namespace.offer(at: endpoint)) is NFSExport { return nil }

@@ -14,7 +14,7 @@ struct NameResolver {
         case cancelled
     }
 
-    /// An address with its full name, and then its aliases.
+    /// An address and its names: first the full name, then the aliases.
     typealias Entry = (address: IPv4Address, names: [String])
 
     /// How long the C library waits for an answer.
@@ -51,7 +51,7 @@ struct NameResolver {
     /// Asks `server` instead of those of `/etc/resolv.conf`.
     mutating func use(_ server: IPv4Address) { servers = [server] }
 
-    /// The first address of a name. A dotted quad is its own address, and needs no file to be read.
+    /// The first address of a name. An IPv4 address is returned as it is, without reading any file.
     static func address(of name: String, for process: Process) async throws(Failure) -> IPv4Address
     {
         if let address = IPv4Address(name) { return address }
@@ -78,7 +78,7 @@ struct NameResolver {
         return []
     }
 
-    /// The name that the name servers have for an address.
+    /// Looks up the name of an address in DNS (its PTR record).
     func pointer(of address: IPv4Address) async throws(Failure) -> String? {
         let records = try await ask(Self.reverseName(of: address.description), .ptr).answers
         for case .ptr(let target) in records.map(\.data) { return target.description }
@@ -111,7 +111,7 @@ struct NameResolver {
         return dots >= dotsForAbsolute ? [name] + searched : searched + [name]
     }
 
-    /// What the name servers say to one question.
+    /// Sends one query to the name servers and returns the response.
     func ask(
         _ name: String, _ type: DNSType, limit: Duration = Self.limit, tries: Int = Self.tries,
         usesTCP: Bool = false
@@ -143,7 +143,7 @@ struct NameResolver {
         TypedWork.note(.lookup(name: name, address: address?.description, outcome))
     }
 
-    /// By TCP a message follows its length. Source: RFC 1035 §4.2.2.
+    /// Over TCP, each message is prefixed with its length. Source: RFC 1035 §4.2.2.
     private func askByStream(
         _ query: [UInt8], of remote: Endpoint
     ) async throws(SocketError) -> [UInt8] {

@@ -33,8 +33,8 @@ enum NetworkPrograms {
         let address = try await resolve(call, host)
         try await call.print("PING \(host) (\(address)): \(size) data bytes")
         try await call.flush()
-        // The `ping` of the image busybox needs a raw socket. That of a distribution uses an ICMP
-        // socket, which containerd allows to every user.
+        // In the busybox image, `ping` needs a raw socket. In a distribution's image it uses an
+        // ICMP socket, which containerd allows for every user.
         let machine = call.process.machine
         if machine.isContainer, !machine.credentials.capabilities.contains(.rawSockets),
             !call.files.exists("/etc/os-release")
@@ -89,7 +89,7 @@ enum NetworkPrograms {
         return try await statistics()
     }
 
-    /// The time to an address and back.
+    /// The round-trip time to an address.
     private static func trip(_ call: Call, to address: IPv4Address) -> Result<Duration, SocketError>
     {
         do throws(SocketError) {
@@ -147,7 +147,7 @@ enum NetworkPrograms {
         }
     }
 
-    /// `nc -u`: each piece of standard input is a datagram; what comes back is shown.
+    /// `nc -u`: sends each chunk of standard input as a datagram, and prints the replies.
     private static func exchangeDatagrams(
         _ call: Call, _ remote: Endpoint, _ limit: Duration
     ) async throws -> Int32 {
@@ -180,7 +180,7 @@ enum NetworkPrograms {
         return try await relay(call, connection)
     }
 
-    /// Carries standard input to the connection and the connection to standard output.
+    /// Copies standard input to the connection, and the connection to standard output.
     private static func relay(
         _ call: Call, _ connection: Connection, quitsAfter seconds: Int? = nil
     ) async throws -> Int32 {
@@ -189,12 +189,12 @@ enum NetworkPrograms {
             group.addTask {
                 while let bytes = try await call.process.input.read(upTo: 65_536) {
                     do throws(WriteError) { try await connection.write(bytes) } catch {
-                        // What the other end said before it closed is still to be shown.
+                        // Stop sending, but still print the data that the peer sent before closing.
                         break
                     }
                 }
                 connection.closeWriting()
-                // Without `-q` it waits for the other end, whose task ends the group.
+                // Without `-q`, wait until the peer closes; the reading task then ends the group.
                 let year = 365 * 24 * 3600
                 try await call.simulation.sleep(
                     for: .seconds(seconds.flatMap { $0 < 0 ? nil : min($0, year) } ?? year))

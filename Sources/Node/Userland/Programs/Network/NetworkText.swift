@@ -12,7 +12,7 @@ package struct NetworkText {
     /// The texts for `namespace`.
     package init(_ namespace: NetworkNamespace) { self.namespace = namespace }
 
-    /// Runs a program that only prints `lines`, as the real one does with the options `-a` and `-n`.
+    /// Prints `lines`. Arguments other than `-a` and `-n` are ignored and noted as a gap.
     static func show(_ lines: (NetworkText) -> [String], _ call: Call) async throws -> Int32 {
         let others = call.arguments.filter { !["-a", "-n"].contains($0) }
         if !others.isEmpty {
@@ -71,7 +71,7 @@ package struct NetworkText {
         }
     }
 
-    /// All routes, by their destinations.
+    /// All routes, sorted by destination.
     var routes: [IPRoute] {
         (namespace.routes + namespace.network.announcedRoutes(for: namespace)).sorted {
             $0.destination.base < $1.destination.base

@@ -5,15 +5,15 @@ import Simulation
 
 /// `nslookup`: BusyBox's layout, real DNS messages.
 ///
-/// BusyBox asks for a name without a dot in all search domains at once, and fails if one of them does
-/// not have it. BIND's `nslookup`, and BusyBox up to 1.28, stop at the first name that exists.
+/// For a name without a dot, BusyBox queries all search domains, and fails if any query fails.
+/// BIND's `nslookup`, and BusyBox up to 1.28, stop at the first name that exists.
 ///
 /// Differs: BusyBox's `nslookup` also tries the search domains for a name with a dot, as version 1.28 did;
 /// the other versions of `nslookup` print in BusyBox's layout.
 struct NslookupProgram: Applet {
     static let usage = "[-type=TYPE] HOST [DNS_SERVER]"
 
-    /// Whether it is one of the versions that stop at the first name that exists, and number the addresses.
+    /// Whether this version stops at the first name that exists, and numbers the addresses.
     var stopsAtFirst = false
 
     func main(_ call: Call) async throws -> Int32 {
@@ -104,7 +104,7 @@ struct NslookupProgram: Applet {
         return answers
     }
 
-    /// The answers for the first candidate that exists, or else those for `host` as it was typed.
+    /// The answers for the first candidate that exists, or else for `host` as it was typed.
     private func askInTurn(
         _ host: String, _ types: [DNSType], _ resolver: NameResolver
     ) async throws(NameResolver.Failure) -> [(name: String, message: DNSMessage)] {

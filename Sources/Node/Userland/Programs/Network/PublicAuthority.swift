@@ -9,7 +9,7 @@ package enum PublicAuthority {
     /// The path of the CA bundle on hosts of the CentOS family.
     package static let hostBundle = "/etc/pki/tls/certs/ca-bundle.crt"
 
-    /// The authority, the same for every cluster.
+    /// Creates the CA, which is the same for every cluster.
     package static func make() throws(PKIError) -> CertificateAuthority {
         // A separate simulation generates the key, so the cluster's random numbers are not used.
         try CertificateAuthority(

@@ -10,7 +10,7 @@ struct WebAddress: Sendable {
     var isSecure: Bool { scheme == "https" }
     var defaultPort: Int { isSecure ? 443 : 80 }
 
-    /// What a `Host` header says.
+    /// The value of the `Host` header.
     var hostHeader: String { port == defaultPort ? host : "\(host):\(port)" }
 
     /// Reads a URL; without a scheme it is plain HTTP. Nil if there is no host.
@@ -43,7 +43,7 @@ struct WebAddress: Sendable {
         guard !host.isEmpty else { return nil }
     }
 
-    /// The address that a `Location` header means, seen from here.
+    /// Resolves the value of a `Location` header relative to this URL.
     func following(_ location: String) -> WebAddress? {
         if location.contains("://") { return WebAddress(location) }
         var next = self

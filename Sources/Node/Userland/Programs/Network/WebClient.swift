@@ -20,12 +20,12 @@ package struct WebClient: Sendable {
         self.limit = limit
     }
 
-    /// Why there is no answer.
+    /// Why a request got no response.
     package struct Failure: Error, Sendable, CustomStringConvertible {
-        /// The causes that callers tell apart.
+        /// The causes that callers need to distinguish.
         package enum Kind: Sendable { case noSuchName, refused, timedOut, other }
         package var kind: Kind
-        /// `dial tcp 10.0.0.1:80: connect: connection refused`.
+        /// The message, such as `dial tcp 10.0.0.1:80: connect: connection refused`.
         package var text: String
         package var description: String { text }
     }
@@ -41,7 +41,7 @@ package struct WebClient: Sendable {
         return answer
     }
 
-    /// Asks for a page; anything but a body is left to the caller.
+    /// Sends a GET request. The caller must check the status of the response.
     package func get(_ url: String, bearer token: String? = nil) async throws -> HTTPResponse {
         try await send(
             "GET", url,

@@ -144,7 +144,7 @@ struct WgetProgram: Applet {
             + (last == "/" || last.isEmpty ? "index.html" : last)
         var sink: any ByteSink = call.process.output
         if name != "-" {
-            // The simulated servers send no part of a file, so `-c` fetches it again.
+            // The simulated servers do not support ranges, so `-c` fetches the whole file again.
             if options["O"] == nil, !options.has("c"), call.files.exists(call.process.resolve(name))
             {
                 throw AppletFailure("can't open '\(name)': File exists")
@@ -171,9 +171,9 @@ struct WgetProgram: Applet {
     }
 }
 
-/// Runs something for no longer than a limit.
+/// Runs an operation with a time limit.
 enum TimeLimit {
-    /// Nil if `limit` passed first.
+    /// Returns the operation's result; nil if it has not finished within `limit`.
     static func run<Value: Sendable>(
         _ simulation: Simulation, _ limit: Duration,
         _ body: @escaping @Sendable () async throws -> Value

@@ -20,7 +20,7 @@ struct FileServerProgram: Applet {
         "/etc/httpd.conf", "/usr/local/apache2/conf/httpd.conf", "/etc/caddy/Caddyfile",
     ]
 
-    /// - Throws: If there is a configuration file, whose restrictions would have no effect.
+    /// - Throws: If a configuration file exists, because the server would ignore its restrictions.
     static func refuseConfiguration(_ process: Process) throws {
         let found = TypedWork.apart { configurationPaths.first { process.files.exists($0) } }
         guard let found else { return }
@@ -140,7 +140,7 @@ struct FileServerProgram: Applet {
         return HTTPResponse(status: status, headers: headers, body: body.bytes)
     }
 
-    /// Others are sent without a type.
+    /// The content types by file extension. Other files are sent without a type.
     private static let types: [Substring: String] = [
         "txt": "text/plain", "html": "text/html", "htm": "text/html", "css": "text/css",
         "js": "application/javascript", "svg": "image/svg+xml", "png": "image/png",

@@ -24,7 +24,7 @@ extension HTTPResponse {
             body: JSONWriter.compact(value))
     }
 
-    /// What Go's router says to a path that nobody serves.
+    /// The response of Go's router for a path without a handler.
     package static let notFound = HTTPResponse.text("404 page not found\n", status: 404)
 
     /// A redirect, with a link in the body for clients that do not follow it.
@@ -42,7 +42,7 @@ package struct FormFields: Sendable {
 
     init(_ query: String) { add(query) }
 
-    /// What Go's `FormValue` finds: fields of the body count before those of the query.
+    /// Parses the fields like Go's `FormValue`: the body takes precedence over the query.
     package init(_ request: HTTPRequest) {
         let type = request.headers["Content-Type"] ?? ""
         if type.hasPrefix("application/x-www-form-urlencoded") { add(text(request.body)) }
@@ -81,6 +81,6 @@ package struct FormFields: Sendable {
 }
 
 extension HTTPRequest {
-    /// Without the query.
+    /// The request's path, without the query.
     package var path: String { String(target.prefix { $0 != "?" }) }
 }

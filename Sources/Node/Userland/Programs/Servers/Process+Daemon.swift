@@ -2,7 +2,7 @@ import Machine
 
 extension Process {
     /// Starts `program` with this process's arguments as a child of PID 1, as a server does when it
-    /// goes into the background. If this process is the first of a container, the container ends with it.
+    /// daemonizes. If this process is a container's main process, the container still ends when it exits.
     func startDaemon(_ program: any Program, streams: Streams? = nil) {
         _ = machine.processes.start(
             program, arguments: arguments, environment: environment,

@@ -2,7 +2,7 @@ package import API
 import Encoding
 package import Machine
 
-/// The command line of a server that is written in Go upstream.
+/// Flag parsing for servers whose real versions are written in Go.
 extension Process {
     /// The values of a flag, split at commas: `--name=a,b`, `--name a`, or `-v=4` for one letter.
     package func flag(_ name: String) -> [String] {
@@ -45,7 +45,7 @@ extension Process {
 
 }
 
-/// Why a server does not start, as it prints it.
+/// An error that prevents a server from starting, with the message that the server prints.
 package struct StartFailure: Error, CustomStringConvertible {
     package let description: String
 
@@ -54,7 +54,7 @@ package struct StartFailure: Error, CustomStringConvertible {
 }
 
 extension Process {
-    /// Whether no other process of its container is older. In a pod that shares its processes, its number is not 1.
+    /// Whether this is the oldest process of its container. With a shared process namespace, its PID is not 1.
     var isFirstOfContainer: Bool {
         let table = machine.processes
         return machine.isContainer

@@ -6,11 +6,11 @@ import Simulation
 package struct StandInHabits: Hashable, Sendable {
     /// What a server does on SIGTERM.
     package enum Ending: String, Sendable, CaseIterable {
-        /// It closes its ports, answers the open requests, and exits.
+        /// The server closes its ports, answers the open requests, and exits.
         case finish
-        /// It exits at once, which cuts the open requests off.
+        /// The server exits at once, which aborts the open requests.
         case exit
-        /// It serves until it is killed, as process 1 does without a handler.
+        /// The server runs until it is killed, as process 1 does without a handler.
         case ignore
     }
 
@@ -18,13 +18,13 @@ package struct StandInHabits: Hashable, Sendable {
     private static let endingVariable = "STANDIN_SIGTERM"
     private static let never = "never"
 
-    /// How long it takes until it listens; nil if it never does.
+    /// The time until the server listens; nil if it never listens.
     package var start: Duration? = .seconds(2)
     package var onSigterm = Ending.finish
 
     package init() {}
 
-    /// The habits that `start`, such as `10s`, and `onSigterm` name; nil leaves the usual one.
+    /// Parses `start`, such as `10s`, and `onSigterm`. A nil argument keeps the default.
     ///
     /// - Throws: A sentence that names the wrong value.
     package init(start: String?, onSigterm: String?) throws(AppletFailure) {
@@ -50,10 +50,10 @@ package struct StandInHabits: Hashable, Sendable {
             start: environment[Self.startVariable], onSigterm: environment[Self.endingVariable])
     }
 
-    /// `start` as an option or a variable has it.
+    /// `start` as the text of an option or an environment variable.
     package var startText: String { start.map(GoDuration.text) ?? Self.never }
 
-    /// The variables that give a stand-in these habits.
+    /// The environment variables that select these settings.
     package var variables: Environment {
         [Self.startVariable: startText, Self.endingVariable: onSigterm.rawValue]
     }

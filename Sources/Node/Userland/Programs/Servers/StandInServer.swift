@@ -11,10 +11,10 @@ package import Simulation
 /// ```
 /// Each answer names the pod, the image and its version.
 package struct StandInServer: Program {
-    /// What the image and the pod say about the application.
+    /// The description of the application, taken from the image and the pod.
     package struct Role: Sendable {
         package var ports: [Int] = []
-        /// Those of `ports` that speak TLS.
+        /// The ports in `ports` that use TLS.
         package var securePorts: [Int] = []
         /// True for an init container or a Job: it exits with 0 when a server would begin to listen.
         package var runsToEnd = false
@@ -22,7 +22,7 @@ package struct StandInServer: Program {
         package init() {}
     }
 
-    /// How long an answer takes, so that SIGTERM can find a request open.
+    /// How long a response takes. It is not zero, so that SIGTERM can interrupt a request.
     package static let answerTime: Duration = .milliseconds(20)
 
     private let image: String
@@ -70,7 +70,7 @@ package struct StandInServer: Program {
         return 0
     }
 
-    /// Lets SIGTERM close the ports, and end the process when the open requests have their answers.
+    /// On SIGTERM, closes the ports, and ends the process once the open requests are answered.
     private func finishOnSigterm(_ process: Process, _ listeners: [Listener]) {
         process.handle(.terminate) {
             for listener in listeners { listener.close() }
@@ -81,7 +81,7 @@ package struct StandInServer: Program {
         }
     }
 
-    /// Unlike `HTTPServer.serve`, it goes on with open connections after the port is closed.
+    /// Unlike `HTTPServer.serve`, keeps serving open connections after the port is closed.
     private func serve(_ listener: Listener, on port: Int, as process: Process) async {
         let simulation = process.simulation
         let identity =

@@ -3,7 +3,7 @@ import Encoding
 package import Machine
 import Simulation
 
-/// What the real server of an image does before it serves, and what it says if the kernel refuses.
+/// The steps that an image's real server takes at startup, and its errors if a step is denied.
 ///
 /// The steps are data in the image, so they also apply to images that are built on it. `StartUpStep` lists them.
 ///
@@ -50,7 +50,7 @@ package struct StartUp {
     private let steps: [StartUpStep]
     private var credentials: Credentials
 
-    /// `settings` are those of the server's configuration file; they come before its flags and variables.
+    /// `settings` come from the server's configuration file, and take precedence over its flags and variables.
     init(of program: String, _ process: Process, settings: [String: String] = [:]) {
         self.process = process
         self.settings = settings
@@ -61,7 +61,7 @@ package struct StartUp {
             .filter { (hasEntryPoint || !$0.isOfEntryPoint) && $0.applies(to: process) }
     }
 
-    /// Takes the steps up to the first required one that is refused, and logs each refusal. The step `listen` calls `listen`.
+    /// Runs the steps until a required step is denied, and logs each denial. The step `listen` calls `listen`.
     mutating func run(listen: () throws -> Void) async rethrows -> Outcome {
         for step in steps {
             if step.action == .listen { try listen() }
@@ -123,7 +123,7 @@ package struct StartUp {
         }
     }
 
-    /// The user `name`, if the process is root and `name` is not.
+    /// The user `name`, if the process runs as root and `name` is another user; otherwise nil.
     private func otherUser(_ name: String) -> SimulatedMachine.User? {
         guard credentials.user.id == 0 else { return nil }
         let name = value(of: name)
@@ -150,7 +150,7 @@ package struct StartUp {
         own(path)
     }
 
-    /// Checks that the file `path` can be created in its directory, if that exists.
+    /// Checks that the file `path` can be created. Skips the check if its directory is missing.
     private func checkWrite(_ path: String) throws(Refusal) {
         let directory = Path.parent(path)
         guard let status = try? process.files.stat(directory) else { return }
@@ -186,8 +186,8 @@ package struct StartUp {
     }
 }
 
-/// A server that takes its image's steps first.
-private struct StartingServer: Program {
+/// Wraps a server, and runs the startup steps of its image first.
+private struct ServerWithStartUp: Program {
     let name: String
     let server: any Program
 
@@ -204,13 +204,13 @@ private struct StartingServer: Program {
 }
 
 extension ProgramCatalog {
-    /// Makes the servers take the steps of their images. nginx does that itself, once it has read its configuration.
+    /// Wraps the servers in `ServerWithStartUp`. nginx runs its steps itself, after reading its configuration.
     package mutating func addStartUpSteps() {
         for name in [
             "apache", "cgi-server", "elasticsearch", "grafana", "httpd", "mongod", "mysqld",
             "postgres", "prometheus", "rabbitmq-server", "redis-server",
         ] {
-            self[name] = self[name].map { StartingServer(name: name, server: $0) }
+            self[name] = self[name].map { ServerWithStartUp(name: name, server: $0) }
         }
     }
 }

@@ -2,7 +2,7 @@ import API
 import Encoding
 import Machine
 
-/// One of the `steps` in a row of the image catalog. It has one action, with operands that blanks separate.
+/// One of the `steps` in a row of the image catalog: an action with space-separated operands.
 ///
 /// | field | meaning |
 /// | --- | --- |
@@ -66,7 +66,7 @@ struct StartUpStep: Equatable {
         [.chown, .setgid, .setuid].contains(action) ? action.rawValue.uppercased() : nil
     }
 
-    /// An operand, with the value that `setting` gives for the name at its start.
+    /// Expands a leading `${NAME:-DEFAULT}` in an operand, with the value from `setting`.
     static func expand(_ word: String, _ setting: (String) -> String?) -> String {
         guard word.hasPrefix("${"), let (inner, rest) = String(word.dropFirst(2)).splitOnce("}")
         else { return word }

@@ -7,9 +7,10 @@ import Simulation
 /// ```
 ///   /etc/apt/sources.list.d/*.list ──apt-get update──▶ /var/lib/apt/lists ──▶ what can be installed
 /// ```
-/// A host without that folder needs no repository, and has the packages of the newest minor version.
+/// A host without that folder needs no repository, and has the packages of the newest minor
+/// version.
 package struct AptSources {
-    /// What the repository serves as `Release.key`, and what `gpg --dearmor` makes of it.
+    /// The signing key as the repository serves it (`Release.key`), and after `gpg --dearmor`.
     package static let key = (
         armored:
             "-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nS3ViYXJpdW0=\n-----END PGP PUBLIC KEY BLOCK-----\n",
@@ -29,7 +30,7 @@ package struct AptSources {
         }
     }
 
-    /// Leaves the files that the installation guide and an update leave for `minor`.
+    /// Adds the repository for `minor`, as the installation guide and `apt-get update` would.
     package func subscribe(to minor: String) throws(FileError) {
         let keyring = "/etc/apt/keyrings/kubernetes-apt-keyring.gpg"
         try files.put(keyring, Self.key.binary)

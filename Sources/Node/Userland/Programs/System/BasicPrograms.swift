@@ -9,7 +9,7 @@ package struct SmallProgram: Applet {
 
     init(_ body: @escaping @Sendable (Call) async throws -> Int32) { self.init(Self.usage, body) }
 
-    /// `help` is how the program is called, for its own error messages.
+    /// `help` is the synopsis that the program's error messages show.
     package init(_ help: String, _ body: @escaping @Sendable (Call) async throws -> Int32) {
         self.help = help
         self.body = body
@@ -48,7 +48,7 @@ enum BasicPrograms {
                 let line =
                     (call.arguments.isEmpty ? "y" : call.arguments.joined(separator: " ")) + "\n"
                 let block = Array(repeating: line.bytes, count: 256).flatMap { $0 }
-                try await call.pour(into: call.process.output, isEndless: true) {
+                try await call.writeOrSpin(into: call.process.output, isEndless: true) {
                     while true {
                         try await call.process.output.write(block)
                         try await call.sleep(.microseconds(100))

@@ -2,7 +2,8 @@ import Encoding
 import Machine
 import Simulation
 
-/// What `date -d` and `touch -d` read: `@0`, `2026-01-02T03:04:05Z`, `Jan 2 03:04:05 2027 GMT`, `yesterday`, `2 hours ago`.
+/// Parses the dates of `date -d` and `touch -d`: `@0`, `2026-01-02T03:04:05Z`, `Jan 2 03:04:05 2027
+/// GMT`, `yesterday`, `2 hours ago`.
 struct DateText {
     private static let units = [
         "sec": 1, "second": 1, "min": 60, "minute": 60, "hour": 3600, "day": 86_400,
@@ -17,7 +18,7 @@ struct DateText {
 
     private init(time: CivilTime) { self.time = time }
 
-    /// What is left out is taken from `now`. BusyBox reads no words.
+    /// Missing fields are taken from `now`. BusyBox does not accept words such as `yesterday`.
     static func instant(_ text: String, from now: SimulatedInstant, _ call: Call) throws
         -> SimulatedInstant
     {
@@ -67,7 +68,7 @@ struct DateText {
         CivilTime.monthNames.firstIndex { word.hasPrefix($0.lowercased()) }.map { $0 + 1 }
     }
 
-    /// Takes one item; false if there is none.
+    /// Consumes one item of the date; false if `rest` does not start with one.
     private mutating func read(_ rest: inout Substring) throws -> Bool {
         func take<Output>(_ pattern: Regex<Output>, if isWanted: (Output) -> Bool = { _ in true })
             -> Output?
@@ -123,7 +124,7 @@ struct DateText {
         } else if let word = take(
             /(?:next |last )?(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*|[a-z]{1,2}[sd]t\b/)
         {
-            // Beside a date, the weekday says nothing new.
+            // A weekday is ignored if the text also has a date.
             guard !word.contains(/[sd]t$|\s/), hasDay || rest.contains(/\d{4}/) else {
                 throw AppletFailure.unsupported("'\(word)' in a date")
             }

@@ -60,7 +60,7 @@ struct PrintenvProgram: Applet {
 }
 
 extension Environment {
-    /// `NAME=VALUE` for each variable, which the current program has then read.
+    /// `NAME=VALUE` for each variable. Also records that the current program has read them.
     fileprivate func listing() -> [String] {
         map { name, value in
             TypedWork.noteRead(.variable(name: name, value: value))

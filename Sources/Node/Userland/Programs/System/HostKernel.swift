@@ -33,7 +33,7 @@ package struct HostKernel: Sendable {
 
     package var isBare: Bool { files.exists(Self.moduleList) }
 
-    /// Gives the kernel of a bare machine what `/etc` asks for, and nothing else.
+    /// Resets the kernel of a bare machine to the configuration in `/etc`.
     package func boot() throws(FileError) {
         if files.exists("/proc/sys") { try files.removeAll("/proc/sys") }
         try files.put(Self.moduleList, "")
@@ -59,7 +59,7 @@ package struct HostKernel: Sendable {
         }
     }
 
-    /// Without empty lines and comments.
+    /// The lines of the files, without empty lines and comments.
     private func lines(of paths: [String]) -> [String] {
         paths.flatMap { TextFile.lines(files.text($0) ?? "") }.map(\.trimmed).filter {
             !$0.isEmpty && !"#;".contains($0.prefix(1))
@@ -68,7 +68,7 @@ package struct HostKernel: Sendable {
 
     // MARK: - Settings
 
-    /// Nil if the kernel has no such setting. `name` has dots or slashes.
+    /// The value of a setting, or nil if it is unknown. `name` may use dots or slashes.
     package func value(of name: String) -> String? {
         files.text(Self.path(of: name))?.trimmed
             ?? (isBare ? nil : Self.standard[name.replacing("/", with: ".")])

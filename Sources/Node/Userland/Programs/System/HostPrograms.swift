@@ -92,7 +92,7 @@ enum HostPrograms {
         }
     }
 
-    /// Shows how a program is called: there are no manual pages.
+    /// Prints a program's usage text, because there are no manual pages.
     private static func man(_ call: Call) async throws -> Int32 {
         var words = call.arguments.filter { !$0.hasPrefix("-") }
         if words.count > 1, Int(words[0]) != nil { words.removeFirst() }

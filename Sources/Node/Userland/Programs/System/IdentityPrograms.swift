@@ -71,8 +71,8 @@ struct IDProgram: Applet {
         return 0
     }
 
-    /// `nnp`: a program that belongs to root and runs as its owner (mode 4755), unless the container
-    /// may not gain privileges. It says who it is.
+    /// `nnp`: prints its effective UID. It is setuid root (mode 4755), which has no effect if the
+    /// container may not gain privileges.
     static let effectiveUser: @Sendable (Call) async throws -> Int32 = { call in
         let machine = call.process.machine
         let path = call.process.resolve(call.process.arguments.first ?? "")

@@ -2,7 +2,7 @@ import Encoding
 import Machine
 import Simulation
 
-/// `sysctl`, `modprobe`, `swapoff` and the others with which guides prepare a node.
+/// `sysctl`, `modprobe`, `swapoff` and other programs that guides use to prepare a node.
 ///
 /// Differs: except on bare machines, a host's kernel has no swap, and always has the modules and settings that
 /// Kubernetes needs. `sysctl` keeps another value, and says that its effect is not simulated.

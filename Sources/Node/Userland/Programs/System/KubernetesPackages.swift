@@ -12,10 +12,10 @@ struct KubernetesPackages {
     static let names = ["kubeadm", "kubectl", "kubelet"]
     private static let holds = "/var/lib/dpkg/held"
     private let call: Call
-    /// Without `v`. Order: ascending.
+    /// The versions, without a leading `v`. Order: ascending.
     private let versions: [String]
 
-    /// Nil in a container.
+    /// Returns nil in a container.
     init?(_ call: Call) {
         let others = call.process.machine.programs.names.filter { $0.hasPrefix("kubeadm-v") }
         if others.isEmpty { return nil }
@@ -46,7 +46,6 @@ struct KubernetesPackages {
         return (name, String(rest.dropFirst().prefix { $0 != "-" && $0 != "*" }))
     }
 
-    /// The version of the program that is there.
     func installed(_ name: String) -> String? {
         guard let text = call.files.text("/usr/bin/" + name) else { return nil }
         if name == "kubectl" { return versions.last }
@@ -83,7 +82,7 @@ struct KubernetesPackages {
         return version
     }
 
-    /// - Throws: For a `NAME=VERSION` that apt refuses. It wants the whole version, as in
+    /// - Throws: If apt would refuse `NAME=VERSION`. apt needs the full version, as in
     ///   `1.36.4-1.1`, or a pattern.
     func checkVersion(in word: String, mayDowngrade: Bool) throws {
         guard let (name, wanted) = Self.parse(word), let (_, text) = word.halves(at: "=") else {
@@ -125,7 +124,7 @@ struct KubernetesPackages {
         if isNew { try await PackageManager.setUp(name, call) }
     }
 
-    /// The installed packages of which the repositories have a newer version.
+    /// The installed packages that have a newer version in the repositories.
     var upgradable: [(name: String, from: String, to: String)] {
         Self.names.compactMap { name in
             guard let from = installed(name), let to = offered.last, from < to else { return nil }

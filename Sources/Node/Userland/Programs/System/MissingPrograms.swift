@@ -1,11 +1,11 @@
 package import Machine
 import Simulation
 
-/// Programs that courses use and Kubarium lacks. The shell says so, and what to use instead.
+/// Programs that courses use and Kubarium lacks. The shell reports this and names an alternative.
 ///
 /// They have no files, so that `command -v` does not find them.
 package enum MissingPrograms {
-    /// By program.
+    /// What to use instead of each program.
     static let advice: [String: String] = [
         ("minikube", "to get it, type exit, and then: kubarium --profile minikube"),
         (
@@ -49,7 +49,7 @@ package enum MissingPrograms {
         for name in entry.0.split(separator: " ") { table[String(name)] = entry.1 }
     }
 
-    /// What a server has and Kubarium's hosts lack.
+    /// Programs that a typical server has and Kubarium's hosts lack.
     private static let usual = Set(
         """
         arch b2sum base32 basenc cal chage chattr chcon chroot chrt cksum col colrm cpio crontab csplit diff3 dircolors dmesg ed ethtool factor fdisk file findmnt
@@ -58,7 +58,7 @@ package enum MissingPrograms {
         socat ssh-copy-id ssh-keygen stdbuf strace stty su sum taskset timedatectl tsort ufw unexpand unlink unshare userdel usermod users vdir view vmstat w wall whereis who zgrep zless
         """.split(whereSeparator: \.isWhitespace))
 
-    /// Those of them that BusyBox and Debian's images both have, and so every image with a shell.
+    /// The missing programs that every real image with a shell has (BusyBox and Debian).
     private static let ofEveryImage = Set(
         "chroot cksum factor flock getopt logger mkfifo mknod mountpoint nice renice setsid stty su sum unlink unshare"
             .split(separator: " "))
@@ -70,7 +70,8 @@ package enum MissingPrograms {
         "amqp-get": "amqp-tools", "amqp-consume": "amqp-tools",
     ]
 
-    /// What to say instead of "not found"; nil if the real machine would not have `name` either.
+    /// The message to print instead of "not found"; nil if the real machine would not have the
+    /// command either.
     package static func refusal(of command: String, on machine: SimulatedMachine) -> String? {
         let name =
             ["/usr/bin", "/bin"].contains(Path.parent(command)) ? Path.name(command) : command
@@ -85,7 +86,7 @@ package enum MissingPrograms {
         return "\(name): not supported by Kubarium" + (advice[name].map { "; " + $0 } ?? "")
     }
 
-    /// The same for the program that the first line of the script at `path` names.
+    /// Like `refusal(of:on:)`, for the interpreter in the `#!` line of the script at `path`.
     static func refusal(ofInterpreterOf path: String, _ process: Process) -> String? {
         let start =
             TypedWork.apart { try? process.files.read(path) }?.prefix(256).dropFirst(2) ?? []

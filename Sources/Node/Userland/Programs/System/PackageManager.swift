@@ -6,13 +6,13 @@ import Machine
 /// Differs: package managers download nothing, and say so. Only kubeadm and kubelet change with the version that is installed, and
 /// only Kubernetes' own packages need a repository.
 package struct PackageManager: Applet {
-    /// What a host's catalog calls the program that gives a new package its services and other files.
+    /// The name of the host program that installs a new package's services and other files.
     package static let setUpProgram = "postinst"
     package static let usage =
         "update | list | show PACKAGE... | install PACKAGE... | remove PACKAGE..."
     static let names = ["apt-get", "apt", "yum", "dnf", "apk"]
 
-    /// The first line has the options that change what a command does. The others hold anyway: Kubarium asks no question,
+    /// The options in the first line have an effect. The others are ignored: Kubarium asks no questions,
     /// downloads nothing, and its packages have no dependencies, documentation or configuration files.
     private static let options = """
         upgradable only-upgrade allow-change-held-packages y,yes,assume-yes,assumeyes force-yes allow-downgrades
@@ -23,7 +23,7 @@ package struct PackageManager: Applet {
         a,all-versions,showduplicates nodocs purge
         """
 
-    /// `NAMES=PROGRAMS` for packages that are not called like their one program.
+    /// `NAMES=PROGRAMS` for each package whose programs are not named after it.
     private static let contents = """
         dnsutils,bind-utils,bind-tools,bind9-dnsutils=dig,nslookup iputils,iputils-ping=ping
         iproute,iproute2=ip,ss net-tools=ifconfig,netstat,route procps,procps-ng=ps,top,free,watch
@@ -133,7 +133,7 @@ package struct PackageManager: Applet {
         return 0
     }
 
-    /// Prints the version that `install` would take, or the programs of a package that has no versions.
+    /// Prints the version that `install` would choose, or the programs of a package that has no versions.
     private func show(_ package: String, _ call: Call) async throws {
         if let (name, wanted) = KubernetesPackages.parse(package),
             let versioned = KubernetesPackages(call)
@@ -205,7 +205,7 @@ package struct PackageManager: Applet {
         try await Self.setUp(package, call)
     }
 
-    /// Lets a host finish the installation of `package`.
+    /// Runs the host's post-installation program for `package`, if the host has one.
     static func setUp(_ package: String, _ call: Call) async throws {
         let machine = call.process.machine
         guard let program = machine.programs[setUpProgram] else { return }

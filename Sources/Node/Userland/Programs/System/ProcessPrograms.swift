@@ -66,7 +66,7 @@ enum ProcessPrograms {
             (name, SmallProgram { _ in throw AppletFailure(reason) } as any Program)
         }
 
-    /// Programs that people try and that have no meaning here.
+    /// Programs that learners try and that the simulation cannot support.
     private static let refused: [(String, String)] = [
 
         ("ssh", "containers cannot log in to machines; use ssh on the master"),
@@ -187,7 +187,7 @@ enum ProcessPrograms {
         return 0
     }
 
-    /// Every machine was started the day before the cluster's clock begins.
+    /// Every machine booted on the day before the cluster's clock starts.
     private static let bootInstant =
         CivilTime(year: 2023, month: 3, day: 14, hour: 22, minute: 10).instant
 

@@ -69,7 +69,7 @@ struct PsProgram: Applet {
 
     private func cell(_ key: Substring, _ entry: ProcessTable.Entry, _ call: Call) -> String {
         let used = call.work(of: entry)?.used ?? 0
-        // As in procps: the share of its whole life, and none in its first second.
+        // As in procps, %CPU is the average since the process started, and 0 in its first second.
         let life = entry.started.duration(to: call.simulation.now).inSeconds
         let seconds = Int(used)
         let permille = life >= 1 ? Int(used * 1000 / life) : 0

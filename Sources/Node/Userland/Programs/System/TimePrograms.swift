@@ -23,7 +23,7 @@ struct SleepProgram: Applet {
             }
             total += seconds
         }
-        // Two hundred years are for ever, and still fit the clock.
+        // Cap the time at 200 years, so that it does not overflow the clock.
         try await call.sleep(.seconds(min(total, 200 * 365 * 86_400)))
         return 0
     }
@@ -87,7 +87,7 @@ struct DateProgram: Applet {
                 format ?? "%a %b %e %T %Z %Y"))
     }
 
-    /// All machines have the cluster's clock, so none can set it. BusyBox exits with 0 when the kernel refuses.
+    /// The error for `date -s`: all machines share one clock. BusyBox exits with 0 when the kernel refuses.
     private func failureToSet(_ call: Call) -> AppletFailure {
         call.process.credentials.capabilities.contains(.systemTime)
             ? .unsupported("setting the clock")
@@ -96,7 +96,7 @@ struct DateProgram: Applet {
     }
 }
 
-/// strftime(3).
+/// Formats times like strftime(3).
 package enum TimeFormat {
     private static let days = [
         "Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday",
@@ -133,7 +133,7 @@ package enum TimeFormat {
         return result
     }
 
-    /// From 0.
+    /// The day of the year, counted from 0.
     private static func dayOfYear(_ time: CivilTime) -> Int {
         Int(
             time.secondsSinceEpoch
@@ -213,7 +213,7 @@ extension Process {
     /// Unit: seconds east of UTC.
     package var secondsFromUTC: Int { zoneOfTZ ?? machine.secondsFromUTC }
 
-    /// The machine's zone without TZ; nil if TZ names one that is not known here.
+    /// The UTC offset of `$TZ`, or of the machine if it is unset; nil for an unknown zone.
     var zoneOfTZ: Int? {
         switch environment["TZ"] {
         case nil: machine.secondsFromUTC

@@ -1,7 +1,7 @@
 import Machine
 import Simulation
 
-/// `watch`: runs a command again and again, each time on an empty screen.
+/// `watch`: runs a command repeatedly, and clears the screen before each run.
 struct WatchProgram: Applet {
     static let usage = "[-n SEC] [-t] PROG ARGS"
 
@@ -28,12 +28,12 @@ struct WatchProgram: Applet {
             ) { error in
                 AppletFailure("can't execute 'sh': \(error.text)", status: error.exitCode)
             }
-            // Less than a tenth of a second is raised to it. Source: procps watch(1).
+            // The minimum interval is 0.1 seconds. Source: procps watch(1).
             try await call.sleep(.seconds(max(0.1, seconds)))
         }
     }
 
-    /// The interval and the command on the left, the time at the end of a usual window.
+    /// The header line: the interval and the command on the left, and the time on the right.
     private func header(_ call: Call, _ command: String, _ seconds: Double) -> String {
         let digits = FloatText.render(seconds, kind: UInt8(ascii: "f"), precision: 1)
         let time = TimeFormat.render(

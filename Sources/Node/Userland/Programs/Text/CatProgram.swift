@@ -13,10 +13,12 @@ struct CatProgram: Applet {
         var printer = LinePrinter(options)
         return try await call.forEach(options.operands.isEmpty ? ["-"] : options.operands) { name in
             let source = try call.open(name)
-            try await call.pour(into: call.process.output, isEndless: source is EndlessSource) {
+            try await call.writeOrSpin(
+                into: call.process.output, isEndless: source is EndlessSource
+            ) {
                 while let bytes = try await source.read(upTo: 65_536) {
                     try await call.write(options.given.isEmpty ? bytes : printer.render(bytes))
-                    // What comes from a terminal or a pipe is shown as it comes.
+                    // Flush, so that input from a terminal or a pipe appears at once.
                     try await call.flush()
                 }
             }
@@ -27,7 +29,7 @@ struct CatProgram: Applet {
     private struct LinePrinter {
         let numbers, skipsBlank, squeezes, showsEnds, showsTabs, showsControl: Bool
         var line = 1
-        /// How many have come in a row; the start of the input counts as one.
+        /// The number of consecutive newlines. The start of the input counts as one.
         var newlines = 1
 
         init(_ options: Options) {

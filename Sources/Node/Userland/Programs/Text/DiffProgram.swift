@@ -31,7 +31,7 @@ struct DiffProgram: Applet {
         }
     }
 
-    /// Whether both are the same.
+    /// Compares two files or directories, and returns whether they are equal.
     private func compare(_ names: [String], depth: Int, _ call: Call, _ options: Options)
         async throws -> Bool
     {
@@ -117,7 +117,7 @@ struct DiffProgram: Applet {
         return isSame
     }
 
-    /// What counts of a line.
+    /// The line as it is compared, without the differences that the options ignore.
     private func key(_ line: String, _ options: Options) -> [UInt8] {
         var bytes = options.has("i") ? line.bytes.map(\.lowered) : line.bytes
         if options.has("strip-trailing-cr"), bytes.last == .carriageReturn { bytes.removeLast() }

@@ -19,7 +19,7 @@ struct DigestProgram: Applet {
                 "the --\(option) option is meaningful only when verifying checksums",
                 showsUsage: true)
         }
-        return try await call.forEachFile(options.operands, sumsUp: true) { name, content in
+        return try await call.forEachFile(options.operands, spinsIfEndless: true) { name, content in
             try await call.print(
                 "\(digest.hex(content)) \(options.last(of: "b", "t") == "b" ? "*" : " ")\(name)")
         }

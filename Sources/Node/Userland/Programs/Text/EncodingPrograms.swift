@@ -30,7 +30,7 @@ enum EncodingPrograms {
         return 0
     }
 
-    /// Prints what can be decoded, also before a failure: people decode tokens that lack their padding.
+    /// Prints the decoded bytes even if an error follows, because learners decode tokens without padding.
     private static func decode(_ content: [UInt8], skipsGarbage: Bool, _ call: Call) async throws
         -> Int32
     {
@@ -64,7 +64,8 @@ enum EncodingPrograms {
         bytes.reversed().reduce(0) { $0 << 8 | UInt64($1) }
     }
 
-    /// The input from the option `skip` on, at most as long as the option `limit` says. Indices are offsets in it.
+    /// The part of the input that the options named `skip` and `limit` select. Its indices are
+    /// offsets in the whole input.
     private static func input(_ call: Call, _ options: Options, skip: String, limit: String)
         async throws -> ArraySlice<UInt8>
     {
@@ -76,7 +77,7 @@ enum EncodingPrograms {
             options.number(limit) ?? .max)
     }
 
-    /// Prints rows; a run of equal ones becomes `*` unless `-v` is given.
+    /// Prints rows. Repeated rows are replaced by `*` unless `-v` is given.
     private static func dump(
         _ bytes: ArraySlice<UInt8>, width: Int = 16, _ call: Call, _ options: Options,
         _ render: (ArraySlice<UInt8>) -> String
@@ -204,14 +205,14 @@ enum EncodingPrograms {
 }
 
 extension RandomAccessCollection where Index == Int {
-    /// One after another, each of `size` elements but the last.
+    /// Splits into pieces of `size` elements. The last piece may be shorter.
     func pieces(of size: Int) -> [SubSequence] {
         stride(from: startIndex, to: endIndex, by: size).map { self[$0...].prefix(size) }
     }
 }
 
 extension String {
-    /// With zeros behind its sign, up to `width` characters.
+    /// Inserts zeros after the sign, to reach `width` characters.
     func zeroPadded(_ width: Int) -> String {
         (hasPrefix("-") ? "-" : "") + String(repeating: "0", count: Swift.max(0, width - count))
             + trimmingPrefix("-")

@@ -1,7 +1,7 @@
 import Patterns
 import Simulation
 
-/// `expr`: one expression, each word an argument.
+/// `expr`: evaluates an expression whose tokens are the arguments.
 struct ExprProgram: Applet {
     static let usage = "EXPRESSION"
 
@@ -14,7 +14,7 @@ struct ExprProgram: Applet {
     }
 }
 
-/// Evaluates the words of `expr` by recursive descent, the loosest operator first.
+/// Evaluates the words of `expr` by recursive descent, from the lowest precedence to the highest.
 ///
 /// ```
 ///   |   &   = == != < <= > >=   + -   * / %   STRING : REGEX
@@ -26,7 +26,7 @@ struct ExprExpression {
 
     init(_ words: [String]) { self.words = words[...] }
 
-    /// - Throws: An `AppletFailure` of status 2 for whatever is wrong.
+    /// - Throws: An `AppletFailure` with status 2 for any error.
     mutating func evaluate() throws(AppletFailure) -> String {
         let value = try either()
         guard words.isEmpty else { throw Self.syntaxError }
@@ -129,7 +129,7 @@ struct ExprExpression {
         return left
     }
 
-    /// The first group, or the length of what matched from the start on.
+    /// Matches at the start of `value`. Returns the first group, or else the length of the match.
     private static func match(_ value: String, _ pattern: String) throws(AppletFailure) -> String {
         do throws(RegularExpression.Failure) {
             let expression = try RegularExpression(

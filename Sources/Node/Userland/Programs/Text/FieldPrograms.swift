@@ -11,7 +11,7 @@ enum FieldPrograms {
         ("paste", SmallProgram("[-s] [-d LIST] [FILE]...", paste)),
         ("comm", SmallProgram("[-123] FILE1 FILE2", comm)),
     ]
-    /// BusyBox lacks it.
+    /// BusyBox has no `join`.
     static let join = SmallProgram(
         "[-i] [-t CHAR] [-1,2,j FIELD] [-a,v FILE] FILE1 FILE2", joinFiles)
 
@@ -47,7 +47,7 @@ enum FieldPrograms {
             guard unit != "f" || line.contains(delimiter) else {
                 return options.has("s") ? () : try await call.write(line + [end])
             }
-            // GNU's counts bytes also for -c.
+            // GNU cut counts bytes even with -c.
             let parts =
                 unit == "f"
                 ? line.split(separator: delimiter, omittingEmptySubsequences: false)
@@ -106,7 +106,7 @@ enum FieldPrograms {
         return 0
     }
 
-    /// A set of `tr`: `a-z`, `[:upper:]`, `\n`, `[x*]`, which fills up to `length`.
+    /// Expands a set of `tr`, such as `a-z`, `[:upper:]` or `\n`. `[x*]` pads the set to `length`.
     private static func members(_ word: String, length: Int) throws -> [UInt8] {
         var rest = word.bytes[...]
         var result = [UInt8]()
@@ -157,12 +157,14 @@ enum FieldPrograms {
         var columns = [[ArraySlice<UInt8>]]()
         var dashes = 0
         for name in names {
-            // Several dashes take turns at standard input.
-            let turns = options.has("s") ? 1 : names.count { $0 == "-" }
+            // Several `-` operands read the lines of standard input alternately.
+            let readers = options.has("s") ? 1 : names.count { $0 == "-" }
             columns.append(
                 name == "-"
-                    ? stride(from: exchange(&dashes, with: dashes + 1), to: input.count, by: turns)
-                        .map { input[$0] } : try await call.content(name).lines)
+                    ? stride(
+                        from: exchange(&dashes, with: dashes + 1), to: input.count, by: readers
+                    )
+                    .map { input[$0] } : try await call.content(name).lines)
         }
         let height: Int = columns.map(\.count).max() ?? 0
         let rows: [[ArraySlice<UInt8>]] =

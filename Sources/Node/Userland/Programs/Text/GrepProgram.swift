@@ -120,7 +120,7 @@ struct GrepProgram: Applet {
             wholeWords = options.has("w")
             wholeLines = options.has("x")
             showsOnlyMatch = options.has("o")
-            // `auto` stays plain, so that a screen's text does not depend on an alias.
+            // `auto` gives no color, so that the output does not depend on an alias.
             isColored =
                 try options.choice(
                     "color", ["": false, "auto": false, "never": false, "always": true]) ?? false

@@ -10,7 +10,7 @@ struct HeadProgram: Applet {
         let options = try Options(call, Self.table, digits: "n")
         let unit = options.last(of: "n", "c") ?? "n"
         let count = try Self.count(options[unit] ?? "10")
-        var titles = Titles(options)
+        var titles = FileHeaders(options)
         return try await call.forEach(options.operands.isEmpty ? ["-"] : options.operands) { name in
             let source = try call.open(name)
             try await call.write(titles.title(name))
@@ -22,7 +22,7 @@ struct HeadProgram: Applet {
                             .count))
             }
             var left = count
-            // What follows in a file is left for the next program: `(head -1; cat) < FILE`.
+            // Leave the rest of a file for the next program, as in `(head -1; cat) < FILE`.
             while left > 0,
                 let bytes = try await source.read(
                     upTo: unit == "c" || name == "-" && source is FixedSource ? left : 4096)
@@ -57,7 +57,7 @@ struct HeadProgram: Applet {
     }
 
     /// `==> NAME <==` before each of several files.
-    struct Titles {
+    struct FileHeaders {
         private let isWanted: Bool
         private var last: String?
 
@@ -95,11 +95,11 @@ struct TailProgram: Applet {
         let count = abs(try HeadProgram.count(word))
         let end = unit == "c" ? nil : options.lineEnd
         var sizes = [String: Int]()
-        var titles = HeadProgram.Titles(options)
+        var titles = HeadProgram.FileHeaders(options)
         let status = try await call.forEach(options.operands.isEmpty ? ["-"] : options.operands) {
             name in
             guard word.hasPrefix("+") else {
-                // One line without an end: courses use it to run out of memory.
+                // /dev/zero is one endless line. Courses use it to run out of memory.
                 if name == "/dev/zero", unit == "n" {
                     try call.process.allocate(.max)
                     throw AppletFailure("memory exhausted")
@@ -129,7 +129,7 @@ struct TailProgram: Applet {
         guard let pause = SleepProgram.seconds(options["s"] ?? "1"), pause < 1e9 else {
             throw AppletFailure("invalid number '\(options["s"] ?? "")'")
         }
-        // Only -F looks for a file that is not there yet.
+        // Only -F waits for a file that does not exist yet.
         let names = options.operands.filter { $0 != "-" && (sizes[$0] != nil || waits) }
         let looks = Routine(call.simulation, every: .seconds(max(pause, 0.1)))
         try await call.flush()
@@ -148,7 +148,7 @@ struct TailProgram: Applet {
         return status
     }
 
-    /// The last `count` lines; bytes if they have no `end`.
+    /// The last `count` lines, or the last `count` bytes if `end` is nil.
     static func last(_ count: Int, of content: [UInt8], end: UInt8?) -> ArraySlice<UInt8> {
         guard let end, count > 0 else { return content.suffix(count) }
         var left = count

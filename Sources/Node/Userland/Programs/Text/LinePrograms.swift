@@ -27,7 +27,8 @@ enum LinePrograms {
         var rows: [(counts: [Int], name: String)] = []
         var size = 0
         var hasPipe = false
-        let status = try await call.forEachFile(options.operands, sumsUp: true) { name, content in
+        let status = try await call.forEachFile(options.operands, spinsIfEndless: true) {
+            name, content in
             size += content.count
             hasPipe =
                 hasPipe || name == "-" && !(call.process.input is FixedSource)
@@ -52,7 +53,7 @@ enum LinePrograms {
                     }, " total"
                 ))
         }
-        // GNU's is as wide as the files' size needs, and 7 where it cannot know that.
+        // GNU wc takes the column width from the file sizes, and uses at least 7 for a pipe.
         let width =
             columns.count == 1 && options.operands.count < 2
             ? 0 : !call.isGNU ? 9 : max(hasPipe ? 7 : 1, String(size).count)
@@ -274,8 +275,8 @@ enum LinePrograms {
         return status
     }
 
-    /// `more` and `less` hand everything on; the prompt holds it back and pages it on the learner's
-    /// own screen, so that a recording does not depend on anybody's window. Its pager always does what -R, -F and -X ask for.
+    /// `more` and `less` copy their input unchanged. The prompt then pages it on the learner's screen, so that
+    /// a recording does not depend on the window size. The prompt's pager always behaves as with -R, -F and -X.
     private static func pager(_ call: Call) async throws -> Int32 {
         try await call.forEachFile(Options(call.arguments, table: "R r F X").operands) {
             _, content in try await call.write(content)

@@ -5,7 +5,7 @@ import Simulation
 /// `seq` and `numfmt`.
 enum NumberPrograms {
     static let seq = SmallProgram("[-w] [-s SEP] [-f FORMAT] [FIRST [INC]] LAST") { call in
-        // A negative number is no option.
+        // Do not parse a negative number as an option.
         let words = call.arguments.map { $0.wholeMatch(of: /-[0-9.]+/) == nil ? $0 : " " + $0 }
         let options = try Options(words, table: "w,equal-width s,separator= f,format=")
         try options.expectOperands(1...3)
@@ -36,7 +36,7 @@ enum NumberPrograms {
                 places > 0 ? 0 : max(texts[0].count, texts[texts.count - 1].count))
         let separator = options["s"] ?? "\n"
         let count = Int(max(0, min((end - start) / step + 1e-9 + 1, 1e18)))
-        // Many at a time: `seq 1 100000000` is asked for.
+        // Write in blocks for speed, because learners run `seq 1 100000000`.
         for first in stride(from: 0, to: count, by: 2048) {
             var block = ""
             for index in first..<min(first + 2048, count) {

@@ -1,6 +1,6 @@
 /// One `-k` of `sort`, or the flags that hold for the whole line: what is compared, and how.
 struct SortKey {
-    /// What a key makes of a line; each line's is computed once.
+    /// The value of this key for one line. It is computed once per line.
     struct Value {
         var numbers: (Double, Double) = (0, 0)
         var bytes: [UInt8] = []
@@ -14,10 +14,10 @@ struct SortKey {
 
     var isReversed: Bool { flags.contains("r") }
 
-    /// The whole line.
+    /// A key that compares the whole line.
     init(flags: Set<Character>) { self.flags = flags }
 
-    /// Reads `2`, `2,3n`, `1.3,1.5r`; without flags of its own it takes those of `global`.
+    /// Parses `2`, `2,3n` or `1.3,1.5r`. A key without flags inherits the flags of `global`.
     init(_ word: String, global: SortKey) throws(AppletFailure) {
         flags = Set(word.filter(\.isLetter))
         let places = word.filter { !$0.isLetter }.split(separator: ",").map {
@@ -85,7 +85,7 @@ struct SortKey {
         return isReversed ? -result : result
     }
 
-    /// The part of a line that this key looks at. Without a separator a field begins with the blanks before it.
+    /// The part of a line that this key compares. Without a separator, a field includes its leading blanks.
     private func part(_ line: ArraySlice<UInt8>, _ separator: UInt8?) -> ArraySlice<UInt8> {
         func skipField(_ rest: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
             separator == nil
@@ -108,7 +108,7 @@ struct SortKey {
         return line[first..<max(first, last)]
     }
 
-    /// `1.9` before `1.10`: runs of digits are compared as numbers; letters come before other signs, and `~` first.
+    /// Version order: `1.9` before `1.10`. Digits compare as numbers, letters before other characters, and `~` first.
     static func versionOrder(_ left: ArraySlice<UInt8>, _ right: ArraySlice<UInt8>) -> Int {
         func ranks(_ bytes: ArraySlice<UInt8>) -> [Int] {
             var rest = bytes

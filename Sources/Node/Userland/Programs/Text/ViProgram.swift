@@ -5,23 +5,23 @@ package import Simulation
 
 /// A file that an editor is to open on the learner's screen.
 package struct EditRequest: Sendable {
-    /// As typed: `vi`, `vim`, `nano` or `edit`.
+    /// The editor's name as it was typed: `vi`, `vim`, `nano` or `edit`.
     package let program: String
     /// The file as typed, and its full path.
     package let name: String
     package let path: String
     /// Nil for a new file.
     package let contents: [UInt8]?
-    /// What `+5` and `-c` ask for.
+    /// The editor commands from arguments such as `+5` and `-c`.
     package let commands: [String]
     /// The lines of the machine's `~/.vimrc`; only for Kubarium's own vi.
     package let startup: [String]
     package let isReadOnly: Bool
     /// The editor's process, through which it reads other files.
     package let process: Process
-    /// Set by the terminal.
+    /// Whether the file is on the master. The terminal sets this.
     package var isOnMaster = false
-    /// The editor calls it for each file that it saves, its own or another. Set by the terminal.
+    /// The editor calls this for each file that it saves. The terminal sets it.
     package var save: @Sendable (_ path: String, _ contents: [UInt8]) -> Void = { _, _ in }
 
     /// The contents of a file on the editor's machine.
@@ -40,7 +40,7 @@ package struct EditRequest: Sendable {
 /// What an editor has saved.
 package struct EditResult: Sendable {
     package var contents: [UInt8]
-    /// From `:w OTHER`.
+    /// The files saved with `:w OTHER`.
     package var otherFiles: [(path: String, contents: [UInt8])]
 
     package init(contents: [UInt8], otherFiles: [(path: String, contents: [UInt8])]) {
@@ -49,9 +49,9 @@ package struct EditResult: Sendable {
     }
 }
 
-/// A terminal behind which somebody can edit a file.
+/// A terminal at which the user can edit a file.
 package protocol EditingTerminal: Terminal {
-    /// What was saved; nil if there is no screen. `isShown` says that the terminal will show it.
+    /// Returns what the user saved; nil without a screen. With `isShown`, the text is printed.
     func edit(_ request: EditRequest, isShown: Bool) -> EditResult?
 }
 
@@ -69,7 +69,7 @@ package struct ViProgram: Applet {
         let words = call.arguments.flatMap {
             $0.hasPrefix("+") ? ["-c", $0 == "+" ? "$" : String($0.dropFirst())] : [$0]
         }
-        // vi keeps no swap file (-n), and nano wraps no lines (-w).
+        // The accepted flags need no code: vi has no swap file (-n), and nano wraps no lines (-w).
         let options = try Options(words, table: call.name.hasPrefix("vi") ? "e E s n R c=" : "w c=")
         guard options.operands.count == 1 else {
             throw AppletFailure(
@@ -118,7 +118,7 @@ package struct ViProgram: Applet {
         return 0
     }
 
-    /// Unlike on a screen, the first error ends the run: nobody would see it.
+    /// Runs vi without a screen. The first error ends the run, because nobody could react to it.
     private func script(
         _ name: String, _ contents: [UInt8]?, _ startup: [String], _ call: Call, _ options: Options
     ) async throws -> Int32 {

@@ -1,7 +1,7 @@
 import Machine
 import Simulation
 
-/// `xargs`: words of the input as arguments of a program.
+/// `xargs`: runs a program with the words of the input as arguments.
 struct XargsProgram: Applet {
     static let usage = "[-0rt] [-a FILE] [-d CHAR] [-n N] [-L N] [-P N] [-I STR] [PROG ARGS]"
 
@@ -65,7 +65,7 @@ struct XargsProgram: Applet {
         return worst
     }
 
-    /// The words of a line, with quotes and backslashes. Unless it `splits`, only blanks in front are dropped.
+    /// Splits a line into words, honoring quotes and backslashes. Without `splits`, only leading blanks are dropped.
     static func words(_ line: some Sequence<UInt8>, splits: Bool = true) throws -> [String] {
         var rest = Array(line).drop(while: \.isBlank)
         var words = [String]()

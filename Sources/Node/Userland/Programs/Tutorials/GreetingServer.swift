@@ -3,10 +3,10 @@ import Machine
 import PodNetwork
 import Simulation
 
-/// The small web servers of tutorials: each answer says which pod gave it, and of which version.
+/// The small web servers of tutorials. Each response names the pod and the version.
 struct GreetingServer: Program {
-    /// What is known when a request is answered.
-    struct Visit: Sendable {
+    /// The data from which a response is built.
+    struct ReceivedRequest: Sendable {
         var process: Process
         var request: HTTPRequest
         var connection: Connection
@@ -14,16 +14,16 @@ struct GreetingServer: Program {
         var host: String { process.machine.hostname }
     }
 
-    /// Where it listens, unless `portVariable` says otherwise.
+    /// The port on which the server listens, unless `portVariable` sets another.
     let port: Int
     var portVariable = "PORT"
-    /// Whether it reads `--port`. It then names its other flags as not simulated.
+    /// Whether the server reads `--port`. If so, it reports its other flags as not simulated.
     var hasFlags = false
     /// The processor time that an answer takes.
     var cost: Duration?
-    /// Its first line.
+    /// The line that the server logs at startup.
     let start: @Sendable (_ port: Int) -> String
-    let answer: @Sendable (Visit) -> String
+    let answer: @Sendable (ReceivedRequest) -> String
 
     func run(_ process: Process) async -> Int32 {
         let flags = AgnhostFlags(hasFlags ? process.arguments.dropFirst() : [])
@@ -43,14 +43,14 @@ struct GreetingServer: Program {
                 try? await process.work.compute(cost)
             }
             let response = HTTPResponse.text(
-                answer(Visit(process: process, request: request, connection: connection)))
+                answer(ReceivedRequest(process: process, request: request, connection: connection)))
             return cost == nil ? response.repeatable : response
         }
     }
 
-    // MARK: - Those that there are
+    // MARK: - The servers
 
-    /// By the names of their programs.
+    /// All servers, with their program names.
     static let all: [(String, any Program)] =
         [1, 2].map { ("hello-app-\($0)", helloApp(version: $0)) }
         + [1, 2].map { ("bootcamp-\($0)", bootcamp(version: $0)) }
@@ -86,8 +86,8 @@ struct GreetingServer: Program {
         }
     }
 
-    /// `traefik/whoami`: the request as it came in, and who got it.
-    private static let whoami: @Sendable (Visit) -> String = { visit in
+    /// `traefik/whoami`: prints the request, and the name and addresses of the pod.
+    private static let whoami: @Sendable (ReceivedRequest) -> String = { visit in
         let addresses = [.loopback] + visit.process.network.addresses
         let request = visit.request
         let lines =

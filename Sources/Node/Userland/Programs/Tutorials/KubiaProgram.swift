@@ -9,13 +9,13 @@ import Simulation
 package struct KubiaProgram: Program {
     package enum Edition: Sendable, Hashable {
         case plain
-        /// `luksa/kubia:v1` and on.
+        /// `luksa/kubia:v1` and later versions.
         case version(Int)
         /// Fails from its fifth request on.
         case faulty(version: Int)
-        /// `luksa/kubia-unhealthy`: says after five requests that it wants to be started again.
+        /// `luksa/kubia-unhealthy`: after five requests, it responds with an error.
         case unhealthy
-        /// `luksa/kubia-pet`: keeps what is posted on its volume.
+        /// `luksa/kubia-pet`: stores the posted data on its volume.
         case pet
 
         /// The name of its program in images.
@@ -61,7 +61,7 @@ package struct KubiaProgram: Program {
         return 143
     }
 
-    /// `count` tells how many requests came, with this one.
+    /// `count` is the number of requests so far, including this one.
     private func answer(
         _ request: HTTPRequest, count: Int, _ process: Process
     ) -> (status: Int, text: String) {

@@ -21,9 +21,9 @@ struct PerlProgram: Applet {
 
 /// π by John Machin's formula of 1706: 16 arctan 1/5 - 4 arctan 1/239.
 enum Pi {
-    /// The first `count` digits, the last one rounded: `3.142` are four.
+    /// The first `count` digits, with the last one rounded: `3.142` for a count of 4.
     static func digits(_ count: Int) -> String {
-        // Two words more than are shown, for what each division cuts off.
+        // Two extra words absorb the truncation error of the divisions.
         let words = count / Fraction.digitsPerWord + 3
         var sum = Fraction.arctangent(of: 5, words)
         sum.multiply(by: 4)
@@ -39,7 +39,7 @@ enum Pi {
         return count == 1 ? text : text.prefix(1) + "." + text.dropFirst()
     }
 
-    /// A number from 0 to 9 with many decimals: one word before the point, the others behind it.
+    /// A number below 10 with many decimals: the first word is the integer part.
     private struct Fraction {
         static let digitsPerWord = 9
         private static let base: UInt64 = 1_000_000_000

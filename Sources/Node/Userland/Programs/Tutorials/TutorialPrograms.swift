@@ -11,7 +11,6 @@ enum TutorialPrograms {
             ("fortune", SmallProgram(fortune)), ("hello", SmallProgram(hello)),
         ]
 
-    /// Prints a random saying.
     private static func fortune(_ call: Call) async throws -> Int32 {
         let random = call.simulation.random("fortune \(call.process.machine.hostname)")
         try await call.print(sayings[random.int(in: 0..<sayings.count)])

@@ -32,9 +32,9 @@ struct FindParser {
     private(set) var staysOnDisk = false
     private var hasAction = false
 
-    /// How deep a tree is walked, and an expression nested.
+    /// The maximum depth of a directory tree, and of a nested expression.
     private static let deepest = 60
-    /// GNU's find has these.
+    /// The tests, actions and options of GNU find that are not supported.
     private static let missing = """
         -amin -anewer -atime -cmin -cnewer -ctime -daystart -execdir -fls -follow -fprint -fprint0 -fprintf -fstype -ilname -inum -links -lname -ls -nogroup -noleaf
         -nouser -ok -okdir -regextype -samefile -used -xtype -L -H -P -D ,
@@ -120,7 +120,7 @@ struct FindParser {
                 glob.matches(word == "-name" || word == "-iname" ? Path.name(path) : path)
             }
         case "-regex", "-iregex":
-            // Emacs' notation, which is the basic one but for + and ?.
+            // find uses Emacs syntax, which differs from basic syntax only in + and ?.
             let pattern = try value(word).replacing(/\\?[+?]/) {
                 $0.0.count == 1 ? "\\" + $0.0 : $0.0.dropFirst()
             }
@@ -216,7 +216,7 @@ struct FindParser {
         return number
     }
 
-    /// `+5` is more than 5, `-5` less.
+    /// Parses a numeric argument: `+5` means more than 5, and `-5` less than 5.
     private func comparison(_ word: String) throws -> (Int) -> Bool {
         let bound = try number(String(word.drop(while: "+-".contains)))
         return { word.hasPrefix("+") ? $0 > bound : word.hasPrefix("-") ? $0 < bound : $0 == bound }

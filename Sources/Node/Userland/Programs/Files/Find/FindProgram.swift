@@ -1,7 +1,7 @@
 import Machine
 import Simulation
 
-/// `find`: walks a tree and tests what it meets.
+/// `find`: walks a directory tree and evaluates an expression for each file.
 struct FindProgram: Applet {
     static let usage = "[PATH]... [OPTIONS] [ACTIONS]"
 

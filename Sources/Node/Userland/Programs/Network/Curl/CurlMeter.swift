@@ -32,7 +32,7 @@ struct CurlMeter {
     private static let idle =
         "\r  0     0    0     0    0     0      0      0 --:--:-- --:--:-- --:--:--     0"
 
-    /// The head, once, and the first row.
+    /// Prints the header, if it has not been printed yet, and the first row.
     mutating func begin() async throws {
         guard isShown else { return }
         let head =
@@ -42,14 +42,14 @@ struct CurlMeter {
         hasBegun = true
     }
 
-    /// A redirect is followed: its row stays, the next transfer gets another.
+    /// Ends the row of a redirect. The next transfer gets a new row.
     func finishLeg() async throws {
         if hasBegun { try await call.process.error.write(Self.idle + "\n") }
     }
 
     func fail() async throws { try await finishLeg() }
 
-    /// The last row. `expected` is the size that the server announced, if it did.
+    /// Prints the last row. `expected` is the size that the server announced, if any.
     func finish(_ size: Int, of expected: Int?, _ seconds: Double) async throws {
         guard hasBegun else { return }
         let speed = seconds > 0 ? Int(min(Double(size) / seconds, 1e15)) : size
@@ -78,7 +78,7 @@ struct CurlMeter {
         return "\(bytes / 1024 / mebibyte)G".rightAligned(5)
     }
 
-    /// Whole seconds as `0:00:03` in eight columns; dashes for none.
+    /// Whole seconds as `0:00:03` in eight columns; dashes for zero.
     private static func time(_ seconds: Double) -> String {
         let whole = Int(min(seconds, 99 * 3600))
         guard whole > 0 else { return noTime }
@@ -88,6 +88,6 @@ struct CurlMeter {
 }
 
 extension HTTPResponse {
-    /// The size of the body as announced; nil for one that comes in chunks.
+    /// The value of `Content-Length`; nil for a chunked body.
     var contentLength: Int? { headers["Content-Length"].flatMap { Int($0) } }
 }

@@ -45,14 +45,14 @@ package struct CurlOptions: Sendable {
     var contentType: String?
 
     enum Data: Sendable {
-        /// Newlines are taken out of files.
+        /// Data for `-d`. Newlines are removed if it comes from a file.
         case ascii(String)
         case raw(String)
         case binary(String)
         case urlEncoded(String)
     }
 
-    /// Options that this curl does not know, or that lack their value.
+    /// An option is unknown, or its value is missing.
     package enum Failure: Error {
         case unknown(String)
         case needsParameter(String)
@@ -79,7 +79,7 @@ package struct CurlOptions: Sendable {
         "retry-connrefused": \.retriesRefused, "retry-all-errors": \.retriesAll,
         "version": \.wantsVersion, "help": \.wantsHelp,
     ]
-    /// Accepted because they change nothing here.
+    /// Options that are accepted and ignored, because they have no effect in the simulation.
     private static let ignored: Set<String> = [
         "compressed", "no-buffer", "ipv4", "http2", "globoff", "tcp-nodelay", "no-keepalive",
         "progress-bar", "path-as-is", "tlsv1.2", "tlsv1.3", "disable",

@@ -5,13 +5,13 @@ import PKI
 import PodNetwork
 import Simulation
 
-/// `curl`: transfers with curl's own texts and exit codes.
+/// `curl`: transfers data, with the real curl's messages and exit codes.
 ///
-/// Start with `main`: options, then each URL (`CurlTransfer` connects and speaks), then `-w`.
+/// `main` parses the options, runs a `CurlTransfer` for each URL, and prints the text of `-w`.
 struct CurlProgram: Applet {
     static let usage = "[options...] <url>"
 
-    /// What is known after one URL, for `-w`.
+    /// The values of one transfer that `-w` can print.
     private struct Result {
         var response: HTTPResponse?
         var size = 0
@@ -78,7 +78,7 @@ struct CurlProgram: Applet {
         }
     }
 
-    /// Tries again after a failure that may pass, as often as `--retry` says; each pause is twice the last.
+    /// Retries after a transient failure, up to `--retry` times. The pause doubles each time.
     private func runWithRetries(
         _ call: Call, _ options: CurlOptions, _ text: String, _ result: inout Result,
         _ meter: inout CurlMeter
@@ -209,7 +209,8 @@ struct CurlProgram: Applet {
         return request
     }
 
-    /// `Name: value` sets, `Name:` removes, `Name;` sends an empty one, `@file` reads lines.
+    /// Adds a header. `Name: value` sets it, `Name:` removes it, `Name;` sends it empty, and
+    /// `@file` reads a list.
     private func add(
         _ call: Call, _ lines: [String], to request: inout HTTPRequest
     ) async throws {
@@ -266,7 +267,7 @@ struct CurlProgram: Applet {
 
     private func receive(
         _ call: Call, _ options: CurlOptions, _ transfer: CurlTransfer,
-        _ opened: CurlTransfer.Opened, _ response: HTTPResponse, _ method: String,
+        _ opened: CurlTransfer.OpenConnection, _ response: HTTPResponse, _ method: String,
         _ result: inout Result
     ) async throws {
         var sink: (any ByteSink)?
@@ -304,7 +305,7 @@ struct CurlProgram: Applet {
                 try await sink.write(piece)
             } else {
                 try await call.write(piece)
-                // A watch is shown as it comes.
+                // Flush, so that the events of a watch appear as they arrive.
                 try await call.flush()
             }
         }

@@ -14,7 +14,7 @@ struct CurlFailure: Error, Sendable {
         self.text = text
     }
 
-    /// The lines after the first that only error 60 has. Source: curl's own output.
+    /// The help text that curl prints after error 60. Source: curl's own output.
     static let certificateHelp = """
         More details here: https://curl.se/docs/sslcerts.html
 
@@ -41,8 +41,8 @@ struct CurlTransfer {
         began = call.simulation.now
     }
 
-    /// The connection and what is known of it.
-    struct Opened {
+    /// An open connection with its details.
+    struct OpenConnection {
         var connection: Connection
         var reader: HTTP1.Reader
         var address: IPv4Address
@@ -53,8 +53,8 @@ struct CurlTransfer {
 
     // MARK: - Connecting
 
-    /// Connects, with TLS if the URL says so.
-    func open() async throws -> Opened {
+    /// Connects, with TLS for an `https` URL.
+    func open() async throws -> OpenConnection {
         let (host, port) = destination()
         let address = try await resolve(host, port)
         try await note("*   Trying \(address):\(port)...")
@@ -66,7 +66,7 @@ struct CurlTransfer {
                 throw error
             }
         }
-        return Opened(
+        return OpenConnection(
             connection: connection, reader: HTTP1.Reader(call.simulation, connection),
             address: address)
     }
@@ -170,7 +170,7 @@ struct CurlTransfer {
         try await noteSession(session)
     }
 
-    /// `--connect-timeout` and `--max-time` both end a handshake.
+    /// Runs the TLS handshake within the limits of `--connect-timeout` and `--max-time`.
     private func limitedHandshake(_ body: @escaping @Sendable () async throws -> TLSSession)
         async throws -> TLSSession
     {
@@ -191,7 +191,7 @@ struct CurlTransfer {
             try CertificateVerifier(roots: roots).verifyServer(
                 chain: session.peerCertificateChain, hostname: url.host, now: call.simulation.now)
         } catch {
-            // Unlike Go, curl takes the common name of a certificate that has no alternative names.
+            // Unlike Go, curl accepts the common name if the certificate has no alternative names.
             if case .nameMismatch = error,
                 let leaf = session.peerCertificateChain.first.flatMap(CertificateVerifier.subject),
                 leaf.dnsNames.isEmpty, leaf.addresses.isEmpty,
@@ -269,7 +269,7 @@ struct CurlTransfer {
                 : "*  SSL certificate verify ok.")
     }
 
-    // MARK: - Speaking
+    // MARK: - Request and response
 
     /// Whether the response is shown as HTTP/2.
     ///
@@ -277,8 +277,8 @@ struct CurlTransfer {
     /// with real Kubernetes servers.
     var showsHTTP2: Bool { url.isSecure && !options.usesHTTP1 }
 
-    /// Sends the request and reads the head of the answer.
-    func exchange(_ opened: Opened, _ request: HTTPRequest) async throws -> HTTPResponse {
+    /// Sends the request, and reads the status line and the headers of the response.
+    func exchange(_ opened: OpenConnection, _ request: HTTPRequest) async throws -> HTTPResponse {
         let shown = showsHTTP2 ? "HTTP/2" : "HTTP/1.1"
         try await note("> \(request.method) \(request.target) \(shown)")
         for (name, value) in request.headers.fields { try await note("> \(name): \(value)") }
@@ -295,7 +295,7 @@ struct CurlTransfer {
         return response
     }
 
-    /// The head as curl shows it, without line ends.
+    /// The status line and the headers as curl prints them, without line ends.
     func headLines(_ response: HTTPResponse) -> [String] {
         var lines = [
             showsHTTP2
@@ -322,7 +322,7 @@ struct CurlTransfer {
         return value
     }
 
-    /// The result of `body`; nil if `end` comes first.
+    /// The result of `body`; nil if `body` has not finished by `end`.
     private func race<Value: Sendable>(
         until end: SimulatedInstant, _ body: @escaping @Sendable () async throws -> Value
     ) async throws -> Value? {

@@ -5,8 +5,8 @@ import PKI
 import PodNetwork
 import Simulation
 
-/// Asks the cluster's API server as a pod does: trusting the CA that is mounted, and with the token of
-/// the pod's service account.
+/// A client of the API server in a pod. It trusts the mounted CA, and sends the token of the pod's
+/// service account.
 struct AccountClient: Sendable {
     let process: Process
 
@@ -14,7 +14,7 @@ struct AccountClient: Sendable {
 
     struct Failure: Error { var text: String }
 
-    /// As it is now: the kubelet writes a new one before the old one ends.
+    /// Read at each use, because the kubelet replaces the token before it expires.
     var token: String {
         get throws { try read(Self.account + "token") }
     }
@@ -25,7 +25,7 @@ struct AccountClient: Sendable {
         }
     }
 
-    /// The body of an answer with the status 200; any other status is thrown.
+    /// Returns the response body. Throws if the status is not 200.
     func get(_ address: String) async throws -> [UInt8] {
         guard let url = WebAddress(address) else { throw Failure(text: "parse \"\(address)\"") }
         let host = try await NameResolver.address(of: url.host, for: process)

@@ -15,13 +15,13 @@ import Simulation
 /// The handlers look for markers that Kubernetes' tests set, such as the key or label
 /// `webhook-e2e-test` with the value `webhook-disallow`. See the handlers below for the others.
 struct AdmissionWebhook: Sendable {
-    private enum Judgement: Sendable {
+    private enum Decision: Sendable {
         case allowed
         case denied(String)
         /// Operations of a JSON patch.
         case changed([Value])
     }
-    private typealias Judge = @Sendable (Value?) -> Judgement
+    private typealias Handler = @Sendable (Value?) -> Decision
 
     private let process: Process
     private static let mark = "webhook-e2e-test"
@@ -64,7 +64,7 @@ struct AdmissionWebhook: Sendable {
         ])
     }
 
-    private static let judges: [String: Judge] = [
+    private static let judges: [String: Handler] = [
         "/always-allow-delay-5s": { _ in .allowed },
         "/always-deny": { _ in .denied("this webhook denies all requests") },
         "/add-label": addLabel,
@@ -86,9 +86,9 @@ struct AdmissionWebhook: Sendable {
         },
     ]
 
-    // MARK: - Judges
+    // MARK: - Handlers
 
-    private static let addLabel: Judge = { question in
+    private static let addLabel: Handler = { question in
         let labels = question["object"]["metadata"]["labels"]
         if labels["added-label"].string == "yes" { return .allowed }
         let hasLabels = !(labels.object ?? Object()).isEmpty
@@ -101,7 +101,7 @@ struct AdmissionWebhook: Sendable {
         ])
     }
 
-    private static let judgePod: Judge = { question in
+    private static let judgePod: Handler = { question in
         let pod = question["object"]
         var problems = ""
         if pod["metadata"]["labels"][mark].string == "webhook-disallow" {
@@ -114,16 +114,16 @@ struct AdmissionWebhook: Sendable {
         return problems.isEmpty ? .allowed : .denied(problems)
     }
 
-    private static let judgeAttachment: Judge = { question in
+    private static let judgeAttachment: Handler = { question in
         let name = "to-be-attached-pod"
         return question["name"].string == name
             ? .denied("attaching to pod '\(name)' is not allowed") : .allowed
     }
 
-    /// A first container for the pod `name`, or for every pod.
+    /// Adds an init container to the pod called `name`, or to every pod if `name` is empty.
     private static func changePod(
         _ question: Value?, _ name: String, _ added: String, _ more: Value
-    ) -> Judgement {
+    ) -> Decision {
         let pod = question["object"]
         let present = pod["spec"]["initContainers"].array ?? []
         guard name.isEmpty || pod["metadata"]["name"].string == name,
@@ -141,8 +141,7 @@ struct AdmissionWebhook: Sendable {
     }
 
     /// Rejects writes that carry the marker, and deletion of objects marked `webhook-nondeletable`.
-    private static func judgeData(_ question: Value?, _ what: String, _ found: String) -> Judgement
-    {
+    private static func judgeData(_ question: Value?, _ what: String, _ found: String) -> Decision {
         if question["operation"].string == "DELETE" {
             let kept = question["oldObject"]["data"][mark].string == "webhook-nondeletable"
             return kept
@@ -154,8 +153,8 @@ struct AdmissionWebhook: Sendable {
             ? .denied("the \(what) contains \(found)") : .allowed
     }
 
-    /// Two stages, of which the second sees what the first has done only if it is asked after it.
-    private static let changeData: Judge = { question in
+    /// A two-stage mutation: each call adds the next stage's key if the previous key is present.
+    private static let changeData: Handler = { question in
         let data = question["object"]["data"]
         for (before, after) in [
             ("mutation-start", "mutation-stage-1"), ("mutation-stage-1", "mutation-stage-2"),

@@ -54,14 +54,14 @@ struct AgnhostProgram: Program {
         }
     }
 
-    // MARK: - Those of a few lines
+    // MARK: - Short commands
 
     private static let pause: Command = { process, _ in
         try? await process.output.write("Paused\n")
         return await PauseProgram().run(process)
     }
 
-    /// By HTTP, or by what `--tcp` and `--udp` ask for.
+    /// Serves the host name over HTTP, or over TCP or UDP with `--tcp` or `--udp`.
     private static let serveHostname: Command = { process, flags in
         let server = AgnhostServer(process)
         let port = flags.number("port", 9376)
@@ -86,7 +86,7 @@ struct AgnhostProgram: Program {
         return await server.serve(on: port) { _, _ in .text(hostname).repeatable }
     }
 
-    /// Healthy for ten seconds, as the tutorial about probes wants it.
+    /// Reports healthy for the first ten seconds, as the tutorial about probes expects.
     private static let liveness: Command = { process, _ in
         let started = process.simulation.now
         return await AgnhostServer(process).serve(on: 8080) { request, _ in
@@ -123,7 +123,7 @@ struct AgnhostProgram: Program {
         }
     }
 
-    /// As many lines as asked for, evenly over the time.
+    /// Prints the requested number of lines, spread evenly over the requested duration.
     private static let logs: Command = { process, flags in
         let count = flags.number("log-lines-total", 0)
         guard count > 0 else {
@@ -180,6 +180,6 @@ struct AgnhostFlags: Sendable {
 
     func number(_ name: String, _ usual: Int) -> Int { self[name].flatMap { Int($0) } ?? usual }
 
-    /// All of them, in their order.
+    /// All flags, in command-line order.
     var all: [(name: String, value: String)] { values }
 }

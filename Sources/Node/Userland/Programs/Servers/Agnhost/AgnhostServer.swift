@@ -10,10 +10,10 @@ struct AgnhostServer: Sendable {
 
     init(_ process: Process) { self.process = process }
 
-    /// How a Go program ends that does not handle SIGTERM.
+    /// The exit code of a Go program that gets SIGTERM and has no handler for it.
     static let ended: Int32 = 2
 
-    /// A line as Go's package `log` writes it, to standard error.
+    /// Writes a line to standard error, in the format of Go's package `log`.
     func log(_ text: String) async {
         let time = CivilTime(process.simulation.now)
         try? await process.error.write(

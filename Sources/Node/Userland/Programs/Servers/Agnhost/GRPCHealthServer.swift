@@ -49,7 +49,7 @@ package enum GRPCHealth {
     package static func request(service: String) -> HTTPRequest {
         var message: [UInt8] = []
         let name = service.bytes
-        // Field 1, a text. Names are far shorter than the 127 bytes that one length byte tells.
+        // Field 1, a string. Names are far shorter than 127 bytes, so one length byte is enough.
         if !name.isEmpty { message = [0x0a, UInt8(min(name.count, 127))] + name.prefix(127) }
         return HTTPRequest(
             method: "POST", target: path,

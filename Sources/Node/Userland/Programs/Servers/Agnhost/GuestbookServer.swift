@@ -42,7 +42,7 @@ struct GuestbookServer: Sendable {
         return AgnhostServer.ended
     }
 
-    /// Tells the primary where this replica is, until it listens.
+    /// Registers this replica with the primary, and retries each second until that succeeds.
     private func register(with primary: String) async {
         let own = server.process.network.addresses.first?.description ?? ""
         while !Task.isCancelled {
@@ -82,7 +82,7 @@ struct GuestbookServer: Sendable {
         .text(JSONWriter.text(["data": .string(value)]))
     }
 
-    /// What the front end does: writes go to the primary, questions to the replicas.
+    /// The front end: forwards writes to the primary, and reads to the replicas.
     private func forward(_ command: String, _ key: String, _ value: String) async -> HTTPResponse {
         let target =
             command == "set"

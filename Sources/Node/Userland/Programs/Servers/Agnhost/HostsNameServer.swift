@@ -32,7 +32,7 @@ struct HostsNameServer: Program {
         return await PauseProgram().run(process)
     }
 
-    /// Lines of an address and names, wherever they stand.
+    /// Collects every line of the form `ADDRESS NAME...`, in any block of the configuration.
     private static func table(_ configuration: String) -> [DNSName: IPv4Address] {
         var table: [DNSName: IPv4Address] = [:]
         for line in configuration.split(separator: "\n") {

@@ -67,7 +67,7 @@ struct IssuerDiscovery: Sendable {
         await log("OK: Got valid claims from token!")
     }
 
-    /// A JSON document of the cluster's API server.
+    /// Fetches a JSON document from the cluster's API server.
     private func get(_ address: String) async throws -> Value {
         try JSONParser.parse(try await AccountClient(process: process).get(address))
     }

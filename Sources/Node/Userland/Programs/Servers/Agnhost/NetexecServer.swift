@@ -58,7 +58,7 @@ struct NetexecServer: Sendable {
         return code.value
     }
 
-    /// With `--delay-shutdown` it serves on for a while when it is asked to end.
+    /// With `--delay-shutdown`, the server keeps serving for that many seconds after SIGTERM.
     private func delayShutdown(_ listener: Listener) {
         let seconds = flags.number("delay-shutdown", 0)
         guard seconds > 0 else { return }
@@ -93,7 +93,7 @@ struct NetexecServer: Sendable {
             let code = query["code"] ?? ""
             await server.log("GET /echo?msg=\(message)&code=\(code)")
             let status = Int(code) ?? 200
-            // Go sends a status like 102 ahead, and 200 with the answer.
+            // Go sends a 1xx status as an interim response, and then the body with status 200.
             return .text(message, status: (100..<200).contains(status) ? 200 : status)
         }
         await server.log("GET \(path)")

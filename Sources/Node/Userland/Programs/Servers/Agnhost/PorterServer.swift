@@ -27,7 +27,7 @@ struct PorterServer: Sendable {
                     group.addTask { await serve(value, on: port, tls: tls) }
                 }
             }
-            // Without any port it waits all the same.
+            // The program keeps running even if no port is configured.
             group.addTask { _ = await PauseProgram().run(server.process) }
         }
         return AgnhostServer.ended

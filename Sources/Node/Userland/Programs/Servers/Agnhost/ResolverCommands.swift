@@ -28,7 +28,7 @@ enum ResolverCommands {
         return 0
     }
 
-    /// `connect HOST:PORT`: says in one word why it could not.
+    /// `connect HOST:PORT`: tries to connect, and prints a short reason if that fails.
     static let connect: Command = { process, flags in
         let target = flags.operands.first ?? ""
         guard let colon = target.lastIndex(of: ":"),

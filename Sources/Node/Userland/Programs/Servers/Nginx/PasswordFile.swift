@@ -14,7 +14,7 @@ package enum PasswordFile {
         return String(decoding: bytes, as: UTF8.self).splitOnce(":")
     }
 
-    /// Whether the request has a user and a password of `file`; nil if that user's hash is of an unknown kind.
+    /// Whether the request's user and password match an entry of `file`; nil if the entry's hash type is unknown.
     package static func admits(_ request: HTTPRequest, by file: String) -> Bool? {
         guard let (user, password) = login(of: request),
             let entry = TextFile.lines(file).compactMap({ String($0).splitOnce(":") })
@@ -29,7 +29,6 @@ package enum PasswordFile {
         return entry == apacheHash(secret, salt: String(entry.dropFirst(6).prefix { $0 != "$" }))
     }
 
-    /// Apache's variant of MD5 crypt.
     private static func apacheHash(_ password: [UInt8], salt text: String) -> String {
         let salt = Array(text.utf8)
         let md5 = Digest.md5.bytes(of:)

@@ -17,25 +17,25 @@ struct Site: Sendable {
     /// The servers, each with the settings that it inherits.
     private(set) var servers = [SiteConfiguration()]
     private(set) var files: [(path: String, text: String)] = []
-    /// The first word of each directive at the top and in `http`, by the directive's name.
+    /// The first argument of each top-level and `http` directive, by directive name.
     private(set) var settings: [String: String] = [:]
     /// The variables for which Kubarium has no value.
     private(set) var lackingVariables: [String] = []
-    /// By the name of an `upstream`, or by the `HOST:PORT` of a `proxy_pass`.
+    /// The backends, keyed by the name of an `upstream` or the `HOST:PORT` of a `proxy_pass`.
     private(set) var peers: [String: [Peer]] = [:]
     /// The addresses of the name servers that `resolver` names.
     private(set) var resolvers: [String: IPv4Address] = [:]
-    /// By the word of `ssl_certificate`.
+    /// The certificates, keyed by the argument of `ssl_certificate`.
     private var certificates: [String: TLSServerOptions] = [:]
     /// The directory of the main file; relative paths of passwords and certificates start there.
     private var directory = "/"
 
-    /// The main file with all that it includes.
+    /// The main configuration file with all included files.
     private var whole = SiteConfiguration()
 
     var requestCount = 0
-    /// How many requests each group of `peers` has got.
-    var turns: [String: Int] = [:]
+    /// How many requests each group of `peers` has received, for round robin.
+    var nextSlots: [String: Int] = [:]
 
     /// One server on port 80 with the default settings.
     init() {}
@@ -156,7 +156,7 @@ struct Site: Sendable {
         }
     }
 
-    /// Nil for a socket that only IPv6 reaches.
+    /// The endpoint of a `listen` directive; nil for an IPv6-only socket.
     private static func endpoint(_ words: [String]) -> Endpoint? {
         let word = words[0]
         let port = UInt16(word.split(separator: ":").last ?? "").map(Int.init) ?? 80
@@ -167,7 +167,7 @@ struct Site: Sendable {
         return Endpoint(host == "localhost" ? .loopback : IPv4Address(host) ?? .any, port)
     }
 
-    /// The sockets to open. One for all addresses also serves the single addresses of its port.
+    /// The sockets to open. A wildcard socket also serves specific addresses on its port.
     var endpoints: [Endpoint] {
         let all = Set(bindings.map(\.endpoint))
         return all.filter { $0.address == .any || !all.contains(Endpoint(.any, $0.port)) }.sorted()
@@ -184,7 +184,7 @@ struct Site: Sendable {
         return marked + found
     }
 
-    /// Nil if the socket does not speak TLS.
+    /// The TLS options of the socket `local`; nil if it does not use TLS.
     func certificate(at local: Endpoint) -> TLSServerOptions? {
         bindings(at: local).first { $0.options.contains("ssl") }?.server["ssl_certificate"]?.first
             .flatMap { certificates[$0] }

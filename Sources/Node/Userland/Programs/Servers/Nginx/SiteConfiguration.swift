@@ -2,7 +2,7 @@ import API
 import Encoding
 import Machine
 
-/// One directive of `nginx.conf`, with those in its block.
+/// One directive of `nginx.conf`, with the directives in its block.
 ///
 /// Upstream: nginx src/core/ngx_conf_file.c.
 struct SiteConfiguration: Sendable {
@@ -18,7 +18,7 @@ struct SiteConfiguration: Sendable {
     /// The name of an `upstream`, the target of an `error_page`, or the only word of a directive.
     var lastWord: String { words.last ?? "" }
 
-    /// The directives in its block, and in theirs. The lines of `map` and `types` are data, not directives.
+    /// All nested directives, at any depth. The lines of `map` and `types` are data, not directives.
     var descendants: [SiteConfiguration] {
         ["map", "types"].contains(name) ? [] : block.flatMap { [$0] + $0.descendants }
     }
@@ -44,8 +44,8 @@ struct SiteConfiguration: Sendable {
             .groups
     }
 
-    /// The location for `path` with the settings that it inherits: an exact one, else the first pattern that
-    /// matches, else the longest prefix. A longest prefix with `^~` comes before the patterns.
+    /// The location for `path`, with its inherited settings. The order is: exact match, first matching
+    /// regular expression, longest prefix. A longest prefix with `^~` wins over regular expressions.
     func location(for path: String) -> SiteConfiguration? {
         let locations = all("location")
         if let exact = locations.first(where: { $0.words == ["=", path] }) {
@@ -67,7 +67,7 @@ struct SiteConfiguration: Sendable {
         "server", "location", "return", "rewrite", "set", "try_files", "proxy_pass", "stub_status",
     ]
 
-    /// `inner` with the settings that it inherits. One `allow` or `deny` in it replaces all of both.
+    /// `inner` with its inherited settings. If it has an `allow` or a `deny`, it inherits neither of the two.
     func narrowed(to inner: SiteConfiguration) -> SiteConfiguration {
         func group(_ name: String) -> String { ["deny": "allow", "alias": "root"][name] ?? name }
         let replaced = Set(inner.block.map { group($0.name) }).union(Self.uninherited)
@@ -100,7 +100,7 @@ struct SiteConfiguration: Sendable {
     }
 }
 
-/// Reads a configuration file and those that it includes.
+/// Reads a configuration file and the files that it includes.
 struct SiteReader {
     private static let mostFiles = 100
     private static let deepestBlock = 20
@@ -108,7 +108,7 @@ struct SiteReader {
     private let process: Process
     private let path: String
     private var openedFiles = 0
-    /// Each file that has been read, once.
+    /// The files that have been read, without duplicates.
     private(set) var files: [(path: String, text: String)] = []
 
     init(path: String, _ process: Process) {
@@ -198,7 +198,7 @@ struct SiteReader {
         }
     }
 
-    /// A backslash before another character than those below stays, because regular expressions need it.
+    /// Reads a quoted string. Unknown escapes keep their backslash, because regular expressions need it.
     private static func quoted(_ cursor: inout TextCursor) -> String {
         let quote = cursor.peek()
         cursor.advance()

@@ -9,7 +9,7 @@ enum SiteDirectives {
     private static let server: Set = ["server", "location"]
     private static let http: Set = ["http", "server", "location"]
 
-    /// The directives that act, with the blocks that may have them. The file itself is the block "".
+    /// The implemented directives, with the blocks that may contain them. The top level is the block "".
     private static let acting: [String: Set<String>] = [
         ("user pid daemon events http", [""]),
         ("upstream map", ["http"]),
@@ -29,7 +29,7 @@ enum SiteDirectives {
         for name in row.0.split(whereSeparator: \.isWhitespace) { table[String(name)] = row.1 }
     }
 
-    /// The directives that decide neither the status nor the text of an answer.
+    /// Directives that are ignored, because they affect neither a response's status nor its body.
     private static let ignored = Set(
         """
         master_process error_log log_format log_not_found rewrite_log use multi_accept accept_mutex pcre_jit
@@ -116,7 +116,7 @@ enum SiteDirectives {
         }
     }
 
-    /// The addresses of an `allow` or a `deny`; nil for those of IPv6, which no client has.
+    /// The addresses of an `allow` or a `deny`; nil for IPv6, which no simulated client uses.
     static func addresses(_ word: String) -> IPv4Block? {
         IPv4Block(word == "all" ? "0.0.0.0/0" : word.contains("/") ? word : word + "/32")
     }

@@ -3,7 +3,7 @@ import Machine
 package import PodNetwork
 package import Simulation
 
-/// A server of files with an access log and 404 pages: `nginx`, and Apache.
+/// A file server with an access log and 404 pages: `nginx`, and Apache.
 package struct SiteProgram: Applet {
     package static let usage = "[-v] [-t] [-T] [-s reload|stop|quit] [-c FILE] [-g DIRECTIVES]"
 
@@ -67,7 +67,7 @@ package struct SiteProgram: Applet {
         case .hangs: await process.simulation.waitUntilCancelled()
         case .serves:
             let listeners = try listeners ?? listen(on: site.endpoints, process)
-            // The ports are open first, so that a probe at the container's start waits and is not refused.
+            // The ports are already open, so an early probe waits instead of being refused.
             try await site.resolve(process)
             if isNginx, !isInBackground, site.settings["daemon"] != "off",
                 isConfigured || !global.hasPart("daemon off")
@@ -93,7 +93,7 @@ package struct SiteProgram: Applet {
         let names = (try? process.files.list("/etc/nginx/templates")) ?? []
         for name in names where name.hasSuffix(".template") {
             let template = process.files.text("/etc/nginx/templates/" + name) ?? ""
-            // The variables of nginx itself stay, because the container does not have them.
+            // nginx's own variables are kept, because they are not in the environment.
             let text = template.replacing(/\$\{(\w+)\}|\$(\w+)/) { match in
                 process.environment[String(match.1 ?? match.2 ?? "")] ?? String(match.0)
             }
@@ -106,7 +106,7 @@ package struct SiteProgram: Applet {
         process.environment["NGINX_VERSION"] ?? "1.29.3"
     }
 
-    /// As the header `Server` says it.
+    /// The value of the `Server` header.
     func product(_ process: Process) -> String {
         isNginx
             ? "nginx/" + Self.nginxVersion(process) : "Apache/2.4.65 (Unix)"
@@ -208,7 +208,7 @@ package struct SiteProgram: Applet {
         } else if log != "off", !Peek.isQuiet {
             try? process.files.append(log, line.bytes)
         }
-        // A proxy takes its servers in turn.
+        // A proxy rotates through its backends, so its response is not repeatable.
         return handler.location["proxy_pass"] == nil ? response.repeatable : response
     }
 

@@ -5,7 +5,7 @@ import Simulation
 
 /// The answers that nginx makes from files: `try_files`, `index`, `autoindex` and plain files.
 extension SiteRequest {
-    /// By the end of a file's name.
+    /// The content types by file extension.
     private static let types = [
         "html": "text/html", "htm": "text/html", "css": "text/css", "js": "application/javascript",
         "json": "application/json", "txt": "text/plain",
@@ -16,7 +16,7 @@ extension SiteRequest {
             ?? location["default_type"]?.first ?? "application/octet-stream"
     }
 
-    /// The file of `uri`. An `alias` replaces the location's path, and a `root` stands before it.
+    /// The file path for `uri`. An `alias` replaces the location's prefix; a `root` is prepended.
     private func path(of uri: String) -> String {
         guard let alias = location["alias"]?.first.map(variables.filled) else {
             let root = location["root"]?.first.map(variables.filled) ?? program.root
@@ -26,7 +26,7 @@ extension SiteRequest {
         return process.resolve(alias + rest)
     }
 
-    /// Makes the first file that exists the request's path; otherwise the last word decides.
+    /// `try_files`: serves the first file that exists, or else falls back to the last argument.
     mutating func tryFiles() -> Outcome? {
         guard let words = location["try_files"], let last = words.last else { return nil }
         for word in words.dropLast() {
@@ -92,7 +92,7 @@ extension SiteRequest {
                 + "Reading: 0 Writing: 1 Waiting: 0 \n")
     }
 
-    /// Whether the worker processes may read the file. If the server starts as root, they run as its own user.
+    /// Whether the workers may read the file. If nginx starts as root, they run as its configured user.
     func workerMayRead(_ path: String) -> Bool {
         guard let status = try? process.files.stat(path) else { return false }
         // Any user may read most files, and then the user need not be looked up.

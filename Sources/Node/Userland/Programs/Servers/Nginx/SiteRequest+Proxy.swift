@@ -47,7 +47,7 @@ extension SiteRequest {
         return .status(status)
     }
 
-    /// What the upstream is asked for. The path of the directive, if it has one, replaces that of the location.
+    /// The target of the upstream request. If `proxy_pass` has a path, that path replaces the location's prefix.
     private func target(_ path: String?) -> String {
         let own = isInternal ? variables.uri + querySuffix : request.target
         guard let path, own.hasPrefix(location.prefix) else { return own }
@@ -72,11 +72,12 @@ extension SiteRequest {
             return await resolve(url.host).map { [Endpoint($0, url.port)] } ?? []
         }
         let active = peers.filter { !$0.isBackup }
-        var turn = site.value.turns[group, default: 0] % max(active.map(\.weight).reduce(0, +), 1)
-        if !Peek.isQuiet { site.value.turns[group] = turn + 1 }
+        var slot =
+            site.value.nextSlots[group, default: 0] % max(active.map(\.weight).reduce(0, +), 1)
+        if !Peek.isQuiet { site.value.nextSlots[group] = slot + 1 }
         let passed = active.prefix { peer in
-            turn -= peer.weight
-            return turn >= 0
+            slot -= peer.weight
+            return slot >= 0
         }
         let rotated = Array(active.dropFirst(passed.count)) + Array(passed)
         return (rotated + peers.filter(\.isBackup)).map(\.endpoint)

@@ -10,11 +10,11 @@ import Simulation
 ///          ▲                     ▲─── rewrite ───┘                          │           │
 ///          └──────────── internal redirect: try_files, index, error_page ◀──┴───────────┘
 /// ```
-/// So a `return` answers before `deny` and `auth_basic` are looked at.
+/// A `return` therefore responds before `deny` and `auth_basic` are checked.
 ///
 /// Upstream: nginx src/http/ngx_http_core_module.c ngx_http_core_run_phases.
 struct SiteRequest {
-    /// How a phase ends the pass through a location.
+    /// The result with which a phase ends the processing of a location.
     enum Outcome {
         case response(HTTPResponse)
         /// A status with nginx's own page, which `error_page` may replace.
@@ -35,7 +35,7 @@ struct SiteRequest {
     var method: String
     /// The headers that the phases add to the answer.
     var headers = HTTPHeaders()
-    /// Whether the path is no longer the client's.
+    /// Whether nginx has changed the path that the client sent.
     private(set) var isInternal = false
 
     var process: Process { variables.process }
@@ -93,7 +93,7 @@ struct SiteRequest {
                 guard let rule, !hasErrorPage else { return page(status) }
                 hasErrorPage = true
                 let target = variables.filled(rule.lastWord)
-                // `=200` gives another status, and `=` that of the page.
+                // `=200` replaces the status, and `=` alone uses the error page's status.
                 let change = rule.words.first { $0.hasPrefix("=") }
                 errorStatus = change == nil ? status : change.flatMap { Int($0.dropFirst()) }
                 if target.hasPrefix("/"), method != "HEAD" { method = "GET" }
@@ -124,7 +124,7 @@ struct SiteRequest {
         return await enter(server.location(for: variables.uri))
     }
 
-    /// Nil if the request goes on to a location.
+    /// Runs the server's own phases; nil if the request continues to a location.
     private mutating func enterServer() -> Outcome? {
         variables.site = server
         let outcome = rewrite()
@@ -150,7 +150,7 @@ struct SiteRequest {
         return await content()
     }
 
-    /// Whether the path is that of a location with `proxy_pass`, but for the slash at its end.
+    /// Whether the path, with a slash appended, is the prefix of a location with `proxy_pass`.
     private func needsSlash() -> Bool {
         location.prefix != variables.uri
             && server.all("location").contains {
@@ -199,7 +199,7 @@ struct SiteRequest {
         if [301, 302, 303, 307, 308].contains(status) {
             return redirect(to: text ?? "", status: status)
         }
-        // 444 closes the connection without an answer, as a status that cannot be sent does.
+        // 444 closes the connection without a response. Status 0 has that effect in `HTTPServer`.
         if status == 444, text == nil { return .response(HTTPResponse(status: 0)) }
         guard text != nil || status < 400 else { return .status(status) }
         return .response(
@@ -214,7 +214,7 @@ struct SiteRequest {
         redirect(to: variables.uri + "/" + querySuffix, status: 301)
     }
 
-    /// Sends the client to `target`. A path gets the server's own port, whichever port the client has dialed.
+    /// Redirects the client. For a path, the URL has the server's own port, even if the client has dialed another.
     private mutating func redirect(to target: String, status: Int) -> Outcome {
         let origin = variables.filled("$scheme://$host:$server_port")
         let isCompleted = target.hasPrefix("/") && location["absolute_redirect"] != ["off"]
@@ -296,7 +296,6 @@ struct SiteRequest {
         return result
     }
 
-    /// Writes a line to nginx's error log.
     func logError(_ reason: String, upstream: String? = nil) async {
         guard program.isNginx else { return }
         let time = TimeFormat.render(CivilTime(process.simulation.now), "%Y/%m/%d %H:%M:%S")

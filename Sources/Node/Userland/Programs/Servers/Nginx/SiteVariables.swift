@@ -15,7 +15,7 @@ struct SiteVariables {
     /// The decoded path and the query, which a rewrite or an internal redirect changes.
     var uri = ""
     var query = ""
-    /// The values that `set` has given, by their names in lower case.
+    /// The variables that `set` has assigned, by lowercase name.
     var assigned: [String: String] = [:]
     /// The groups of the last regular expression that has matched.
     var captures: [String?] = []
@@ -48,17 +48,17 @@ struct SiteVariables {
         },
     ]
 
-    /// The starts of the names of a request's headers, parameters and cookies.
+    /// The prefixes of the variables for a request's headers, parameters and cookies.
     private static let families = ["http_", "arg_", "cookie_"]
 
-    /// The starts of the names that only the real nginx has a value for.
+    /// The prefixes of the variables that the real nginx has and Kubarium lacks.
     private static let lacking = """
         ancient_browser binary_remote_addr body_bytes_sent bytes_sent connection date_ fastcgi_ geoip_ gzip_ratio http2
         http3 invalid_referer limit_ modern_browser msie otel_ pipe proxy_ realip_ realpath_root request_
         secure_link sent_ slice_range ssl_ status tcpinfo_ uid_ upstream_
         """.split(whereSeparator: \.isWhitespace)
 
-    /// `text` with the values of its variables.
+    /// `text` with each variable replaced by its value.
     func filled(_ text: String) -> String { Self.replacing(in: text, with: value) }
 
     private func value(_ name: String) -> String {
@@ -84,9 +84,9 @@ struct SiteVariables {
 
     // MARK: - Checking a configuration
 
-    /// The variables in texts and headers that nginx knows, and for which Kubarium has no value.
+    /// Returns the nginx variables that response texts and headers use, and that Kubarium lacks.
     ///
-    /// - Throws: Nginx's error for a variable that nothing defines, and a refusal if a lacking variable decides an answer.
+    /// - Throws: Nginx's error for an undefined variable, or a refusal if routing or access depends on a lacking one.
     static func check(_ configuration: SiteConfiguration) throws -> [String] {
         let directives = configuration.descendants
         func names(in kinds: [String]) -> [String] {
@@ -128,7 +128,7 @@ struct SiteVariables {
         return names
     }
 
-    /// Replaces each `$NAME` and `${NAME}`. Names are passed in small letters, because nginx ignores their case.
+    /// Replaces each `$NAME` and `${NAME}`. Names are passed in lowercase, because nginx ignores their case.
     private static func replacing(in text: String, with value: (String) -> String) -> String {
         let parts = text.parts(between: "$")
         return parts.dropFirst().reduce(parts.first ?? "") { result, part in

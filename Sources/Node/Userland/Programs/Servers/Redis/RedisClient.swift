@@ -59,7 +59,7 @@ struct RedisClient: Applet {
         }
     }
 
-    /// Asks what is typed, line by line, until `exit`.
+    /// The interactive prompt: sends each typed line to the server, until `exit`.
     private func converse(_ call: Call, _ server: Server, prompt: String) async throws {
         let input = HTTP1.Reader(call.simulation, call.process.input)
         let terminal = call.process.streams.terminal

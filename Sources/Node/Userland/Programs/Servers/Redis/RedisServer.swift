@@ -66,7 +66,7 @@ struct RedisServer: Program {
         return words[0] == "localhost" ? .loopback : IPv4Address(String(words[0])) ?? .any
     }
 
-    /// Reads file and options; gives what the server says if one is wrong.
+    /// Applies the configuration file and the options. Returns the error text if one is invalid.
     private static func configure(_ settings: inout RedisSettings, _ process: Process) -> String? {
         let start = "\n*** FATAL CONFIG FILE ERROR (Redis \(version)) ***\n"
         let end = "\nBad directive or wrong number of arguments, or not supported by Kubarium\n"
@@ -96,7 +96,7 @@ struct RedisServer: Program {
     fileprivate struct Log {
         let process: Process
 
-        /// `role` is C for a start, M for a server that serves, S for a replica; `level` * or, for warnings, #.
+        /// `role` is C at startup, M for a master and S for a replica. `level` is *, or # for warnings.
         func write(_ role: String, _ message: String, _ level: String = "*") async {
             let time = TimeFormat.render(CivilTime(process.simulation.now), "%d %b %Y %H:%M:%S")
             try? await process.output.write(
@@ -113,10 +113,10 @@ private final class RedisSession: Sendable {
     private let replicas: Confined<[Connection]>
     /// Whether a replica is connected to its master.
     private let isLinked: Confined<Bool>
-    /// The part of the keys' memory that counts against the container's limit so far. Unit: bytes.
+    /// The memory for keys that has been charged to the container so far. Unit: bytes.
     private let allocated: Confined<Int>
     private let snapshots: Confined<Snapshots>
-    /// Wakes `takeSnapshots` when the next snapshot is due at another time.
+    /// Wakes `takeSnapshots` when the time of the next snapshot changes.
     private let snapshotRescheduled: WaitQueue
 
     private struct Snapshots {
@@ -124,7 +124,7 @@ private final class RedisSession: Sendable {
         var lastTime: SimulatedInstant
         /// `RedisStore.writes` at that time.
         var savedWrites = 0
-        /// Nil while no rule of `save` applies.
+        /// When the next snapshot is due; nil while no `save` rule applies.
         var nextTime: SimulatedInstant?
         var hasFailed = false
     }
@@ -201,7 +201,7 @@ private final class RedisSession: Sendable {
         } while (try? await process.simulation.sleep(for: .seconds(1))) != nil
     }
 
-    /// Runs a command, and passes it on if it has written.
+    /// Runs a command, and calls `passOn` if the command has changed data.
     private func run(_ command: RedisValue) async -> RedisValue {
         store.value.now = process.simulation.now
         let settings = store.value.settings
@@ -233,7 +233,7 @@ private final class RedisSession: Sendable {
         return answer
     }
 
-    /// Evicts keys above `maxmemory`, and returns the error for a command that would still need more.
+    /// Evicts keys while memory use exceeds `maxmemory`. Returns an error if the command still does not fit.
     private func makeRoom(for command: RedisValue) async -> RedisValue? {
         let evicted = store.value.evict()
         for key in evicted { await passOn(.list([.word("DEL"), .word(key)])) }
@@ -243,7 +243,7 @@ private final class RedisSession: Sendable {
         return .error("OOM command not allowed when used memory > 'maxmemory'.")
     }
 
-    /// Takes a write to the container's memory, to the disk and to the replicas.
+    /// After a write, updates the container's memory use, persists the data and notifies replicas.
     private func passOn(_ command: RedisValue) async {
         let size = store.value.dataSize
         try? process.allocate(size - exchange(&allocated.value, with: size))
@@ -290,7 +290,7 @@ private final class RedisSession: Sendable {
         }
     }
 
-    /// After a failed snapshot, tries again, and returns whether writes are still refused.
+    /// Retries a failed snapshot, and returns whether writes must still be refused.
     private func isBlockedByFailedSnapshot() -> Bool {
         let settings = store.value.settings
         guard snapshots.value.hasFailed, !settings.saveRules.isEmpty else { return false }
@@ -302,7 +302,7 @@ private final class RedisSession: Sendable {
         if !store.value.settings["save"].isEmpty { save() }
     }
 
-    /// Whether it could be written.
+    /// Writes the dump file, and returns whether that succeeded.
     @discardableResult
     func save() -> Bool {
         store.value.now = process.simulation.now

@@ -14,7 +14,7 @@ extension RedisStore {
             text: "WRONGTYPE Operation against a key holding the wrong kind of value")
     }
 
-    /// How many words each takes after its name.
+    /// The number of arguments that each command takes.
     private static let arity: [String: ClosedRange<Int>] = [
         "PING": 0...1, "ECHO": 1...1, "SELECT": 1...1, "CONFIG": 2...3,
         "DBSIZE": 0...0, "FLUSHALL": 0...1, "FLUSHDB": 0...1,
@@ -34,7 +34,7 @@ extension RedisStore {
         "SADD",
     ]
 
-    /// Does what a client asks for; `command` is its name and the words behind it.
+    /// Runs a client's command. `command` is the name followed by the arguments.
     mutating func answer(_ command: [String]) -> RedisValue {
         guard let name = command.first else { return .error("ERR empty command") }
         let words = Array(command.dropFirst())
@@ -174,12 +174,12 @@ extension RedisStore {
         }
     }
 
-    /// Changes a value; its time to live stays.
+    /// Changes a value and keeps its time to live.
     private mutating func put(_ content: Content, at key: String) {
         self[key] = Entry(content: content, end: self[key]?.end)
     }
 
-    /// `NX` and `XX`: only a key that is not, or is there; `EX` and a number: for so many seconds.
+    /// `SET`. With `NX` the key must not exist, with `XX` it must. `EX` sets a time to live.
     private mutating func set(
         _ key: String, _ value: String, options: [String]
     ) throws(Refusal) -> RedisValue {

@@ -19,7 +19,7 @@ struct RedisStore: Sendable {
         /// When the key expires.
         var end: SimulatedInstant?
 
-        /// An estimate of the memory that it takes. Unit: bytes.
+        /// An estimate of the entry's memory use. Unit: bytes.
         var size: Int {
             let texts =
                 switch content {
@@ -32,23 +32,23 @@ struct RedisStore: Sendable {
         }
     }
 
-    /// What an empty server takes. Unit: bytes. Source: `used_memory` of Redis 7.0.
+    /// The memory use of an empty server. Unit: bytes. Source: `used_memory` of Redis 7.0.
     private static let emptySize = 914_736
 
     var now: SimulatedInstant
     var settings = RedisSettings()
     private var entries: [String: Entry] = [:] { didSet { writes += 1 } }
-    /// Grows with each change of a key.
+    /// A counter that grows with each change of a key.
     private(set) var writes = 0
     /// The memory of all keys. Unit: bytes.
     private(set) var dataSize = 0
-    /// For each key, the number of the last command that has named it.
+    /// For each key, the sequence number of the last command that used it.
     private var lastUses: [String: Int] = [:]
     private var useCount = 0
 
     init(now: SimulatedInstant) { self.now = now }
 
-    /// Keys whose time is over are not there any more.
+    /// The entry of `key`; nil if it is missing or has expired.
     subscript(key: String) -> Entry? {
         get {
             guard let entry = entries[key], entry.end.map({ $0 > now }) ?? true else { return nil }
@@ -61,7 +61,7 @@ struct RedisStore: Sendable {
         }
     }
 
-    /// Sorted.
+    /// The keys that have not expired, sorted.
     var keys: [String] { entries.keys.filter { self[$0] != nil }.sorted() }
 
     mutating func removeAll() {
@@ -82,7 +82,7 @@ struct RedisStore: Sendable {
 
     var isOverLimit: Bool { Int(settings["maxmemory"]).map { $0 > 0 && usedMemory > $0 } ?? false }
 
-    /// Removes keys by `maxmemory-policy` until the rest fits, and returns them.
+    /// Evicts keys by `maxmemory-policy` until the data fits, and returns the evicted keys.
     ///
     /// Differs: Redis's policies `-lfu` and `-random` evict the least recently used key, as `-lru` does. Sizes are estimates.
     mutating func evict() -> [String] {
@@ -146,7 +146,7 @@ struct RedisSettings: Sendable {
         return stride(from: 0, to: numbers.count - 1, by: 2).map { (numbers[$0], numbers[$0 + 1]) }
     }
 
-    /// Sets one that is known; false for others, and for a wrong limit or policy.
+    /// Changes a setting. Returns false for an unknown name, or an invalid limit or policy.
     mutating func set(_ name: String, _ value: String) -> Bool {
         let name = name.replacing("slave", with: "replica")
         guard values[name] != nil else { return false }
@@ -163,8 +163,8 @@ struct RedisSettings: Sendable {
         "volatile-random", "volatile-ttl",
     ]
 
-    /// Reads a configuration file; gives the number and the text of the first line that sets
-    /// nothing known.
+    /// Reads a configuration file. Returns the number and the text of the first invalid line, if
+    /// any.
     mutating func read(_ file: [UInt8]) -> (number: Int, line: String)? {
         var hasSaveLine = false
         for (index, line) in file.lines.enumerated() {
@@ -172,7 +172,7 @@ struct RedisSettings: Sendable {
             guard let name = words.first, !name.hasPrefix("#") else { continue }
             var value = words.dropFirst().joined(separator: " ")
             if name.lowercased() == "save" {
-                // Each further line `save` adds a rule.
+                // Each additional `save` line adds a rule.
                 if hasSaveLine, !value.isEmpty { value = self["save"] + " " + value }
                 hasSaveLine = true
             }

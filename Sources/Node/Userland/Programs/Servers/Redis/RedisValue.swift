@@ -12,10 +12,10 @@ import Simulation
 /// Source: "Redis serialization protocol specification", version 2.
 indirect enum RedisValue: Sendable, Hashable {
     case status(String)
-    /// `ERR syntax error`: a kind in capitals, then a sentence.
+    /// An error code in capitals and a message, such as `ERR syntax error`.
     case error(String)
     case integer(Int)
-    /// Nil where nothing is stored.
+    /// A string; nil for a missing value.
     case bulk([UInt8]?)
     case list([RedisValue])
 
@@ -37,7 +37,7 @@ indirect enum RedisValue: Sendable, Hashable {
 
     // MARK: - Reading
 
-    /// More than a learner's value has, and little enough to hold.
+    /// The maximum size of a value: enough for exercises, and small enough to keep in memory.
     private static let bytesMax = 8 << 20
     private static let itemsMax = 100_000
 
@@ -68,7 +68,7 @@ indirect enum RedisValue: Sendable, Hashable {
             }
             return .list(items)
         default:
-            // What a person types into `nc`: words.
+            // An inline command, as a person types it into `nc`: words separated by spaces.
             return .list(line.split(separator: " ").map { .word(String($0)) })
         }
     }
@@ -102,7 +102,7 @@ indirect enum RedisValue: Sendable, Hashable {
 
     // MARK: - Showing
 
-    /// For programs: only the values, each on a line.
+    /// The format for scripts: only the values, one per line.
     var plain: String {
         switch self {
         case .status(let text), .error(let text): text
@@ -112,7 +112,7 @@ indirect enum RedisValue: Sendable, Hashable {
         }
     }
 
-    /// For people, with kinds and numbers.
+    /// The format for a terminal: values with their types, and numbered list items.
     var described: String {
         switch self {
         case .status(let text): text

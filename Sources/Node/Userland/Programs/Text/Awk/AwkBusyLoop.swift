@@ -1,4 +1,4 @@
-/// Tells whether a loop of awk will never end, and never do anything that can be seen; as `BusyLoop` does for the shell.
+/// Detects an awk loop that never ends and has no visible effect, as `BusyLoop` does for the shell.
 ///
 /// ```
 /// while (1) {}        for (;;) i++        do x = sqrt(rand()) while (1)
@@ -8,7 +8,7 @@ enum AwkBusyLoop {
         "int", "sqrt", "exp", "log", "sin", "cos", "atan2", "rand",
     ]
 
-    /// `turn` is what the loop does each time.
+    /// Whether the loop is endless and has no effect. `turn` is the code of one iteration.
     static func isBusy(while condition: AwkScript.Expression?, _ turn: AwkScript.Statement?...)
         -> Bool
     {
@@ -29,7 +29,7 @@ enum AwkBusyLoop {
         }
     }
 
-    /// Texts and arrays may grow until the memory ends, and a division may fail.
+    /// Excludes strings and arrays, which can exhaust the memory, and divisions that can fail.
     private static func isSilent(_ expression: AwkScript.Expression) -> Bool {
         switch expression {
         case .number, .string, .variable: true

@@ -7,7 +7,7 @@ struct AwkLexer {
         case string(String)
         case pattern(String)
         case name(String)
-        /// A name right before `(`: a call.
+        /// A name directly followed by `(`: a function call.
         case function(String)
         case keyword(String)
         case symbol(String)
@@ -62,12 +62,12 @@ struct AwkLexer {
 
     private func isDigit(_ place: Int) -> Bool { place < bytes.count && bytes[place].isDigit }
 
-    /// In either case. A `Regex` is compiled at each use, so it is asked only where it can match.
+    /// Ignores case. This check avoids most uses of a `Regex`, which is compiled at each use.
     private func isLetter(_ letter: Unicode.Scalar, at place: Int) -> Bool {
         place < bytes.count && bytes[place] | 32 == UInt8(ascii: letter)
     }
 
-    /// After a value a slash divides.
+    /// Whether a slash begins a pattern here. After a value, it is the division operator.
     private var beginsPattern: Bool {
         switch tokens.last {
         case .number, .string, .name, .pattern: false
@@ -122,7 +122,7 @@ struct AwkLexer {
             ? .unsupported("@ in a program") : AppletFailure("cmd. line:1: Unexpected token")
     }
 
-    /// A text in quotation marks or a pattern between slashes, without these.
+    /// Reads a quoted string or a pattern between slashes, and returns it without the delimiters.
     private mutating func quoted(
         until end: UInt8, isString: Bool
     ) throws(AppletFailure) -> String {
@@ -144,7 +144,7 @@ struct AwkLexer {
             ? Self.unescaped(text(bytes[start..<index - 1])) : text(bytes[start..<index - 1])
     }
 
-    /// A string after its escapes. The backslash before another character is dropped, as gawk does.
+    /// Decodes the escapes of a string. An unknown escape loses its backslash, as in gawk.
     static func unescaped(_ source: String) -> String {
         guard source.utf8.contains(.backslash) else { return source }
         return text(

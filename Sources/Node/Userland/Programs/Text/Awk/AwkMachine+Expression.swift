@@ -10,7 +10,7 @@ import Patterns
 extension AwkMachine {
     typealias Expression = AwkScript.Expression
 
-    /// What can be assigned to, with its index evaluated.
+    /// The target of an assignment, with its index already evaluated.
     enum Place { case variable(String), field(Int), element(Cell, String) }
 
     func key(_ parts: [Expression]) async throws -> String {
@@ -67,7 +67,7 @@ extension AwkMachine {
         }
     }
 
-    /// Charges steps for the value; this covers the later operations on it.
+    /// Reads a value, and charges steps by its size to cover the later operations on it.
     func get(_ place: Place) throws -> AwkValue {
         var value: AwkValue
         switch place {
@@ -89,7 +89,7 @@ extension AwkMachine {
         }
     }
 
-    /// A pattern as it stands, or a text that is read as one.
+    /// The source of a regular expression: a literal, or the string value of an expression.
     func pattern(_ expression: Expression) async throws -> String {
         if case .pattern(let pattern) = expression { return pattern }
         return text(try await evaluate(expression))
@@ -111,7 +111,7 @@ extension AwkMachine {
         } catch { throw AppletFailure("bad regex '\(pattern)': \(error.text)") }
     }
 
-    /// awk has escapes, also in brackets, where POSIX has none; `\y` is the edge of a word.
+    /// Converts to POSIX syntax. awk also allows escapes in brackets, and `\y` is a word boundary.
     private static func posix(_ pattern: String) -> String {
         guard pattern.utf8.contains(.backslash) else { return pattern }
         let plain = pattern.replacing(/\\(?:[0-7]{1,3}|.)/) {

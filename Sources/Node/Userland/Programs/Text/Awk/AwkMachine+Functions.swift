@@ -9,9 +9,9 @@ import Simulation
     import Darwin
 #endif
 
-/// The program's functions, and awk's own.
+/// Calls of user-defined and built-in functions.
 extension AwkMachine {
-    /// With the numbers of their arguments.
+    /// The built-in functions, with the number of arguments that each takes.
     static let functions: [String: ClosedRange<Int>] = [
         "length": 0...1, "substr": 2...3, "index": 2...2, "split": 2...3, "sub": 2...3,
         "gsub": 2...3, "gensub": 3...4, "match": 2...3, "sprintf": 1...1000,
@@ -20,7 +20,7 @@ extension AwkMachine {
         "rand": 0...0, "srand": 0...1, "system": 1...1, "close": 1...1, "fflush": 0...1,
         "systime": 0...0, "strftime": 0...3, "asort": 1...2, "asorti": 1...2,
     ]
-    /// gawk has these.
+    /// The gawk functions that are not supported.
     static let missingFunctions: Set = [
         "mktime", "strtonum", "patsplit", "typeof", "isarray", "and", "or", "xor", "compl",
         "lshift", "rshift",
@@ -96,7 +96,7 @@ extension AwkMachine {
         return .number(Double(new.count))
     }
 
-    /// An array, and a variable without a value, is passed by reference.
+    /// Arrays and unset variables are passed by reference.
     private func invoke(
         _ parameters: [String], _ body: [AwkScript.Statement], _ arguments: [Expression]
     ) async throws -> AwkValue {
@@ -120,7 +120,7 @@ extension AwkMachine {
             for cell in shared { cell.value = .missing }
         }
         try await countWork()
-        do { try await run(.block(body)) } catch Leaving.result(let value) { return value }
+        do { try await run(.block(body)) } catch ControlTransfer.result(let value) { return value }
         return .missing
     }
 
@@ -214,7 +214,7 @@ extension AwkMachine {
         return .number(Double(found.count))
     }
 
-    /// What `printf` prints: the shell's, with each value in the form that its directive reads.
+    /// Formats with the shell's `printf`, after converting each value to the type of its directive.
     func format(_ values: [AwkValue]) throws -> [UInt8] {
         let format = values.first?.text ?? ""
         var rest = values.dropFirst()
@@ -230,11 +230,11 @@ extension AwkMachine {
                         "cmd. line:1: fatal: not enough arguments to satisfy format string")
                 }
                 arguments.append(argument(value, for: byte))
-                // A width that is a value of its own: the directive goes on.
+                // `*` takes the width from an argument, and the directive continues.
                 if byte != UInt8(ascii: "*") { break }
             }
         }
-        // The escapes of the format were read with the program.
+        // The lexer has already decoded the format's escapes, so protect the backslashes.
         return PrintfFormat(format.replacing("\\", with: "\\\\"), arguments, countsCharacters: true)
             .output
     }

@@ -4,7 +4,7 @@ import Simulation
 
 /// The files and pipes of an awk program.
 struct AwkStreams {
-    /// One input; what has been read but not given out waits in `pending`.
+    /// One input stream. `pending` holds what has been read but not yet returned.
     final class Input {
         var reader: LineReader
         var pending: ArraySlice<String> = []
@@ -14,12 +14,12 @@ struct AwkStreams {
     }
 
     var main: Input?
-    /// The next place in `ARGV`.
+    /// The index of the next element of `ARGV`.
     var argument = 1
     var hasOpened = false
     var inputs: [String: Input] = [:]
     var files: [String: any ByteSink] = [:]
-    /// What was written to each command, in the order of their opening.
+    /// The input written to each command, in the order in which the pipes were opened.
     var commands: [(text: String, input: [UInt8])] = []
 }
 
@@ -51,7 +51,7 @@ extension AwkMachine {
         }
     }
 
-    /// Lines are given as they come; with another `RS` the whole input is read first.
+    /// Returns the next record. If `RS` is not a newline, the whole input is read first.
     private func record(from input: AwkStreams.Input) async throws -> String? {
         let separator = self["RS"].text
         if let record = input.pending.popFirst() { return record }
@@ -75,7 +75,7 @@ extension AwkMachine {
         return input.pending.popFirst()
     }
 
-    /// `getline`: 1, 0 at the end, -1 for a file that cannot be read.
+    /// `getline`: returns 1 for a record, 0 at the end, and -1 if the file cannot be read.
     func read(into place: Expression?, from target: AwkScript.Target?) async throws -> Int {
         let found: String?
         if let target {

@@ -5,7 +5,7 @@ import Simulation
 
 /// Runs an awk program on one record after another.
 final class AwkMachine {
-    /// A variable. Whether it is an array shows when it is first used as one.
+    /// A variable. It becomes an array when it is first used as an array.
     final class Cell {
         var value = AwkValue.missing
         var array = AwkArray()
@@ -13,17 +13,17 @@ final class AwkMachine {
         init(_ value: AwkValue = .missing) { self.value = value }
     }
 
-    enum Leaving: Error { case jump(AwkScript.Jump), exit, result(AwkValue) }
+    enum ControlTransfer: Error { case jump(AwkScript.Jump), exit, result(AwkValue) }
 
-    /// gawk's own variables, which would change what a program does.
+    /// The gawk variables that affect a program's behavior and are not supported.
     private static let missingVariables: Set = ["FIELDWIDTHS", "FPAT", "PROCINFO", "ARGIND"]
 
     let script: AwkScript
     let call: Call
     private var globals: [String: Cell] = [:]
-    /// The parameters of the functions under way.
+    /// The parameters of each active function call.
     var frames: [[String: Cell]] = []
-    /// `$1` and on; `$0` is kept beside them.
+    /// The fields from `$1` on. `$0` is stored separately.
     private var fields: [AwkValue] = []
     private(set) var line = ""
     var streams = AwkStreams()
@@ -32,7 +32,7 @@ final class AwkMachine {
     private var exitCode: Int32?
     private var openRanges: Set<Int> = []
     private var stepsLeft = ShellLimits.awkSteps
-    /// What was left of them when time last passed.
+    /// The value of `stepsLeft` when `countWork` last advanced the clock.
     private var stepsCounted = ShellLimits.awkSteps
 
     init(_ script: AwkScript, _ call: Call, arguments: [String]) {
@@ -112,12 +112,12 @@ final class AwkMachine {
         }
     }
 
-    /// False if the other rules are not to see this record.
+    /// Runs a rule's action. Returns false if the remaining rules must skip this record.
     private func perform(_ statements: [AwkScript.Statement]) async throws -> Bool {
         do {
             try await run(.block(statements))
             return true
-        } catch let leaving as Leaving {
+        } catch let leaving as ControlTransfer {
             if case .jump(.nextFile) = leaving { streams.main = nil }
             if case .exit = leaving { exitCode = exitCode ?? 0 }
             return false
@@ -132,7 +132,7 @@ final class AwkMachine {
         fields = try parts.flatMap { try split($0, by: self["FS"].text) }.map(AwkValue.input)
     }
 
-    /// A single space stands for any white space; one letter for itself; more are a pattern.
+    /// A space as separator means any white space. One character is literal; more are a pattern.
     func split(_ text: String, by separator: String, isPattern: Bool = false) throws -> [String] {
         let bytes = text.bytes
         if bytes.isEmpty || separator.isEmpty { return text.unicodeScalars.map(String.init) }
@@ -201,7 +201,7 @@ final class AwkMachine {
         }
     }
 
-    /// Texts cost steps by their length: `while (1) s = s s` is to end before the memory does.
+    /// Charges steps by string length, so that `while (1) s = s s` ends before memory runs out.
     func spend(bytes: Int) throws {
         guard bytes <= ShellLimits.expansionBytes else { throw Self.failure("text too long") }
         try spend(steps: bytes / ShellLimits.awkStepBytes)
@@ -242,16 +242,17 @@ final class AwkMachine {
             } else {
                 cell(array).array = AwkArray()
             }
-        case .leave(let jump): throw Leaving.jump(jump)
+        case .leave(let jump): throw ControlTransfer.jump(jump)
         case .result(let value):
-            throw Leaving.result(try await evaluate(value.map { [$0] } ?? []).first ?? .missing)
+            throw ControlTransfer.result(
+                try await evaluate(value.map { [$0] } ?? []).first ?? .missing)
         case .exit(let code):
             if let code { exitCode = Int32(try await evaluate(code).whole & 255) }
-            throw Leaving.exit
+            throw ControlTransfer.exit
         }
     }
 
-    /// Lets time pass for the steps since it last did.
+    /// Advances the clock for the steps since the last call.
     func countWork() async throws {
         guard stepsCounted - stepsLeft >= 1000 else { return }
         try await call.process.work.count(
@@ -263,18 +264,20 @@ final class AwkMachine {
         try await call.process.work.spinForever()
     }
 
-    /// False if the loop is left.
+    /// Runs one iteration. Returns false if the loop must end.
     private func runBody(_ body: AwkScript.Statement) async throws -> Bool {
         try spend(steps: 1)
         try await countWork()
-        do { try await run(body) } catch Leaving.jump(.break) { return false } catch Leaving.jump(
+        do { try await run(body) } catch ControlTransfer.jump(.break) {
+            return false
+        } catch ControlTransfer.jump(
             .continue)
         {}
         return true
     }
 }
 
-/// An array of awk: values by text.
+/// An awk array: a map from strings to values.
 struct AwkArray: Sendable {
     private var values: [String: (value: AwkValue, arrival: Int)] = [:]
     private var arrivals = 0
@@ -294,7 +297,7 @@ struct AwkArray: Sendable {
         values.map { (Int($0.key) ?? .max, $0.value.arrival, $0.key) }.sorted(by: <).map(\.2)
     }
 
-    /// With the keys from `first` on.
+    /// Numbers the items from `first` on.
     init(_ items: [AwkValue] = [], from first: Int = 1) {
         for (key, item) in zip(first..., items) { self[String(key)] = item }
     }

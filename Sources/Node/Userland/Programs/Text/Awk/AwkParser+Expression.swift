@@ -96,7 +96,7 @@ extension AwkParser {
         return .binary(operation, left, try concatenation())
     }
 
-    /// The variable or field behind `getline`, if there is one.
+    /// The variable or field after `getline`, if any.
     private mutating func place() throws(AppletFailure) -> Expression? {
         switch current {
         case .name, .symbol("$"): try primary()
@@ -104,7 +104,7 @@ extension AwkParser {
         }
     }
 
-    /// `a b` is both texts in one.
+    /// Parses `a b`, which concatenates two strings.
     mutating func concatenation() throws(AppletFailure) -> Expression {
         var left = try sum()
         while beginsValue { left = .binary(.join, left, try sum()) }
@@ -191,7 +191,7 @@ extension AwkParser {
             return take("[") ? .element(name, try list(until: "]")) : .variable(name)
         case .name(let name), .function(let name):
             called.append(name)
-            // `length` may stand without brackets.
+            // `length` may be used without parentheses.
             let arguments = take("(") ? try list(until: ")") : []
             guard AwkMachine.functions[name]?.contains(arguments.count) != false else {
                 throw AppletFailure(
@@ -201,7 +201,7 @@ extension AwkParser {
         case .symbol("$"):
             return .field(
                 try nested { parser throws(AppletFailure) in
-                    // `$i++` counts the field up, `$++i` the variable.
+                    // `$i++` increments the field, and `$++i` increments the variable.
                     if case .symbol(let sign) = parser.current, ["++", "--", "-"].contains(sign) {
                         return try parser.sign()
                     }
@@ -209,7 +209,7 @@ extension AwkParser {
                 })
         case .symbol("("):
             let items = try list(until: ")")
-            // Several in brackets are the key of an array, or all that `print` prints.
+            // A list in parentheses is an array key, or the argument list of `print`.
             return items.count == 1 ? items[0] : .call("", items)
         default: throw unexpected()
         }

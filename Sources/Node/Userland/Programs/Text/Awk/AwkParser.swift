@@ -6,16 +6,16 @@ struct AwkParser {
 
     private var tokens: [AwkLexer.Token]
     private var index = 0
-    /// `print a > b` writes to a file: there `>` does not compare.
+    /// Within `print`, `>` redirects to a file and is not a comparison.
     var isInPrint = false
     private var depth = 0
     /// The names of the functions that the program calls.
     var called: [String] = []
 
-    /// - Throws: What awk says about a program that it does not understand.
+    /// - Throws: awk's message for a syntax error.
     static func parse(_ program: String) throws(AppletFailure) -> AwkScript {
         let tokens = try AwkLexer.tokens(of: program)
-        // `1+1+1...` nests to the left, which `nested` does not see.
+        // Limit the length too: `1+1+1...` builds a deep tree that `nested` does not count.
         guard tokens.count <= ShellLimits.awkTokens else {
             throw AppletFailure("program too long")
         }
@@ -90,7 +90,7 @@ struct AwkParser {
         while current == .newline || (andSemicolons && current == .symbol(";")) { advance() }
     }
 
-    /// Runs `body` one level deeper; what is nested without end is refused.
+    /// Runs `body` one nesting level deeper. Throws if the nesting is too deep.
     mutating func nested<Result>(
         _ body: (inout AwkParser) throws(AppletFailure) -> Result
     ) throws(AppletFailure) -> Result {
@@ -197,7 +197,7 @@ struct AwkParser {
         return .loop(start: start, while: condition, step: step, body: try body())
     }
 
-    /// A statement without others in it.
+    /// A statement that contains no other statements.
     private mutating func simple() throws(AppletFailure) -> Statement {
         guard case .keyword(let word) = current else { return .expression(try expression()) }
         switch word {

@@ -1,6 +1,6 @@
 /// A program of awk as a tree: rules, statements, expressions.
 struct AwkScript: Sendable {
-    /// `pattern { action }`; an action alone has no pattern, a pattern alone prints its lines.
+    /// `pattern { action }`. Either part may be missing; the default action prints the line.
     struct Rule: Sendable {
         var pattern: Pattern
         var action: [Statement]
@@ -9,7 +9,7 @@ struct AwkScript: Sendable {
     enum Pattern: Sendable {
         case begin, end, always
         case condition(Expression)
-        /// From the line where the first holds to the one where the second does.
+        /// From a line that matches the first expression to a line that matches the second.
         case range(Expression, Expression)
     }
 
@@ -85,7 +85,7 @@ enum AwkValue: Sendable {
         }
     }
 
-    /// Without its fraction; what is too large for an `Int` is cut, and no number at all is 0.
+    /// The integer part, clamped to fit an `Int`; 0 for NaN.
     var whole: Int {
         let value = number
         return value.isNaN ? 0 : Int(min(max(value, -9e18), 9e18))
@@ -93,7 +93,7 @@ enum AwkValue: Sendable {
 
     var text: String { text(format: "%.6g") }
 
-    /// A whole number as such, another in `format`.
+    /// The value as a string. A number that is not an integer is printed with `format`.
     func text(format: @autoclosure () -> String) -> String {
         switch self {
         case .number(let value):
@@ -148,7 +148,7 @@ enum AwkValue: Sendable {
         return (value, bytes[end...].allSatisfy(\.isSpace))
     }
 
-    /// Where `e-3` ends that stands at `start`; nil if none does.
+    /// The end of an exponent such as `e-3` that begins at `start`; nil if there is no exponent.
     private static func exponentEnd(
         _ bytes: Substring.UTF8View, from start: Substring.UTF8View.Index
     ) -> Substring.UTF8View.Index? {

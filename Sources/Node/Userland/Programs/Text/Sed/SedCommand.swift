@@ -30,7 +30,7 @@ struct SedCommand: Sendable {
         case text(Character, String)
         case quit(Int32, prints: Bool)
         case simple(Character)
-        /// `{`: goes on behind the matching `}` if the address does not match.
+        /// `{`: execution continues after the matching `}` if the address does not match.
         case group(end: Int)
     }
 

@@ -2,7 +2,7 @@ import Machine
 import Patterns
 import Simulation
 
-/// Runs a sed script on lines as they come.
+/// Runs a sed script on each line as soon as the line is read.
 final class SedMachine {
     private enum Ending { case printing, silent, restart }
 
@@ -19,7 +19,7 @@ final class SedMachine {
     private var names: ArraySlice<String> = []
     private var name = "-"
     private var reader = LineReader?.none
-    /// Read ahead only if the script asks for `$`.
+    /// The next line, which is read ahead only if the script uses the address `$`.
     private var ahead: (bytes: [UInt8], hasEnd: Bool, name: String)??
     private var number = 0
     private var lineHasEnd = true
@@ -28,9 +28,9 @@ final class SedMachine {
     private var hold = [UInt8]()
     private var appended = [UInt8]()
     private var output = [UInt8]()
-    /// Whether the last line of the output still lacks its newline, as that of the input did.
+    /// Whether the last line was printed without a newline, because the input had no final newline.
     private var owesEnd = false
-    /// For each range under way: the line where it ends, or 0 while its second address is awaited.
+    /// For each active range, its last line, or 0 if it ends when the second address matches.
     private var ranges: [Int: Int] = [:]
     private var lastExpression: RegularExpression?
     private var hasSubstituted = false
@@ -64,7 +64,7 @@ final class SedMachine {
         }
     }
 
-    /// Edits the files as one text. With `-i` it returns the result, and else prints it.
+    /// Edits the files as one stream. Returns the result with `-i`, and otherwise prints it.
     func run(_ files: [String]) async throws -> [UInt8] {
         names = files[...]
         reader = nil
@@ -187,7 +187,7 @@ final class SedMachine {
         return .printing
     }
 
-    /// Runs a one-letter command; says how the cycle ends if it does.
+    /// Runs a one-letter command. Returns how the cycle ends, or nil if the cycle continues.
     private func simple(_ letter: Character) async throws -> Ending? {
         switch letter {
         case "p": try emit(pattern)

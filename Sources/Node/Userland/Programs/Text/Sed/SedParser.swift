@@ -88,7 +88,7 @@ struct SedParser {
         return .pattern(try expression(pattern, flags: take(while: "IM".unicodeScalars.contains)))
     }
 
-    /// The text up to `delimiter`, which may be escaped, or in a pattern stand in brackets.
+    /// Reads up to `delimiter`, skipping escaped delimiters and those in a pattern's brackets.
     private mutating func delimited(_ delimiter: Unicode.Scalar, in what: String, isPattern: Bool)
         throws -> String
     {
@@ -110,7 +110,7 @@ struct SedParser {
         throw failure("unterminated \(what)", busyBox: "unmatched '\(delimiter)'")
     }
 
-    /// Takes `n`, `t`, `x41` and their like from the start of `rest`; nil for what else follows a backslash.
+    /// Consumes an escape such as `n`, `t` or `x41` from the start of `rest`; nil for any other text.
     static func escape(_ rest: inout Substring) -> UInt8? {
         if let code = ["n": 10, "t": 9, "r": 13, "f": 12, "v": 11, "a": 7][rest.first ?? " "]
             as UInt8?
@@ -127,7 +127,7 @@ struct SedParser {
                 ?? 0)
     }
 
-    /// `text` with those escapes replaced; other backslashes stay only if it `isPattern`.
+    /// Decodes the escapes that `escape` knows. Other backslashes are kept only if `isPattern`.
     static func unescaped(_ text: String, isPattern: Bool) -> String {
         var rest = text[...]
         var result = [UInt8]()
@@ -189,7 +189,7 @@ struct SedParser {
 
     /// The text of `a`, `i`, `c`: the rest of the line, with escaped newlines.
     private mutating func textArgument() throws -> String {
-        // Blanks behind the backslash are text, unless the text begins on the next line.
+        // Spaces after the backslash belong to the text, unless the text begins on the next line.
         if take("\\"), rest.drop(while: { $0 == " " }).first == "\n" {
             rest = rest.drop { $0 == " " }.dropFirst()
         }

@@ -1,7 +1,7 @@
 import Machine
 import Simulation
 
-/// `sed`: a stream editor, with GNU's commands but for `e`, `R`, `W` and `v`.
+/// `sed`: a stream editor, with all GNU commands except `e`, `R`, `W` and `v`.
 struct SedProgram: Applet {
     static let usage = "[-i[SFX]] [-nrEsuz] [-f FILE]... [-e CMD]... [FILE]..."
 

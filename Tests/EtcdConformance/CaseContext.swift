@@ -1,9 +1,9 @@
 import Etcd
 
-/// What a case works with: a service, and a corner of its keys.
-struct Trial: Sendable {
+/// The context of one case: a service, and a key prefix reserved for the case.
+struct CaseContext: Sendable {
     let etcd: any EtcdService
-    /// Before each key of the case, so that nobody else's are in the way.
+    /// The prefix of every key of the case, which keeps other keys from interfering.
     let prefix: String
     let pause: @Sendable (Duration) async throws -> Void
 
@@ -13,9 +13,9 @@ struct Trial: Sendable {
 
     func clear() async throws { try await etcd.deleteRange(DeleteRangeRequest(corner)) }
 
-    /// The same corner, asked for by somebody else.
-    func acting(as caller: EtcdCaller) -> Trial {
-        Trial(etcd: etcd.acting(as: caller), prefix: prefix, pause: pause)
+    /// The same context, with requests made as `caller`.
+    func acting(as caller: EtcdCaller) -> CaseContext {
+        CaseContext(etcd: etcd.acting(as: caller), prefix: prefix, pause: pause)
     }
 
     // MARK: - Writing and reading
@@ -36,7 +36,7 @@ struct Trial: Sendable {
         .put(key(name), BytesPayload(Array(value.utf8)), lease: 0)
     }
 
-    /// The corner's keys and values: `a=1`.
+    /// The keys and values under the prefix, in the form `a=1`.
     func texts(
         _ range: KeyRange? = nil, _ change: (inout RangeRequest) -> Void = { _ in }
     ) async throws -> [String] {
@@ -52,7 +52,6 @@ struct Trial: Sendable {
         return "\(name)=\(String(decoding: keyValue.value.bytes, as: UTF8.self))"
     }
 
-    /// The store's revision now.
     func revision() async throws -> Int64 {
         try await etcd.range(RangeRequest(.key(key("nothing")))).revision
     }
@@ -70,7 +69,7 @@ struct Trial: Sendable {
         if !holds { throw Discrepancy(description: "\(what) (line \(line))") }
     }
 
-    /// Expects `body` to fail as etcd does, by etcd's text.
+    /// Expects `body` to fail with etcd's error message.
     func expect(
         _ wanted: EtcdError, line: Int = #line, _ body: () async throws -> Void
     ) async throws {

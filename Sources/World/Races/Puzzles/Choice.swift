@@ -1,6 +1,6 @@
 extension Puzzle {
     /// One element of an order: an actor's move, or a command such as `kubectl delete`.
-    package enum Turn: Hashable, Sendable, CustomStringConvertible {
+    package enum Choice: Hashable, Sendable, CustomStringConvertible {
         case move(Move)
         case command(String)
 
@@ -15,7 +15,7 @@ extension Puzzle {
             }
         }
 
-        /// The line that makes this turn.
+        /// The line that makes this choice.
         package var description: String {
             switch self {
             case .move(let move): move.description
@@ -28,21 +28,21 @@ extension Puzzle {
     }
 }
 
-/// A forked copy sends each turn to the search as its command line.
-extension Puzzle.Turn: Codable {
+/// A forked copy sends each choice to the search as its command line.
+extension Puzzle.Choice: Codable {
     package init(from decoder: any Decoder) throws { self.init(try String(from: decoder)) }
 
     package func encode(to encoder: any Encoder) throws { try description.encode(to: encoder) }
 }
 
-/// The turns that a puzzle offers in one position.
+/// The choices that a puzzle offers in one position.
 struct Choices: Codable, Sendable {
-    /// What the actors can do without a fault. Events to hear come first.
-    var moves: [Puzzle.Turn] = []
+    /// The actors' moves that are not faults. Event deliveries come first.
+    var moves: [Puzzle.Choice] = []
     /// The wait for a timer, and the interventions that are left.
-    var commands: [Puzzle.Turn] = []
+    var commands: [Puzzle.Choice] = []
     /// The faults that the puzzle still allows.
-    var faults: [Puzzle.Turn] = []
+    var faults: [Puzzle.Choice] = []
 
-    func contains(_ turn: Puzzle.Turn) -> Bool { (moves + commands + faults).contains(turn) }
+    func contains(_ choice: Puzzle.Choice) -> Bool { (moves + commands + faults).contains(choice) }
 }

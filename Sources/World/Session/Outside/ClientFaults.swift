@@ -2,10 +2,10 @@ import API
 import Encoding
 import Simulation
 
-/// The late watch events and lost answers that `disturb` has arranged for clients outside.
+/// The delayed watch events and lost answers that `disturb` has set up for outside clients.
 ///
 /// The user agent identifies a client.
-final class ClientWeather: Sendable {
+final class ClientFaults: Sendable {
     /// The requests to which a disturbance applies.
     struct Target: Equatable, Sendable {
         let resource: GroupResource

@@ -2,7 +2,7 @@ import Raft
 
 /// Fault injection, and the checks at the end of a run.
 extension Swarm {
-    mutating func misfortune() {
+    mutating func injectFault() {
         guard let node = nodes.randomElement(using: &lot),
             let other = nodes.randomElement(using: &lot)
         else { return }
@@ -13,7 +13,7 @@ extension Swarm {
             return network.heal()
         }
         let leader = nodes.first { members[$0]?.node?.role == .leader } ?? node
-        switch plan.misfortunes.randomElement(using: &lot) {
+        switch plan.faults.randomElement(using: &lot) {
         case .crash: crash(node)
         case .crashLeader: crash(leader)
         case .reboot:
@@ -75,7 +75,7 @@ extension Swarm {
         } else if !membership.isVoter(node) {
             change = chance(percent: 70) ? .addLearner(node) : .addVoter(node)
         } else if membership.voters.count > 2 {
-            // One of two cannot be removed safely: see `Membership`.
+            // Removing one of two voters is not safe (see `Membership`), so that case is excluded.
             change = .remove(node)
         } else {
             return

@@ -4,33 +4,33 @@ import Simulation
 import Transcript
 
 /// One command that the learner has run: its input, its output, and the record of its effects.
-struct Turn {
+struct CommandExecution {
     let input: [String]
     let output: [String]
     let record: CommandRecord
 
     /// The separate commands of this line. For example, `a; b | c` has the two commands `a` and
     /// `b | c`.
-    var commands: [Turn] {
+    var commands: [CommandExecution] {
         if record.pieces.isEmpty { return [self] }
         // If the line's output was discarded, as an editor's output is, discard the output of each
         // of its commands, too.
         return record.pieces.map {
-            Turn(
+            CommandExecution(
                 input: input, output: output.isEmpty ? [] : $0.output.droppingEmptyEnd,
                 record: $0.record)
         }
     }
 
-    /// Returns a turn without input, whose output is `parts`. The parts are what background jobs
+    /// Returns an execution without input, whose output is `parts`. The parts are what background jobs
     /// printed before this command.
-    func showing(_ parts: [CommandRecord.OutputPart]) -> Turn {
+    func showing(_ parts: [CommandRecord.OutputPart]) -> CommandExecution {
         var shown = CommandRecord.empty
         shown.host = record.host
         shown.passed = record.passed
         shown.liveRuns = record.liveRuns
         shown.parts = parts.filter { !$0.origin.isInvented }
-        return Turn(input: [], output: shown.parts.flatMap(\.lines), record: shown)
+        return CommandExecution(input: [], output: shown.parts.flatMap(\.lines), record: shown)
     }
 
     /// Whether there is neither output nor an effect, as when only time has passed.
@@ -111,7 +111,7 @@ struct Turn {
 
     /// A copy of the command that has only its shell settings and variable reads, which may also
     /// count for a later step. Nil if the command did not change the shell's state.
-    var settings: Turn? {
+    var settings: CommandExecution? {
         guard record.effects.contains(where: { $0.action == .change(.shell) }) else { return nil }
         var record = record
         func isSetting(_ effect: Effect) -> Bool {
@@ -124,7 +124,7 @@ struct Turn {
         record.effects = record.effects.filter(isSetting)
         record.sequence = record.sequence.filter(isSetting)
         record.parts = []
-        return Turn(input: input, output: [], record: record)
+        return CommandExecution(input: input, output: [], record: record)
     }
 
     /// The runs of Kubarium's programs `why` and `draw` in this command. These programs read the

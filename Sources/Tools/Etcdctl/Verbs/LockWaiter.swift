@@ -8,15 +8,15 @@ import Simulation
 /// lock/7d7ba204e18fda59   created at 15   waits for the deletion of the one before
 /// lock/7d7ba204e18fda60   created at 16   waits for that of 7d7ba204e18fda59
 /// ```
-/// The key hangs on a lease, so a contestant that dies gives way when its lease ends.
+/// The key is attached to a lease, so a client that dies loses its place when the lease expires.
 ///
 /// Upstream: etcd client/v3/concurrency/mutex.go, election.go, session.go.
-struct Contest: Sendable {
+struct LockWaiter: Sendable {
     let store: any EtcdService
     let lease: Int64
     let key: Key
     private let prefix: Key
-    /// That of its own key.
+    /// The revision at which this client's key was created.
     let revision: Int64
 
     /// Takes a place in the queue.
@@ -31,8 +31,8 @@ struct Contest: Sendable {
         revision = try await store.put(put).header.revision
     }
 
-    /// Waits until everybody who came before is gone, also while etcd cannot be asked for a moment.
-    func waitForTurn(_ session: Session) async throws(Exit) {
+    /// Waits until all earlier keys are gone. Retries while etcd is briefly unavailable.
+    func waitUntilFirst(_ session: Session) async throws(Exit) {
         while true {
             do throws(EtcdError) {
                 var request = RangeRequest(.prefix(prefix))
@@ -45,8 +45,8 @@ struct Contest: Sendable {
                 try await waitForEnd(of: before.key, from: found.revision + 1)
             } catch {
                 if error == .cancelled { throw Exit(.cancelled, lines: "") }
-                guard error.isOfAbsence else { throw Exit(.error, error.description) }
-                try await session.sleep(absencePause)
+                guard error.isRetryable else { throw Exit(.error, error.description) }
+                try await session.sleep(retryConnWait)
             }
         }
     }
@@ -60,7 +60,7 @@ struct Contest: Sendable {
         _ = try await watch.next()
     }
 
-    /// Leaves the queue, and with it the turn. Works in a cancelled task as well.
+    /// Leaves the queue, which releases the lock if it is held. Also works in a cancelled task.
     func leave(_ simulation: Simulation) async {
         let store = store
         let lease = lease
@@ -68,12 +68,12 @@ struct Contest: Sendable {
     }
 }
 
-/// How long etcdctl waits before it asks an etcd again that could not be asked.
+/// How long etcdctl waits before it retries an unavailable etcd.
 ///
 /// Upstream: etcd client/v3/lease.go `retryConnWait`.
-let absencePause = Duration.milliseconds(500)
+let retryConnWait = Duration.milliseconds(500)
 
 extension EtcdError {
-    /// Whether etcd could not be asked, and may be there again in a moment.
-    var isOfAbsence: Bool { [.unavailable, .deadlineExceeded].contains(grpcCode) }
+    /// Whether etcd was unavailable, so that a retry may succeed.
+    var isRetryable: Bool { [.unavailable, .deadlineExceeded].contains(grpcCode) }
 }

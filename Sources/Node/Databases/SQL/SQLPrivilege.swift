@@ -1,27 +1,28 @@
 import API
 
 /// One privilege of one user or role, such as SELECT on the table `orders` of the database `shop`.
-struct SQLRight: Equatable {
-    /// Stands for every database, or for every table of one.
+struct SQLPrivilege: Equatable {
+    /// The wildcard for all databases, or for all tables of a database.
     static let every = "*"
-    /// PostgreSQL's objects that are not tables, in the place of `table`.
+    /// Values of `table` for PostgreSQL objects that are not tables.
     static let onDatabase = "(database)"
     static let onSchema = "(schema)"
     static let schemaUsage = "(use of the schema)"
     static let onFutureTables = "(future tables)"
 
-    /// PostgreSQL's role that every user has.
+    /// The PostgreSQL role that every user is a member of.
     static let everyone = "public"
     /// The privilege of the owner of a table in PostgreSQL. It includes all others.
     static let owner = "OWNER"
 
-    /// PostgreSQL's USAGE on the sequences of a table's `SERIAL` columns. It is kept with that table.
+    /// PostgreSQL's USAGE on the sequences of a table's `SERIAL` columns. It is stored as a
+    /// privilege on that table.
     static let sequenceUsage = "SEQUENCE USAGE"
 
     var holder: String
     var privilege: String
     var database: String
-    /// In lower case.
+    /// The table name in lower case.
     var table: String
 
     func covers(_ database: String, _ table: String) -> Bool {
@@ -32,7 +33,7 @@ struct SQLRight: Equatable {
     var value: Value { Value(texts: [holder, privilege, database, table]) }
 }
 
-extension SQLRight {
+extension SQLPrivilege {
     init?(_ value: Value) {
         guard let words = value.array?.compactMap(\.string), words.count == 4 else { return nil }
         self.init(holder: words[0], privilege: words[1], database: words[2], table: words[3])

@@ -5,16 +5,16 @@ import Simulation
 
 /// The peer transport between etcd members: whole messages over the simulated network.
 ///
-/// A message is lost where packets do not pass or nobody listens, when it leaves and when it
-/// arrives; Raft sends again what matters.
+/// A message is lost if the network is blocked or the receiver is down, at the time of sending or
+/// of arrival. Raft retransmits what it needs.
 ///
 /// Differs: a one-way cut between etcd members affects only that direction; real members use TCP
 /// connections, so they notice it in both.
-final class PeerWires: PeerTransport {
+final class PeerNetworkTransport: PeerTransport {
     private struct Peer {
         weak var member: EtcdMember?
         var network: NetworkNamespace
-        /// Members of different clusters do not hear each other.
+        /// Identifies the etcd cluster. Messages between different clusters are dropped.
         var lineage: Int
     }
     private let network: SimulatedNetwork
@@ -55,7 +55,7 @@ final class PeerWires: PeerTransport {
         }
     }
 
-    /// The members and the cuts between them, as they are now.
+    /// The current state of the members, and the partitions between them.
     var state: RaftRecord.State {
         let names = peers.value.values.map(\.network.name).sorted()
         var members: [String: MemberDetails] = [:]
@@ -83,7 +83,7 @@ final class PeerWires: PeerTransport {
         note(.message(news))
     }
 
-    /// How long the message is on its way; nil if it does not arrive.
+    /// The message's latency; nil if the message is lost.
     private func passage(of message: PeerMessage) -> Duration? {
         passage(from: message.from, to: message.to)
     }

@@ -1,11 +1,11 @@
 import Etcd
 import Simulation
 
-/// An API server's client of its own node's member of etcd. Without a leader, it repeats a read until the request's
-/// minute is over. A write fails after one attempt, since the members may still apply it.
+/// An API server's client of the etcd member on the same node. While etcd has no leader, a read is
+/// retried for up to a minute. A write is tried only once, since the members may still apply it.
 ///
 /// Source: Tests/Recordings/failover.txt.
-struct PatientStore: KeyValueStore {
+struct RetryingStore: KeyValueStore {
     let base: any KeyValueStore
     let simulation: Simulation
 

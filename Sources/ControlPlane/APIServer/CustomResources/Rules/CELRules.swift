@@ -5,17 +5,17 @@ import Kinds
 /// Checks that a schema's CEL rules compile and stay within the cost limits.
 ///
 /// Upstream: kubernetes apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go.
-struct RuleRules {
-    /// What a rule may cost by estimate, wherever it is asked in one object.
+struct CELRules {
+    /// The limit on a rule's estimated cost, summed over all its evaluations in one object.
     ///
     /// Source: apiextensions validation.go StaticEstimatedCostLimit.
     private static let costMax = 10_000_000.0
-    /// What all rules of a schema may cost together. Source: StaticEstimatedCRDCostLimit.
+    /// The limit on the total cost of a schema's rules. Source: StaticEstimatedCRDCostLimit.
     private static let costMaxOfAll = 100_000_000.0
     private static let advice =
         " (try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, "
         + "maps, and strings are declared)"
-    /// What the type of `self` is called in messages. Upstream has the clock's nanoseconds behind it.
+    /// The name of the type of `self` in messages. Upstream appends the clock's nanoseconds instead of 0.
     private static let selfType = "selfType0"
 
     /// A schema's position in the object, as needed to check its rules.
@@ -23,7 +23,7 @@ struct RuleRules {
         var path: FieldPath
         /// How many values of this schema an object can have; nil if nothing limits them.
         var count: Double?
-        /// The outermost list whose items cannot be told apart, so that nothing in it has an old self.
+        /// The outermost enclosing list whose items have no keys. Rules inside it cannot use `oldSelf`.
         var list: FieldPath?
 
         func below(_ path: FieldPath, count: Double?, in list: FieldPath? = nil) -> Place {
@@ -39,7 +39,7 @@ struct RuleRules {
     static func problems(
         _ schema: StructuralSchema, at path: FieldPath, except flawed: Set<FieldPath>
     ) -> [FieldError] {
-        var rules = RuleRules(flawed: flawed)
+        var rules = CELRules(flawed: flawed)
         rules.check(schema, Place(path: path, count: 1), isRoot: true)
         rules.checkSum(path)
         return rules.errors
@@ -90,7 +90,8 @@ struct RuleRules {
 
     // MARK: - Costs
 
-    /// What one run of a rule costs, and one of its message; nothing for what cannot be run.
+    /// Checks the estimated cost of a rule and of its message expression. Skips expressions that do
+    /// not compile.
     private mutating func checkCost(
         of rule: ValidationRule, _ path: FieldPath, _ sizes: SchemaSizes, count: Double
     ) {

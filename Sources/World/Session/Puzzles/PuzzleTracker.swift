@@ -4,7 +4,7 @@ import Races
 import Simulation
 
 /// The puzzles of a session: the current game, the order to replay, and the goals reached.
-final class PuzzleDesk: Sendable {
+final class PuzzleTracker: Sendable {
     /// A puzzle, and the location of its file.
     struct Entry {
         var puzzle: Puzzle
@@ -31,10 +31,10 @@ final class PuzzleDesk: Sendable {
     private struct State {
         var attempt: Attempt?
         /// The latest order that has broken a rule, at the prompt or in `check`.
-        var breaking: (entry: Entry, order: [Puzzle.Turn])?
+        var breaking: (entry: Entry, order: [Puzzle.Choice])?
         /// The goals that the learner has reached, by the text of the puzzle.
         var reached: [String: Set<PuzzleGoal>] = [:]
-        /// The id of the first `History` entry after the last turn.
+        /// The id of the first `History` entry after the last choice.
         var historyMark = 0
     }
 
@@ -67,7 +67,7 @@ final class PuzzleDesk: Sendable {
         let game = PuzzleGame(
             entry.puzzle, isSafe: isSafe, race: race, cluster: cluster, shell: shell.run)
         let last = state.value.attempt
-        // The actors are still held, so they replace nothing that is deleted here.
+        // The actors are still paused, so they do not recreate the deleted objects.
         await TypedWork.$current.withValue(nil) { await last?.leftovers.remove() }
         await race.end()
         if last?.entry.puzzle.source != entry.puzzle.source { try await last?.game.cleanUp() }
@@ -100,15 +100,15 @@ final class PuzzleDesk: Sendable {
         state.value.historyMark = cluster.simulation.history.nextID
     }
 
-    // MARK: - Turns
+    // MARK: - Choices
 
-    /// Judges the rules after a turn. Returns the verdict if that turn has broken a rule, or was the last one possible.
-    func verdictOfTurn() throws(PuzzleError) -> [Phrase] {
+    /// Judges the rules after a choice. Returns the verdict if it broke a rule, or was the last one possible.
+    func verdictOfChoice() throws(PuzzleError) -> [Phrase] {
         noteProgress()
         guard let attempt = state.value.attempt, let game, game.breach == nil else { return [] }
         try game.judge()
         guard let breach = game.breach else {
-            guard let file = attempt.entry.file, !game.isSafe, !game.offersAnyTurn else {
+            guard let file = attempt.entry.file, !game.isSafe, !game.offersAnyChoice else {
                 return []
             }
             return [PuzzleText.deadEnd(file)]
@@ -123,14 +123,17 @@ final class PuzzleDesk: Sendable {
 
     /// Adds a typed command to the order if it has changed the cluster. Returns the lines to print.
     func noteTyped(_ line: String, status: Int32) async -> [Phrase] {
-        do { return try await addTurn(typedAs: line, status: status) } catch { return [error.text] }
+        do { return try await addChoice(typedAs: line, status: status) } catch {
+            return [error.text]
+        }
     }
 
-    private func addTurn(typedAs line: String, status: Int32) async throws(PuzzleError) -> [Phrase]
+    private func addChoice(typedAs line: String, status: Int32) async throws(PuzzleError)
+        -> [Phrase]
     {
         guard let attempt = state.value.attempt, let game else { return [] }
         let words = line.split(separator: " ").map(String.init)
-        // `step` adds its own turns.
+        // `step` adds its own choices.
         if words.first == "step" { return [] }
         let isWait = words.starts(with: ["clock", "advance"]) || words.first == "sleep"
         let own = game.puzzle.command(typedAs: line)
@@ -139,9 +142,9 @@ final class PuzzleDesk: Sendable {
         let isOffered = own.map { game.offers(.command($0)) } ?? false
         await game.add(command: own ?? line)
         if !isOffered, isWait { state.value.attempt?.hasExtraTime = true }
-        guard !isOffered, !isWait, game.breach == nil else { return try verdictOfTurn() }
+        guard !isOffered, !isWait, game.breach == nil else { return try verdictOfChoice() }
         state.value.attempt?.hasForeignCommand = true
-        _ = try verdictOfTurn()
+        _ = try verdictOfChoice()
         return attempt.entry.file == nil ? [] : [PuzzleText.notOffered(attempt.entry.file)]
     }
 
@@ -161,7 +164,7 @@ final class PuzzleDesk: Sendable {
     // MARK: - Replays and hints
 
     /// What `step --replay` plays: the latest order that has broken a rule, or else the present order.
-    var orderToReplay: (entry: Entry, order: [Puzzle.Turn])? {
+    var orderToReplay: (entry: Entry, order: [Puzzle.Choice])? {
         state.value.breaking
             ?? state.value.attempt.flatMap {
                 $0.hasForeignCommand ? nil : ($0.entry, $0.game.order)
@@ -182,7 +185,7 @@ final class PuzzleDesk: Sendable {
         state.value.breaking = (entry, failure.order)
     }
 
-    /// Names the next turn of the puzzle's solution, or of the order that `check` has found.
+    /// Names the next choice of the puzzle's solution, or of the order that `check` has found.
     var hint: Phrase {
         guard let attempt = state.value.attempt, let game else { return PuzzleText.noPuzzle }
         let guide =
