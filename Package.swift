@@ -412,9 +412,17 @@ let teaching: [Target] = [
     module(
         "Teaching/PageData",
         imports: [
-            "API", "Cluster", "Diagnosis", "Drills", "Encoding", "LabPrompt", "Labs", "Phrases",
-            "Practice", "Races", "SavedWork", "Scenes", "Session", "Simulation", "Transcript",
-            "Tutor",
+            "API", "Cluster", "Diagnosis", "Drills", "Editors", "Encoding", "LabPrompt", "Labs",
+            "Phrases", "Practice", "Races", "SavedWork", "Scenes", "Session", "Simulation",
+            "Transcript", "Tutor",
+        ]),
+    module(
+        "Teaching/Interaction",
+        imports: [
+            "API", "APIServer", "Client", "Cluster", "Diagnosis", "Editors", "Encoding", "Etcdctl",
+            "Kubectl", "LabPrompt", "Labs", "Machine", "PageData", "Phrases", "Practice", "Races",
+            "SavedWork", "Scenes", "Session", "Simulation", "Transcript", "Tutor", "UserFiles",
+            "Userland",
         ]),
     module(
         "Teaching/Grading",
@@ -464,11 +472,11 @@ let workbench: [Target] = [
     systemLibrary("Workbench/CReadline", debianPackages: "libreadline-dev"),
     module(
         "Workbench/HostTerminal",
-        imports: ["CReadline", "Editors", "Labs", "Phrases", "Platform", "Session", "Simulation"]),
+        imports: ["Editors", "Interaction", "Labs", "Platform", "Session"]),
     module(
         "Workbench/TerminalEditors",
         imports: [
-            "Editors", "HostTerminal", "Labs", "Machine", "Phrases", "Platform", "Session",
+            "HostTerminal", "Interaction", "Labs", "Machine", "Phrases", "Platform", "Session",
             "Simulation", "UserFiles", "Userland",
         ]),
     module(
@@ -476,18 +484,14 @@ let workbench: [Target] = [
     module(
         "Workbench/PageBridge",
         imports: [
-            "API", "Cluster", "Diagnosis", "Drills", "Encoding", "HostTerminal", "LabPrompt",
-            "Labs", "PageData", "Phrases", "Platform", "Practice", "Races", "SavedWork", "Scenes",
-            "Session",
-            "Simulation", "Transcript", "Tutor",
+            "API", "Encoding", "Interaction", "LabPrompt", "PageData", "Platform", "Simulation",
         ]),
     module(
         "Workbench/REPL",
         imports: [
-            "API", "APIServer", "CReadline", "Client", "Cluster", "Diagnosis", "Editors",
-            "Encoding", "Etcdctl", "Forking", "HostTerminal", "Kubectl", "LabPrompt", "Labs",
-            "Machine", "PageBridge", "Phrases", "Platform", "Practice", "Races", "Scenes",
-            "Session", "Simulation", "TerminalEditors", "Tutor", "UserFiles", "Userland",
+            "CReadline", "Editors", "Encoding", "Forking", "HostTerminal", "Interaction",
+            "LabPrompt", "Labs", "PageBridge", "Phrases", "Platform", "Session", "Simulation",
+            "TerminalEditors", "Tutor", "UserFiles",
         ]),
     // The labs travel as resources when this package is a dependency of another.
     module(
@@ -495,8 +499,8 @@ let workbench: [Target] = [
         imports: [
             "API", "Authoring", "Cluster", "Digests", "Downloads", "Drills", "Encoding", "Evidence",
             "Grading",
-            "HostTerminal", "LabPrompt", "Labs", "Migration", "PageBridge", "PageData", "Phrases",
-            "Platform", "PodNetwork", "Practice", "REPL", "Races", "SavedWork", "Session",
+            "HostTerminal", "Interaction", "LabPrompt", "Labs", "Migration", "PageBridge", "PageData", "Phrases",
+            "Platform", "PodNetwork", "Practice", "REPL", "Races", "SavedWork", "Scenes", "Session",
             "Simulation",
             "Transcript", "Tutor", "UserFiles", "Userland", "WhatIf", argumentParser,
         ],
@@ -505,7 +509,7 @@ let workbench: [Target] = [
         "Workbench/Classroom",
         imports: [
             "API", "Cluster", "Digests", "Drills", "Encoding", "Evidence", "Grading",
-            "HostTerminal", "LabPrompt", "Labs", "PKI", "PageBridge", "Phrases", "Platform",
+            "Editors", "LabPrompt", "Labs", "PKI", "PageBridge", "PageData", "Phrases", "Platform",
             "SavedWork", "Session",
             "Simulation", "Tutor", "UserFiles", webSocket,
         ] + nio),
@@ -576,6 +580,7 @@ let allTests: [Target] = [
     tests("GatewayTests", imports: ["Gateway", nioEmbedded]),
     tests("HostTerminalTests", imports: ["HostTerminal"]),
     tests("ImageCatalogTests", imports: ["ImageCatalog"]),
+    tests("InteractionTests", imports: ["Interaction", "LabTestSupport"]),
     tests("JQTests", imports: ["JQ"], exclude: ["testdata"]),
     tests("KubectlTests", imports: ["Kubectl"]),
     tests("KubeletTests", imports: ["ImageCatalog", "Kubelet"]),

@@ -221,8 +221,12 @@ export type HandIn = { lab: LabKey; points?: number; of?: number };
 export type Printed = { terminal: string; text: string; isEcho: boolean };
 export type Terminal = {
   name: string;
-  /** Null while a command runs. */
+  /** Null unless the terminal expects a line. */
   prompt: string | null;
+  /** `keys` are for an editor or the pager. `enter` and `nothing` mean that a command runs; `enter` skips its wait. */
+  expects: "line" | "secret" | "keys" | "enter" | "nothing";
+  /** How many lines the session has received for this terminal. Null while no session runs. */
+  entered: number | null;
   reader: "shellOnMaster" | "shellElsewhere" | "program";
   isFront: boolean;
 };
@@ -485,6 +489,12 @@ export type Incoming = {
   forget: undefined;
   clock: Clock;
   terminals: Terminal[];
+  /** Text for a terminal's screen. The text includes the entered lines, but not the prompt that is waiting. */
+  output: { terminal: string; text: string };
+  /** The answer to `complete`: the new text before the cursor, and the words that fit. */
+  completion: { terminal: string; before: string; candidates: string[] };
+  /** All lines that were entered, oldest first. Without `isWhole`, the lines to add. */
+  history: { lines: string[]; isWhole: boolean };
   files: string[];
   sites: string[];
   file: File;
@@ -494,8 +504,14 @@ export type Incoming = {
 };
 
 export type Outgoing = {
-  keys: string;
-  /** A piece of a long paste; `keys` has the last one. From a teacher, a piece of a file in Base64. */
+  /** A key or a paste for an editor or the pager. */
+  keys: { terminal: string; text: string };
+  /** Tab, with the text on both sides of the cursor. */
+  complete: { terminal: string; before: string; after: string };
+  history: null;
+  /** The learner has pressed Enter while a command runs. True if the line is empty. */
+  ahead: boolean;
+  /** A piece of a long paste; `line` or `keys` has the last one. From a teacher, a piece of a file in Base64. */
   part: string;
   size: Size;
   ping: undefined;
@@ -524,7 +540,7 @@ export type Outgoing = {
   submit: null;
   /** Ends the pause at a question or at a step's result. */
   "go-on": null;
-  /** Runs a line at the prompt in front, and then brings back what the learner was typing there. */
+  /** Runs a line at the prompt in front. What the learner is typing there stays. */
   run: string;
   /** Asks for the proof of the open lab, or for those of the last exam. */
   download: { of: "lab" | "exam"; learner?: string };
@@ -542,6 +558,7 @@ export type Outgoing = {
   front: { terminal: string };
   interrupt: { terminal: string };
   end: { terminal: string };
+  suspend: { terminal: string };
   read: string;
   write: File & { replaces: boolean };
   check: string;
@@ -555,10 +572,7 @@ export type Outgoing = {
   vote: string;
 };
 
-/** `output` takes what a seat's terminals show. */
-export type Handlers = { [Type in keyof Incoming]?: (value: Incoming[Type], at: number) => void } & {
-  output?: (bytes: ArrayBuffer) => void;
-};
+export type Handlers = { [Type in keyof Incoming]?: (value: Incoming[Type], at: number) => void };
 
 /** A connection to a session or a class. */
 export type Link = {

@@ -23,18 +23,11 @@ def timed(name: str, action):
 
 
 def learn(client: Client):
-    def press(key: str, answer: str):
-        client.send("keys", key)
-        client.output(answer)
-
     due = time.monotonic() + random.uniform(0, 10)
     for command in COMMANDS:
         time.sleep(max(0, due - time.monotonic()))
         due += 10
-        for key in "kubectl " + command:
-            timed("key to echo", lambda: press(key, key))
-            time.sleep(0.12)
-        timed("Enter to the end of kubectl " + command.split()[0], lambda: press("\r", PROMPT))
+        timed("Enter to the end of kubectl " + command.split()[0], lambda: client.run("kubectl " + command))
 
 
 def megabytes(pid) -> float:

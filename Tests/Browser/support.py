@@ -90,16 +90,26 @@ class Client:
         self.socket.send(json.dumps(first))
         self.messages: list[dict] = []
         self.screen = b""
+        # The prompt at the end of the screen, which the echo of the next line repeats.
+        self.prompt = None
 
     def send(self, type: str, value=None, **more):
         self.socket.send(json.dumps({"type": type, "value": value, **more}))
 
     def receive(self):
-        data = self.socket.recv()
-        if isinstance(data, bytes):
-            self.screen += data
-        else:
-            self.messages.append(json.loads(data))
+        message = json.loads(self.socket.recv())
+        if message["type"] == "output":
+            self.screen += message["value"]["text"].removeprefix(self.prompt or "").encode()
+            self.prompt = None
+            return
+        self.messages.append(message)
+        for terminal in message["value"] if message["type"] == "terminals" else []:
+            if terminal["isFront"] and terminal["prompt"] not in (None, self.prompt):
+                self.prompt = terminal["prompt"]
+                self.screen += self.prompt.encode()
+
+    def enter(self, line: str, terminal: str = "", **more):
+        self.send("line", {"terminal": terminal, "text": line}, **more)
 
     def until(self, is_done):
         # The clock's message comes each second, so the socket's own timeout never ends a wait.
@@ -121,5 +131,5 @@ class Client:
         return shown.decode(errors="replace")
 
     def run(self, line: str) -> str:
-        self.send("keys", line + "\r")
+        self.enter(line)
         return self.output(PROMPT)

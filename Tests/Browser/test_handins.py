@@ -41,7 +41,7 @@ def in_lab_0(room):
 
 def wait_until_saved(learner):
     """A session sends a proof before it saves it, and reads the next line after both."""
-    learner.send("keys", "echo saved$((6*7))\r")
+    learner.enter("echo saved$((6*7))")
     learner.output("saved42")
 
 
@@ -61,7 +61,7 @@ class HandInTests(unittest.TestCase):
             teacher.sees("#closed", "closed: lab 0")
             teacher.press("Watch: Ann")
             teacher.sees(".xterm-rows", "master")
-            ann.send("keys", FIRST_STEP + "\r")
+            ann.enter(FIRST_STEP)
             self.assertIn("not handed in", value(ann, "notice"))
             wait_until_saved(ann)
             teacher.sees(".xterm-rows", "saved42")
@@ -87,7 +87,7 @@ class HandInTests(unittest.TestCase):
             obstacle.touch()
             teacher = teacher_of(room)
             ann = in_lab_0(room)
-            ann.send("keys", FIRST_STEP + "\r")
+            ann.enter(FIRST_STEP)
             self.assertIn("not handed in yet", value(ann, "notice"))
             self.assertIn("Ann for lab 0", value(teacher, "notice"))
             wait_until_saved(ann)
@@ -117,7 +117,7 @@ class HandInTests(unittest.TestCase):
                 obstacle.touch()
             ann.send("lab", 0)
             value(ann, "task")
-            ann.send("keys", FIRST_STEP + "\r")
+            ann.enter(FIRST_STEP)
             self.assertIn("not handed in yet", value(ann, "notice"))
             wait_until_saved(ann)
             seats = descendants(room.process.pid)
@@ -134,7 +134,7 @@ class HandInTests(unittest.TestCase):
             teacher_of(room).send("exam", {"tasks": 1, "minutes": 30, "level": 1})
             end = value(ann, "sitting")["end"]
             commands = "; ".join(repair_of(value(ann, "task")["lab"]))
-            ann.send("keys", f"{commands}; echo repaired$?\r")
+            ann.enter(f"{commands}; echo repaired$?")
             ann.output("repaired0")
             teacher.execute_script("prompt = () => '15'; confirm = () => true")
             teacher.sees("#learners", "Exam, task 1")

@@ -270,7 +270,7 @@ spec:
             ann, teacher = room.join("Ann"), Client(room.url, {"key": room.teacher.split("#")[1]})
             ann.send("lab", 21)
             ann.output("Optimistic locking")
-            ann.send("keys", "kubectl get configmaps -w\r")
+            ann.enter("kubectl get configmaps -w")
             ann.output("kube-root-ca.crt")
             ann.send("write", {"name": "../etc/x", "text": "x"})
             self.assertIn("was not saved", ann.message("notice"))

@@ -185,9 +185,9 @@ class PaneTests(PageCase):
             teacher.choose("#lab", "3")
             teacher.click("#labs button")
             teacher.sees(".roster", "State 1 ● 2 2 3 .* Ann here ● .* Bob here ● ")
-            ann.send("keys", "skip\r")
+            ann.enter("skip")
             for number in range(3):
-                bob.send("keys", f"kubectl get nothing{number}\r")
+                bob.enter(f"kubectl get nothing{number}")
                 bob.output(f'type "nothing{number}"')
             teacher.sees(".roster", "State 1 ● 1 2 ● 1 3 .* Bob ⚠ stuck.* Ann here")
             teacher.click("#learners button", "Watch")
@@ -199,5 +199,5 @@ class PaneTests(PageCase):
             teacher.keys("<i>Try hint", Keys.ENTER)
             self.assertEqual(bob.message("remark"), "<i>Try hint")
             teacher.look("overview")
-            bob.send("keys", "skip\r")
+            bob.enter("skip")
             teacher.sees("#learners", "stuck", present=False)

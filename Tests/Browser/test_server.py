@@ -14,10 +14,10 @@ class ServerTests(unittest.TestCase):
             early, late = (Client(room.url, {"key": room.teacher.split("#")[1]}) for _ in range(2))
             early.send("watch", "Ann")
             early.output(PROMPT)
-            ann.send("keys", "docker login -u ann -p Herbst77")
-            ann.output("Herbst77")
-            ann.send("keys", "\x03")
-            ann.output(PROMPT)
+            ann.send("complete", {"terminal": "", "before": "docker login -u ann -p Herbst77", "after": ""})
+            self.assertIn("Herbst77", ann.message("completion")["before"])
+            ann.send("interrupt", {"terminal": ""})
+            ann.output("^C")
             ann.run("echo Herbst77 | docker login -u ann --password-stdin")
             ann.run("echo done$((6*7))")
             late.send("watch", "Ann")
@@ -32,7 +32,7 @@ class ServerTests(unittest.TestCase):
             ann.run("kubectl create configmap of-ann")
             for type in ["watch", "remove", "free", "announce", "grade"]:
                 bob.send(type, "Ann")
-            bob.send("keys", "touch of-bob\r", name="Ann", seat="Ann")
+            bob.enter("touch of-bob", name="Ann", seat="Ann")
             bob.output(PROMPT)
             self.assertNotIn("of-ann", bob.run("kubectl get configmaps"))
             self.assertIn("No such file", bob.run(f"ls {room.folder.name}"))
@@ -49,7 +49,7 @@ class ServerTests(unittest.TestCase):
                 self.assertIn(reason, Client(room.url, first).message("refused"))
 
             # The editor is Kubarium's own, which can start no shell.
-            bob.send("keys", "vi x\r")
+            bob.enter("vi x")
             bob.output(":wq saves and leaves")
 
             teacher = Client(room.url, {"key": room.teacher.split("#")[1]})
@@ -86,31 +86,28 @@ class ServerTests(unittest.TestCase):
             self.assertIn("taken", Client(room.url, {"code": room.code, "name": "Bob"}).message("refused"))
             self.assertEqual(Client(room.url, {"tokens": [token]}).message("seat"), "Ff")
 
-    def test_a_long_paste_arrives_whole_and_ctrl_c_ends_one(self):
+    def test_a_long_paste_arrives_whole_or_is_refused_and_ctrl_c_drops_waiting_lines(self):
         def paste(text: str):
             for start in range(0, len(text), 4000):
                 ann.send("part", text[start:start + 4000])
-            ann.send("keys", "")
+            ann.enter("")
 
         with Class() as room:
             ann = room.join("Ann")
-            lines = ("x" * 99 + "\r") * 1000
-            paste(f"\x1b[200~wc -c <<END\r{lines}END\x1b[201~")
-            ann.send("keys", "\r")
+            lines = ("x" * 99 + "\n") * 1000
+            paste(f"wc -c <<END\n{lines}END")
             ann.output("100000")
             ann.output(PROMPT)
-            at_the_prompt = ("abc", "abc", f"\x1b[200~{lines}\x1b[201~")
-            in_a_command = ("echo $((6*7))a; sleep 1000\r", "42a", lines)
-            for before, shown, text in [at_the_prompt, in_a_command]:
-                ann.send("keys", before)
-                ann.output(shown)
-                paste(text)
-                ann.send("keys", "\x03")
+            paste(lines * 3)
+            self.assertIn("Nothing was typed", ann.message("notice"))
+            for command in ["sleep 1000", "yes"]:
+                ann.enter(f"echo $((6*7))a; {command}")
+                ann.output("42a")
+                paste("touch dropped")
+                ann.send("interrupt", {"terminal": ""})
                 ann.output("^C")
                 ann.output(PROMPT)
-                ann.send("keys", "echo $((6*7))z\r")
-                ann.output("42z")
-                ann.output(PROMPT)
+                self.assertNotIn("dropped", ann.run("ls"))
 
     def test_other_sites_cannot_connect(self):
         with Class() as room:
@@ -122,9 +119,9 @@ class ServerTests(unittest.TestCase):
     def test_limits_are_said_when_met(self):
         with Class("--memory", "250", "--seconds", "10") as room:
             ann = room.join("Ann")
-            ann.send("keys", "for i in $(seq 99); do head -c 30000000 /dev/zero > f$i; done\r")
+            ann.enter("for i in $(seq 99); do head -c 30000000 /dev/zero > f$i; done")
             ann.output("250 MB of memory")
             ann.run("")
-            ann.send("keys", "kubectl run a --image=jpetazzo/clock; clock advance 8000h\r")
+            ann.enter("kubectl run a --image=jpetazzo/clock; clock advance 8000h")
             self.assertIn("10 seconds of processor time", ann.message("notice"))
             ann.output(PROMPT)

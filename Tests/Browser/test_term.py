@@ -53,7 +53,7 @@ class Learner:
     def work(self, lab, lines, steps, points):
         """Types `lines`, and waits until the class has the proof of `steps` steps."""
         for line in lines:
-            self.client.send("keys", line + "\r")
+            self.client.enter(line)
         self.wait(lambda task: task["step"] == steps)
         self.points[lab] = points
 

@@ -1,4 +1,5 @@
 import Foundation
+import Interaction
 import TestSupport
 import Testing
 
@@ -8,9 +9,9 @@ import Testing
 struct QuestionTests {
     @Test("only an explicit no counts as no, and an unclear answer repeats the question")
     func answers() {
-        for text in ["", "y", "Yes", " 是"] { #expect(Question.answer(text) == true) }
-        for text in ["n", "NO ", "否"] { #expect(Question.answer(text) == false) }
-        for text in ["what", "3", "ye"] { #expect(Question.answer(text) == nil) }
+        for text in ["", "y", "Yes", " 是"] { #expect(Bool(answer: text) == true) }
+        for text in ["n", "NO ", "否"] { #expect(Bool(answer: text) == false) }
+        for text in ["what", "3", "ye"] { #expect(Bool(answer: text) == nil) }
     }
 
     @Test(

@@ -6,6 +6,7 @@ import TestSupport
 import Tutor
 import Encoding
 import Foundation
+import Interaction
 import Session
 import Simulation
 import Testing
@@ -171,11 +172,12 @@ private final class Game {
     private func edit(_ name: String, in window: TestLearner.Window) throws {
         let text = "edited \(log.count)"
         let code = pick([0, 1])
-        var editor = LearnerEditor(
-            workspace: nil, texts: Texts(.english), mayStartPrograms: true)
+        var editor = LearnerEditor(workspace: nil, texts: Texts(.english))
         editor.environment = ["EDITOR": "sh -c 'echo \(text) > \"$0\"; exit \(code)'"]
         editor.trash = learner.trash
-        window.host.editor = { [editor] in editor.edit($0) }
+        window.host.editor = { [editor] in
+            if case .saved(let contents) = editor.edit($0) { contents } else { nil }
+        }
         run("vi /tmp/draft; cp /tmp/draft \(name)", in: window) { $0[name] = text + "\n" }
     }
 

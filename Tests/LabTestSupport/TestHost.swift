@@ -1,5 +1,4 @@
 package import LabPrompt
-package import Session
 import Tutor
 package import Userland
 
@@ -9,7 +8,7 @@ package final class TestHost: SessionHost {
     package var isTerminal = false
     /// The answer to every question; nil if nobody answers.
     package var answer: Bool?
-    package var editor: SessionEditor.Edit?
+    package var editor: ((EditRequest) -> [UInt8]?)?
     /// All that the terminals have shown, including echoed input and Kubarium's messages.
     private(set) var printed = ""
     private let onShown: (LabSession.Shown) -> Void
@@ -23,9 +22,11 @@ package final class TestHost: SessionHost {
 
     package func show(_ shown: LabSession.Shown) { onShown(shown) }
 
-    package func ask(_ question: String) -> Bool? { answer }
+    package func ask(_ question: String, then finish: @escaping (Bool?) -> Void) { finish(answer) }
 
-    package func edit(_ request: EditRequest) -> [UInt8]? { editor?(request) }
+    package func edit(_ request: EditRequest, then finish: @escaping ([UInt8]?) -> Void) {
+        finish(editor?(request))
+    }
 
     package func didPrint(_ piece: LabSession.Printed) {
         printed += String(decoding: piece.bytes, as: UTF8.self)

@@ -1,4 +1,5 @@
 import Foundation
+import PageData
 import TestSupport
 import Testing
 

@@ -45,14 +45,4 @@ struct PlatformTests {
         #expect(report.anonymousBytes < report.residentBytes)
         #expect(report.residentBytes < report.addressSpaceBytes)
     }
-
-    @Test("a program's end of a pseudo-terminal has the size that the other end has set")
-    func pseudoTerminal() throws {
-        let opened = try #require(TerminalDevice.openPseudoTerminal())
-        let end = TerminalDevice(open(opened.path, O_RDWR | O_NOCTTY))
-        defer { for descriptor in [end.descriptor, opened.descriptor] { close(descriptor) } }
-        #expect(end.size == nil)
-        TerminalDevice(opened.descriptor).resize((columns: 100, rows: 30))
-        #expect(end.size?.columns == 100 && end.size?.rows == 30)
-    }
 }

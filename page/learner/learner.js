@@ -28,7 +28,7 @@ translate();
 const connection = new Connection();
 /** @type {import("../messages.js").Link} */
 const link = connection;
-const [past, typist] = [new SessionHistory(link), new Typist(link)];
+const [past, typist] = [new SessionHistory(link), new Typist(link, (keys) => terminalPanes.press(keys))];
 const terminalPanes = new TerminalPanes(link, past, true);
 /** @type {string | undefined} The token of this tab's seat, once it has one. */
 let ownToken;
@@ -169,7 +169,7 @@ link.on({
     const answer = (kind, label, key) => {
       const onclick = () => {
         // Ctrl-U takes back what the learner has begun to type.
-        link.send("keys", `\x15${key}\r`);
+        terminalPanes.press(`\x15${key}\r`);
         terminalPanes.focus();
       };
       return el(kind, { onclick }, say(label));

@@ -40,7 +40,7 @@ export function showWork(link, typist, terminalPanes, onTool) {
   // A key that took the focus would close the phone's keyboard.
   const onpointerdown = (/** @type {Event} */ event) => event.preventDefault();
   const keys = Object.entries(KEYS).map(([label, key]) =>
-    el("button", { onpointerdown, onclick: () => link.send("keys", key) }, label),
+    el("button", { onpointerdown, onclick: () => terminalPanes.press(key) }, label),
   );
   $("#keys").append(...keys);
   return choose;

@@ -20,7 +20,6 @@ export class Connection {
   /** `credentials` gives the first message of each connection. */
   open(credentials) {
     const socket = (this.#socket = new WebSocket(location.origin.replace("http", "ws")));
-    socket.binaryType = "arraybuffer";
     // A network that drops packets closes nothing, so silence counts as a loss too.
     let unanswered = 0;
     const pings = setInterval(() => (unanswered++ > 2 ? socket.onclose() : this.send("ping")), PING_MILLIS);
@@ -37,7 +36,7 @@ export class Connection {
     };
     socket.onmessage = ({ data }) => {
       unanswered = 0;
-      const { type, value, at } = typeof data === "string" ? JSON.parse(data) : { type: "output", value: data };
+      const { type, value, at } = JSON.parse(data);
       if (type === "refused" || type === "replaced") end(value);
       if (type === "welcome") notice("");
       for (const handlers of this.#handlers) handlers[type]?.(value, at);

@@ -1,20 +1,17 @@
-// A seat's terminals, each in a pane of #terminals. The session writes all of them into one stream, with a mark
-// wherever another terminal's part begins (`TerminalPanes.swift`). Keys go to the terminal in front.
+// A seat's terminals, each in a pane of #terminals with its own screen and keyboard.
 import { $, el, notice } from "./dom.js";
+import { TerminalKeyboard } from "./terminal-keyboard.js";
 import { TerminalScreen } from "./terminal-screen.js";
 import { fill, titleOf } from "./terminal-text.js";
 import { say } from "./translations.js";
 import { NAMES } from "./typist.js";
 
-const MARK_START = "\x1b]7770;";
-const MARK = new RegExp(`${MARK_START.replace("]", "\\]")}([\\w.-]{0,40})\x07`);
-const LONGEST_MARK = MARK_START.length + 41;
 /** How much is kept for a terminal that has no pane yet. Unit: characters. */
 const EARLY_MAX = 100_000;
 /** So many shells inside each other are ended when a terminal is closed. */
 const NESTED_SHELLS = 4;
 
-/** @typedef {{element: HTMLElement, screen: TerminalScreen, earlier: HTMLElement}} Pane */
+/** @typedef {{element: HTMLElement, screen: TerminalScreen, keyboard: TerminalKeyboard, earlier: HTMLElement}} Pane */
 
 export class TerminalPanes {
   #link;
@@ -23,11 +20,13 @@ export class TerminalPanes {
   #panes = new Map();
   /** @type {Map<string, string>} Output that has come before the list of terminals. */
   #early = new Map();
-  #decoder = new TextDecoder();
-  /** The terminal that the stream is at, and the start of a mark that has come in part. */
-  #stream = { name: "", rest: "" };
+  /** @type {string[]} The lines that were entered, oldest first. All terminals share them. */
+  #history = [];
+  #hasAskedForHistory = false;
+  /** @type {unknown} The open lab. */
+  #lab;
   #front = "";
-  /** @type {{name: string, keys: string[]} | undefined} A terminal that the session has not put in front yet, and what is typed there meanwhile. */
+  /** @type {string | undefined} The terminal that the learner has chosen, until the session has put it in front. */
   #wanted;
   /** Whether the focus is to go to the next terminal that comes in front, wherever the focus is now. */
   #isAdding = false;
@@ -47,7 +46,19 @@ export class TerminalPanes {
     this.#isOwn = isOwn;
     link.on({
       seat: () => this.#startOver(),
-      output: (bytes) => this.#split(this.#decoder.decode(bytes, { stream: true })),
+      output: ({ terminal, text }) => this.#write(text, terminal),
+      completion: (completion) => this.#panes.get(completion.terminal)?.keyboard.complete(completion),
+      history: ({ lines, isWhole }) => {
+        if (isWhole) this.#history.length = 0;
+        this.#history.push(...lines);
+      },
+      question: (text) => text && this.#panes.get(this.#front)?.keyboard.dropLine(),
+      task: (task) => {
+        // A line that was begun in one lab is of no use in the next.
+        if (this.#lab !== undefined && this.#lab !== (task?.lab ?? null))
+          for (const { keyboard } of this.#panes.values()) keyboard.dropLine();
+        this.#lab = task?.lab ?? null;
+      },
       terminals: (terminals) => this.#list(terminals),
       size: (size) => {
         this.#size = size;
@@ -66,11 +77,22 @@ export class TerminalPanes {
   }
 
   focus() {
-    this.#panes.get(this.#wanted?.name ?? this.#front)?.screen.focus();
+    this.#panes.get(this.#wanted ?? this.#front)?.screen.focus();
+  }
+
+  /**
+   * Presses `keys` for the learner in the terminal in front.
+   * @param {string} keys
+   */
+  press(keys) {
+    this.#panes.get(this.#wanted ?? this.#front)?.keyboard.press(keys);
   }
 
   clear() {
-    for (const { screen } of this.#panes.values()) screen.clear();
+    for (const { screen, keyboard } of this.#panes.values()) {
+      screen.clear();
+      keyboard.clear();
+    }
   }
 
   /** The size of the terminal in front. */
@@ -94,32 +116,17 @@ export class TerminalPanes {
   #startOver() {
     this.#list([]);
     this.#early.clear();
-    [this.#stream, this.#wanted, this.#isHeld] = [{ name: "", rest: "" }, undefined, false];
-    this.#panes.get("")?.screen.reset();
+    this.#wanted = undefined;
+    this.#isHeld = false;
+    this.#hasAskedForHistory = false;
+    this.#write("\x1bc", "");
     this.#sendSize();
-  }
-
-  /** @param {string} text */
-  #split(text) {
-    const whole = this.#stream.rest + text;
-    const last = whole.lastIndexOf("\x1b");
-    const tail = last < 0 ? "" : whole.slice(last, last + LONGEST_MARK);
-    const isCut =
-      tail.length < LONGEST_MARK && !tail.includes("\x07") && MARK_START.startsWith(tail.slice(0, MARK_START.length));
-    this.#stream.rest = isCut ? tail : "";
-    for (const [index, part] of whole
-      .slice(0, whole.length - this.#stream.rest.length)
-      .split(MARK)
-      .entries()) {
-      if (index % 2) this.#stream.name = part;
-      else if (part) this.#write(part, this.#stream.name);
-    }
   }
 
   /** @type {(text: string, name: string) => void} */
   #write(text, name) {
     const pane = this.#panes.get(name);
-    if (pane) pane.screen.write(text);
+    if (pane) pane.keyboard.write(text);
     else this.#early.set(name, ((this.#early.get(name) ?? "") + text).slice(-EARLY_MAX));
   }
 
@@ -138,8 +145,16 @@ export class TerminalPanes {
     this.#front = terminals.find(({ isFront }) => isFront)?.name ?? "";
     for (const [name, { element }] of this.#panes) element.classList.toggle("front", name === this.#front);
     if (former !== this.#front) this.#sendSize();
-    if (wanted && (wanted.name === this.#front || !names.has(wanted.name))) this.#wanted = undefined;
-    if (wanted?.name === this.#front) for (const keys of wanted.keys) this.#type(keys, this.#front);
+    if (wanted === this.#front || !names.has(wanted ?? "")) this.#wanted = undefined;
+    // After `terminal NAME`, the keys that were typed ahead belong to that terminal.
+    const followsCommand = former !== this.#front && wanted === undefined;
+    const typedAhead = (followsCommand && this.#panes.get(former)?.keyboard.takeKeys()) || "";
+    for (const [name, { keyboard }] of this.#panes) keyboard.update(terminals.find((one) => one.name === name));
+    this.press(typedAhead);
+    if (this.#isOwn && !this.#hasAskedForHistory && typeof terminals[0]?.entered === "number") {
+      this.#hasAskedForHistory = true;
+      this.#link.send("history", null);
+    }
     if (former === this.#front || !(hasFocus || this.#isAdding)) return;
     this.#isAdding = false;
     this.focus();
@@ -160,17 +175,21 @@ export class TerminalPanes {
     $("#terminals").append(element);
     const own = {
       onKeys: (/** @type {string} */ keys) => this.#type(keys, name),
-      onResize: () => name === this.#front && this.#sendSize(),
+      onResize: () => {
+        keyboard.draw();
+        if (name === this.#front) this.#sendSize();
+      },
     };
     const screen = new TerminalScreen(box, this.#isOwn ? own : undefined);
-    this.#panes.set(name, { element, screen, earlier });
+    const keyboard = new TerminalKeyboard(name, this.#link, screen, this.#history);
+    this.#panes.set(name, { element, screen, keyboard, earlier });
     screen.setLook(this.#look);
     screen.fitNow();
     element.style.order = String(name ? NAMES.indexOf(name) + 1 || NAMES.length + 1 : 0);
     element.querySelector("h3").onclick = () => screen.focus();
     if (this.#isOwn) box.addEventListener("focusin", () => this.#choose(name));
     else if (this.#size) screen.resize(this.#size);
-    screen.write(this.#early.get(name) ?? "");
+    keyboard.write(this.#early.get(name) ?? "");
     this.#early.delete(name);
   }
 
@@ -199,8 +218,8 @@ export class TerminalPanes {
 
   /** @param {string} name */
   #choose(name) {
-    if (name === (this.#wanted?.name ?? this.#front) || this.#refuses()) return;
-    this.#wanted = name === this.#front ? undefined : { name, keys: [] };
+    if (name === (this.#wanted ?? this.#front) || this.#refuses()) return;
+    this.#wanted = name === this.#front ? undefined : name;
     this.#link.send("front", { terminal: name });
   }
 
@@ -208,11 +227,7 @@ export class TerminalPanes {
   #type(keys, name) {
     if (this.#panes.get(name)?.element.contains(document.activeElement)) this.#choose(name);
     // What is typed while another terminal keeps the keyboard goes nowhere.
-    if (name !== (this.#wanted?.name ?? this.#front)) return;
-    this.#wanted?.keys.push(keys);
-    // The server types nothing before the last part of a paste has come.
-    const parts = (this.#wanted ? null : keys.match(/.{1,4000}/gsu)) ?? [];
-    for (const [index, part] of parts.entries()) this.#link.send(index < parts.length - 1 ? "part" : "keys", part);
+    if (name === (this.#wanted ?? this.#front)) this.press(keys);
   }
 
   #sendSize() {

@@ -35,7 +35,6 @@ export class TerminalScreen {
       scrollback: 3000,
       disableStdin: !own,
       drawBoldTextInBrightColors: false,
-      // While the pager is open in one terminal, the line ends of the others are not translated.
       convertEol: true,
       theme: theme(),
     });
@@ -100,10 +99,6 @@ export class TerminalScreen {
   /** Removes all lines but that of the cursor. */
   clear() {
     this.#xterm.terminal.clear();
-  }
-
-  reset() {
-    this.#xterm.terminal.reset();
   }
 
   focus() {

@@ -15,13 +15,18 @@ export class Typist {
   /** @type {import("../messages.js").Terminal[]} */
   #terminals = [];
   #link;
+  #press;
   #isHeld = false;
   /** @type {string | undefined} Code that runs as soon as Ctrl-C has brought the prompt back. */
   #due;
 
-  /** @param {import("../messages.js").Link} link */
-  constructor(link) {
+  /**
+   * @param {import("../messages.js").Link} link
+   * @param {(keys: string) => void} press Presses keys in the terminal in front.
+   */
+  constructor(link, press) {
     this.#link = link;
+    this.#press = press;
     link.on({
       terminals: (terminals) => {
         this.#terminals = terminals;
@@ -84,10 +89,10 @@ export class Typist {
     if (this.refuses()) return;
     if (interrupts && this.#isBusy) {
       this.#due = code;
-      this.#link.send("keys", "\x03");
+      this.#press("\x03");
       return;
     }
-    this.#link.send("keys", `${this.#isBusy ? "" : CLEAR}${withoutKeys(code).replaceAll("\n", "\r")}\r`);
+    this.#press(`${this.#isBusy ? "" : CLEAR}${withoutKeys(code).replaceAll("\n", "\r")}\r`);
   }
 
   /**
@@ -97,8 +102,7 @@ export class Typist {
    */
   offer(code, isCommand) {
     if (this.refuses()) return;
-    this.#link.send(
-      "keys",
+    this.#press(
       `${isCommand && !this.#isBusy ? CLEAR : ""}\x1b[200~${withoutKeys(code).replaceAll("\n", "\r")}\x1b[201~`,
     );
   }

@@ -149,6 +149,20 @@ package final class Simulation: Sendable {
     /// Where no user can press Ctrl-C, the driver limits a command by this time. `sleep` uses none.
     package var workTime: Duration { state.value.workTime }
 
+    /// Stops the whole cluster until the driver has an answer, such as the text from an editor.
+    ///
+    /// `ask` receives the function that delivers the answer. Until then, `advance` returns at once.
+    /// The calling task then continues before any other task, so the run has the same order as a
+    /// replay that knows the answer and does not stop. Do not use this method during `run`.
+    package func standStill<Answer: Sendable>(
+        _ ask: (_ deliver: @escaping @Sendable (Answer) -> Void) -> Void
+    ) async -> Answer {
+        await withCheckedContinuation { continuation in
+            executor.halt()
+            ask { [executor] answer in executor.proceed { continuation.resume(returning: answer) } }
+        }
+    }
+
     /// Lets every other ready task run before the calling one goes on.
     package func yield() async { await Task.yield() }
 
@@ -250,7 +264,7 @@ package final class Simulation: Sendable {
         advance(to: instant, until: { false })
     }
 
-    /// Runs everything that is due up to `instant`, or until `isDone`, and returns.
+    /// Runs everything that is due up to `instant`, or until `isReached`, and returns.
     ///
     /// When `isDone` ends it early, the clock stays where it was at that moment. In the middle of
     /// endless work it stays at the last step before `instant`. With `admittingOnce`, outside jobs
@@ -258,8 +272,10 @@ package final class Simulation: Sendable {
     /// requests cannot starve the cluster's own work. Such a call never waits: while `isTimeHeld`
     /// it returns with the clock unmoved.
     package func advance(
-        to instant: SimulatedInstant, admittingOnce: Bool = false, until isDone: () -> Bool
+        to instant: SimulatedInstant, admittingOnce: Bool = false, until isReached: () -> Bool
     ) {
+        if executor.isHalted { return }
+        func isDone() -> Bool { executor.isHalted || isReached() }
         executor.drive {
             defer { checkpoint() }
             if !admittingOnce { executor.admitArrivals() }

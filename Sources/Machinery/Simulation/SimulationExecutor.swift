@@ -33,6 +33,8 @@ final class SimulationExecutor: TaskExecutor, Sendable {
     private let driver = Atomic<UInt>(0)
     /// Whether the driving thread sleeps until a foreign thread adds a job.
     private let isAwaited = Atomic<Bool>(false)
+    /// Whether no job may run until `proceed` is called.
+    private let halted = Atomic<Bool>(false)
     private let arrival = DispatchSemaphore(value: 0)
 
     func enqueue(_ job: consuming ExecutorJob) {
@@ -73,6 +75,19 @@ final class SimulationExecutor: TaskExecutor, Sendable {
 
     /// Stops the executor: no job runs after this.
     func stop() { state.withLock { $0 = State(isStopped: true) } }
+
+    var isHalted: Bool { halted.load(ordering: .relaxed) }
+
+    /// Asks the driver to run no further job until `proceed` is called.
+    func halt() { halted.store(true, ordering: .relaxed) }
+
+    /// Ends a halt. The jobs that `wake` makes ready run before all other jobs.
+    func proceed(after wake: () -> Void) {
+        let others = state.withLock { exchange(&$0.ready, with: []) }
+        drive(wake)
+        state.withLock { $0.ready += others }
+        halted.store(false, ordering: .relaxed)
+    }
 
     /// Whether the calling thread is the driver.
     var isDriving: Bool { driver.load(ordering: .relaxed) == currentThreadIdentity() }

@@ -7,18 +7,6 @@ package import Session
 import Simulation
 import Tutor
 
-/// A display in which each terminal has a separate screen, as in the web page.
-package protocol Panes: Sendable {
-    /// Shows the output of `terminal` on that terminal's screen, if the learner is typing in a
-    /// different terminal. Returns false, and shows nothing, if the learner is typing in
-    /// `terminal`.
-    func take(_ shown: SessionTerminal.Shown, of terminal: String) -> Bool
-    /// Switches output to the screen of the session's active terminal. Call this before showing a
-    /// message from Kubarium, and pass the message as `own`. The message is remembered, so that it
-    /// can be repeated if its pane closes.
-    func follow(_ session: LearnerSession, before own: String)
-}
-
 /// The operations that the web page can request from a session, other than typing in a terminal.
 extension LabSession {
     /// A piece of output that a terminal has shown.

@@ -13,7 +13,7 @@ import Userland
 /// actions.
 ///
 /// ```
-///   REPL ── type, finished ──▶ LabSession ── receive, finishCommand ──▶ TutorCore
+/// caller ── type, finished ──▶ LabSession ── receive, finishCommand ──▶ TutorCore
 ///                                  │        ◀───────── events ─────────
 ///                                  ├──▶ SessionOutput ──▶ SessionHost
 ///                                  ├──▶ perform(PromptAction), such as undo or another lab

@@ -1,4 +1,3 @@
-package import Session
 package import Tutor
 package import Userland
 
@@ -13,6 +12,10 @@ package import Userland
 package protocol SessionHost: AnyObject {
     /// Puts a piece of output on the screen.
     func show(_ shown: LabSession.Shown)
+    /// Puts a piece of `terminal`'s output on the screen of that terminal.
+    func show(_ shown: LabSession.Shown, at terminal: String)
+    /// Whether each terminal has a separate screen, as in the web page.
+    var hasPanes: Bool { get }
     /// The width to which Kubarium's messages are wrapped, in characters.
     var columns: Int { get }
     /// The height of the screen, in lines; `Int.max` if the output has no such limit.
@@ -24,16 +27,15 @@ package protocol SessionHost: AnyObject {
     /// Runs the slow function `work`, and shows `note` until `work` returns.
     func showing<Result>(_ note: String, during work: () -> Result) -> Result
 
-    /// Asks the learner a yes-or-no question. Returns nil if no person is present to answer.
-    func ask(_ question: String) -> Bool?
+    /// Asks the learner a yes-or-no question, and calls `answer` now or later. The answer is nil if
+    /// no person is present.
+    func ask(_ question: String, then answer: @escaping (Bool?) -> Void)
     /// Whether Ctrl-C was pressed since the last call.
     func takeInterrupt() -> Bool
-    /// Opens the learner's editor, and returns the file as it was saved. Returns nil if there is no editor.
-    func edit(_ request: EditRequest) -> [UInt8]?
+    /// Opens the learner's editor, and calls `finish` now or later with the file as it was saved, or
+    /// with nil if there is no editor. The cluster stands still until then.
+    func edit(_ request: EditRequest, then finish: @escaping ([UInt8]?) -> Void)
 
-    /// The separate screens of the terminals, as in the web page. Nil if all terminals share one
-    /// screen.
-    var panes: (any Panes)? { get }
     /// Receives the events that each input causes. Not called during a replay.
     func didCause(_ events: [TutorEvent])
     /// Receives all output of the terminals, except during a replay.
@@ -47,15 +49,18 @@ package protocol SessionHost: AnyObject {
 }
 
 extension SessionHost {
+    package func show(_ shown: LabSession.Shown, at terminal: String) { show(shown) }
+    package var hasPanes: Bool { false }
     package var columns: Int { UnattendedHost.columns }
     package var rows: Int { .max }
     package var isTerminal: Bool { false }
     package var isReadAloud: Bool { false }
     package func showing<Result>(_ note: String, during work: () -> Result) -> Result { work() }
-    package func ask(_ question: String) -> Bool? { nil }
+    package func ask(_ question: String, then answer: @escaping (Bool?) -> Void) { answer(nil) }
     package func takeInterrupt() -> Bool { false }
-    package func edit(_ request: EditRequest) -> [UInt8]? { nil }
-    package var panes: (any Panes)? { nil }
+    package func edit(_ request: EditRequest, then finish: @escaping ([UInt8]?) -> Void) {
+        finish(nil)
+    }
     package func didCause(_ events: [TutorEvent]) {}
     package func didPrint(_ printed: LabSession.Printed) {}
     package func didPlayCommand(in labSession: LabSession) {}
@@ -67,18 +72,12 @@ package final class UnattendedHost: SessionHost {
     /// The width to which Kubarium's messages are wrapped if there is no screen.
     package static let columns = 100
 
-    private let editor: SessionEditor.Edit?
     private let onShown: (LabSession.Shown) -> Void
 
-    /// `editor` stands in for the learner's editor, and `onShown` for the screen.
-    package init(
-        editor: SessionEditor.Edit? = nil, onShown: @escaping (LabSession.Shown) -> Void = { _ in }
-    ) {
-        self.editor = editor
+    /// `onShown` stands in for the screen.
+    package init(onShown: @escaping (LabSession.Shown) -> Void = { _ in }) {
         self.onShown = onShown
     }
 
     package func show(_ shown: LabSession.Shown) { onShown(shown) }
-
-    package func edit(_ request: EditRequest) -> [UInt8]? { editor?(request) }
 }

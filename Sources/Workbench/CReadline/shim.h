@@ -78,12 +78,6 @@ static inline const char *creadline_line(void) { return rl_line_buffer; }
 /* Where the cursor is in that line, in bytes. */
 static inline int creadline_point(void) { return rl_point; }
 
-/* The newest line of the history; NULL if there is none. */
-static inline const char *creadline_last_line(void) {
-    HIST_ENTRY *entry = history_get(history_base + history_length - 1);
-    return entry ? entry->line : NULL;
-}
-
 /* For a screen reader: what is typed is only ever added to, and `show` lists the candidates. */
 static inline void creadline_be_plain(void (*show)(char **, int, int)) {
     rl_terminal_name = "dumb";

@@ -1,7 +1,7 @@
 import NIOCore
 import NIOPosix
 
-/// A file descriptor on the event loop: a pseudo-terminal or a `PageLink`.
+/// The server's end of a `PageLink`, on the event loop.
 final class Conduit: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
 
@@ -17,7 +17,9 @@ final class Conduit: ChannelInboundHandler {
         self.onBytes = onBytes
         self.onEnd = onEnd
         let bound = NIOLoopBound(self, eventLoop: loop)
-        NIOPipeBootstrap(group: loop).channelInitializer { channel in
+        NIOPipeBootstrap(group: loop).channelOption(
+            .writeBufferWaterMark, value: .init(low: 1, high: Defaults.inputBytes)
+        ).channelInitializer { channel in
             bound.value.channel = channel
             return loop.makeCompletedFuture {
                 try channel.pipeline.syncOperations.addHandler(bound.value)
@@ -27,9 +29,7 @@ final class Conduit: ChannelInboundHandler {
         }
     }
 
-    var isOpen: Bool { channel?.isActive == true }
-
-    /// Sends one whole message, or drops it if the other side has not read 64 kB of earlier ones.
+    /// Sends one whole message, or drops it if the other side has left `Defaults.inputBytes` unread.
     func write(_ text: String) {
         if channel?.isWritable == true {
             channel?.writeAndFlush(ByteBuffer(string: text), promise: nil)

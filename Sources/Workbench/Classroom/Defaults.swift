@@ -6,8 +6,8 @@ enum Defaults {
     static let tickMillis: Int64 = 250
     /// The fraction of one processor that a learner may use continuously.
     static let processorShare = 0.1
-    /// How many bytes of a terminal's output the page shows again after a reload.
-    static let screenBytes = 200_000
+    /// How many bytes of `output` messages the page gets again after a reload.
+    static let screenBytes = 400_000
     /// The most bytes that a terminal may print in one tick.
     static let outputBytes = 64_000
     /// How much of a session's scene history is kept for the page. Unit: bytes.
@@ -18,8 +18,8 @@ enum Defaults {
     static let messageBytes = 64 << 10
     /// The longest answer in a poll. Unit: bytes.
     static let voteBytes = 600
-    /// The largest paste. Unit: bytes.
-    static let pasteBytes = 250_000
+    /// How much input may wait for a session that is busy. Unit: bytes.
+    static let inputBytes = 2 << 20
     /// The largest upload: a proof of the largest size in Base64. Unit: bytes.
     static let uploadBytes = (Session.Defaults.proofBytes + 2) / 3 * 4
     /// How often the class tries again to write what it could not save. Unit: seconds.
@@ -28,10 +28,6 @@ enum Defaults {
     static let reportDelaySeconds = 180
     /// The most minutes that a learner can be given at once.
     static let extraMinutes = 1440
-    /// How often waiting keys are offered to a terminal. Unit: milliseconds.
-    static let keyMillis: Int64 = 10
-    /// The most intervals of `keyMillis` for which Ctrl-C waits until the session has read a paste.
-    static let interruptPumps = 300
     /// The most seat tokens that one browser may send, for several classes and learners.
     static let tokens = 40
     /// A certificate that expires sooner than this is replaced at the start.

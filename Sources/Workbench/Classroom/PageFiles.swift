@@ -1,4 +1,5 @@
 import PageBridge
+import PageData
 import Foundation
 import Labs
 import NIOCore

@@ -1,3 +1,5 @@
+import PageData
+
 /// Joins the messages in which a page sends one paste, or one file.
 ///
 /// Nothing is typed before the last part is here, so a lost connection cannot cut a paste.
@@ -6,7 +8,7 @@ struct Paste {
     private let limit: Int
 
     /// `limit` is the most that the receiver takes. Unit: bytes.
-    init(limit: Int = Defaults.pasteBytes) { self.limit = limit }
+    init(limit: Int = PageData.Defaults.pasteBytes) { self.limit = limit }
 
     /// Stops collecting once the paste is too long for the receiver, which then refuses it.
     mutating func add(_ part: String) {

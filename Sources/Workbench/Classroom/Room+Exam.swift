@@ -3,7 +3,7 @@ import Drills
 import Foundation
 import Grading
 import Labs
-import PageBridge
+import PageData
 import Phrases
 import SavedWork
 import Tutor

@@ -2,7 +2,7 @@ import API
 import Dispatch
 import Encoding
 import NIOCore
-import PageBridge
+import PageData
 import Phrases
 
 /// The teacher's grid, the replay of one of its cells, and "give everybody this moment".

@@ -3,7 +3,7 @@ import Dispatch
 import Encoding
 import Labs
 import NIOCore
-import PageBridge
+import PageData
 import Phrases
 
 /// The lab on a class's projector, and its polls. None of it is saved: after a restart the projector asks again.
@@ -45,7 +45,7 @@ extension Room {
         endPresentation()
         wantedOrder = order
         DispatchQueue.global().asyncWithFuture(eventLoop: loop) { [settings, name = lab.name] in
-            let output = try? settings.output(of: settings.command("demo", name, "--deck"))
+            let output = try? settings.output(of: settings.command("deck", name))
             return try? JSONParser.parse(output ?? [])
         }.assumeIsolated().whenSuccess { [self] deck in
             guard wantedOrder == order else { return }

@@ -2,7 +2,7 @@ import API
 import Dispatch
 import Foundation
 import NIOCore
-import PageBridge
+import PageData
 import Phrases
 import SavedWork
 import UserFiles

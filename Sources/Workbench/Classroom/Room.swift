@@ -2,7 +2,7 @@ import API
 import Dispatch
 import Foundation
 import Labs
-import PageBridge
+import PageData
 import Phrases
 import NIOCore
 import Encoding
@@ -100,10 +100,12 @@ final class Room {
             signOutBrowsers(of: seat.name, saying: Phrase("You have left your seat.", "你已离开座位。"))
         case .vote: vote(message.text("value"), at: seat)
         case .part: visitor.paste.add(message.text("value"))
-        case .keys:
-            let keys = visitor.paste.finish(with: message.text("value"))
-            if seat.isRunning { return seat.type(keys) }
-            if startsSessions, keys == [13] { start(seat) }
+        case .keys, .line:
+            var message = message
+            let text = visitor.paste.finish(with: message["value"]["text"].string ?? "")
+            message["value"]["text"] = .string(String(decoding: text, as: UTF8.self))
+            if seat.isRunning || !startsSessions { return seat.obey(message) }
+            start(seat)
         default: seat.obey(message)
         }
     }

@@ -1,14 +1,11 @@
-import PageBridge
-
-/// The end of what a terminal has printed, for a browser that connects later.
+/// The last `output` messages of a seat, for a browser that connects later.
 struct ScreenMemory {
-    private(set) var bytes: [UInt8] = []
+    private(set) var lines: ArraySlice<String> = []
+    private var byteCount = 0
 
-    mutating func add(_ output: some Sequence<UInt8>) {
-        bytes += output
-        if bytes.count > 2 * Defaults.screenBytes {
-            let kept = bytes.suffix(Defaults.screenBytes).drop { $0 != 10 }
-            bytes = Array(PaneMark.last(in: bytes[..<kept.startIndex]) + kept)
-        }
+    mutating func add(_ line: String) {
+        lines.append(line)
+        byteCount += line.utf8.count
+        while byteCount > Defaults.screenBytes { byteCount -= lines.removeFirst().utf8.count }
     }
 }

@@ -1,7 +1,8 @@
 import API
-import HostTerminal
+import Editors
 import NIOCore
 import PageBridge
+import PageData
 import Phrases
 
 /// One learner's seat: the session's process, its output, and the browsers that display it.
@@ -14,18 +15,14 @@ final class Seat {
     private(set) var visitors: [Visitor] = []
     private let settings: ClassSettings
     private let loop: any EventLoop
-    private var running: (process: SeatProcess, terminal: Conduit)?
+    private var process: SeatProcess?
     private var link: Conduit?
-    private var keyboard: Keyboard?
-    private var isPumpDue = false
     private var allowance: Allowance
     private var memory = SeatMemory()
-    private var splitter = AudienceSplitter()
-    private var learnersScreen = ScreenMemory()
-    private var watchersScreen = ScreenMemory()
+    private var screen = ScreenMemory()
     private var unread: [UInt8] = []
+    /// How much output has arrived since the last tick. Unit: bytes.
     private var printed = 0
-    private var size = (columns: 80, rows: 24)
     private var stepBegan = ContinuousClock.now
     /// The failed commands of the open step.
     private var failures = 0
@@ -37,7 +34,7 @@ final class Seat {
         allowance = Allowance(settings.limits)
     }
 
-    var isRunning: Bool { running != nil }
+    var isRunning: Bool { process != nil }
     /// Whether a browser of the learner is connected.
     var hasLearner: Bool { !visitors.allSatisfy(\.isTeacher) }
 
@@ -45,24 +42,18 @@ final class Seat {
 
     /// Starts a session, unless one runs.
     func start(lab: LabKey?, seedWord: String?) {
-        guard running == nil else { return }
+        guard process == nil else { return }
         do {
             let process = try SeatProcess(name: name, lab: lab, seedWord: seedWord, settings)
-            process.terminal.resize(size)
+            self.process = process
             allowance = Allowance(settings.limits)
-            keyboard = Keyboard(process.terminal)
-            connect(process.child.link)
-            let onEnd = { [weak self] in
-                if self?.running?.process.child.id == process.child.id {
+            connect(process.child.link) { [weak self] in
+                if self?.process?.child.id == process.child.id {
                     self?.end(Phrase("Your session has ended.", "你的会话已结束。"))
                 }
             }
-            running = (
-                process,
-                Conduit(process.terminal.descriptor, on: loop, onEnd: onEnd) { [weak self] in
-                    self?.show($0)
-                }
-            )
+            if let size = memory.latest(.size) { write(FromPage.size.message(size)) }
+            showOnlyTerminal(expecting: "nothing")
         } catch { tell(error.phrase) }
     }
 
@@ -73,43 +64,40 @@ final class Seat {
     }
 
     func end(_ reason: Phrase) {
-        guard let (process, terminal) = running.take() else { return }
-        keyboard = nil
+        guard let process = process.take() else { return }
         process.end()
-        terminal.close()
         link.take()?.close()
-        // The process may have ended while its output was only for the learner.
-        splitter = AudienceSplitter()
         // Leaves a full-screen program's screen first.
         let lines = [reason, Phrase("Press Enter to start again.", "按回车重新开始。")].map {
             "## \($0.text(in: settings.language))\r\n"
         }
-        show(ByteBuffer(string: "\u{1B}[?47l\u{1B}[0m\r\n" + lines.joined()))
+        pass(.output("\u{1B}[?47l\u{1B}[0m\r\n" + lines.joined(), at: ""))
+        pass(ToPage.question.message(.null))
+        pass(ToPage.held.message(false))
+        showOnlyTerminal(expecting: "line")
+    }
+
+    /// Describes the terminals while no session does so.
+    private func showOnlyTerminal(expecting input: String) {
+        let terminal: Value = [
+            "name": "", "prompt": input == "line" ? "" : .null, "expects": .string(input),
+            "entered": .null, "reader": "program", "isFront": true,
+        ]
+        pass(ToPage.terminals.message([terminal]))
     }
 
     func tick() {
-        guard let (process, terminal) = running else { return }
-        if exchange(&printed, with: 0) > Defaults.outputBytes { terminal.setReading(true) }
+        guard let process else { return }
+        if exchange(&printed, with: 0) > Defaults.outputBytes { link?.setReading(true) }
         let usage = process.usage
         switch allowance.judge(seconds: usage.seconds, megabytes: usage.megabytes) {
         case .end(let reason): end(reason)
         case .interrupt(let reason):
-            process.interrupt()
+            let front = memory.latest(.terminals)?.array?.first { $0["isFront"] == true }
+            write(FromPage.interrupt.message(["terminal": front["name"] ?? ""]))
             tell(reason)
         case nil: break
         }
-    }
-
-    private func show(_ bytes: ByteBuffer) {
-        let parts = splitter.split(bytes.readableBytesView)
-        learnersScreen.add(parts.learner)
-        watchersScreen.add(parts.watchers)
-        for visitor in visitors {
-            let part = visitor.isTeacher ? parts.watchers : parts.learner
-            if !part.isEmpty { visitor.send(output: ByteBuffer(bytes: part)) }
-        }
-        printed += bytes.readableBytes
-        if printed > Defaults.outputBytes { running?.terminal.setReading(false) }
     }
 
     private func receive(_ bytes: ByteBuffer) {
@@ -132,8 +120,16 @@ final class Seat {
             if ToPage(of: message) == .typed { failures = message["value"]["failures"].int ?? 0 }
         }
         let line = JSONWriter.text(message)
-        if message["isReply"] != true { memory.add(message, line: line) }
-        for visitor in visitors { visitor.send(line: line) }
+        if ToPage(of: message) == .output {
+            screen.add(line)
+            printed += line.utf8.count
+            if printed > Defaults.outputBytes { link?.setReading(false) }
+        } else if message["isReply"] != true {
+            memory.add(message, line: line)
+        }
+        // A completion repeats a line that the learner has not entered, and that line may hold a password.
+        let isPrivate = ToPage(of: message) == .completion
+        for visitor in visitors where !(isPrivate && visitor.isTeacher) { visitor.send(line: line) }
     }
 
     private func note(task: Value?) {
@@ -146,21 +142,6 @@ final class Seat {
                 SeatRecord.Place(
                     lab: $0, step: task["step"].int ?? 0, steps: task["steps"].int ?? 0)
             })
-    }
-
-    /// Types a key or a whole paste, or says why not.
-    func type(_ keys: [UInt8]) {
-        do { try keyboard?.type(keys) } catch { tell(error.phrase) }
-        pumpLater()
-    }
-
-    private func pumpLater() {
-        guard keyboard?.isBusy == true, !exchange(&isPumpDue, with: true) else { return }
-        loop.assumeIsolated().scheduleTask(in: .milliseconds(Defaults.keyMillis)) { [self] in
-            isPumpDue = false
-            if running?.terminal.isOpen == true { keyboard?.pump() }
-            pumpLater()
-        }
     }
 
     /// Shows `text` to the learner, and not to a teacher who watches.
@@ -182,9 +163,7 @@ final class Seat {
                     "这个会话已在另外 \(Defaults.tabs) 个标签页中打开。"), isReplaced: true)
         }
         visitor.send(.seat, .string(name))
-        for line in memory.lines { visitor.send(line: line) }
-        let screen = visitor.isTeacher ? watchersScreen : learnersScreen
-        visitor.send(output: ByteBuffer(bytes: screen.bytes))
+        for line in screen.lines + memory.lines { visitor.send(line: line) }
     }
 
     func remove(_ visitor: Visitor) { visitors.removeAll { $0 === visitor } }
@@ -194,15 +173,12 @@ final class Seat {
         let value = message["value"]
         switch FromPage(of: message) {
         case .size:
-            size = (
-                min(max(value["columns"].int ?? 80, 20), 400),
-                min(max(value["rows"].int ?? 24, 5), 200)
-            )
-            running?.process.terminal.resize(size)
-            pass(
-                ToPage.size.message([
-                    "columns": Value(count: size.columns), "rows": Value(count: size.rows),
-                ]))
+            let size = ScreenSize(ofPage: value)
+            let limited: Value = [
+                "columns": Value(count: size.columns), "rows": Value(count: size.rows),
+            ]
+            write(FromPage.size.message(limited))
+            pass(ToPage.size.message(limited))
         case .hand: pass(ToPage.hand.message(.bool(value == true)))
         case let type? where PageRequest.types.contains(type): write(type.message(value ?? .null))
         default: break

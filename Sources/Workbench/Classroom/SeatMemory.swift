@@ -1,5 +1,5 @@
 import API
-import PageBridge
+import PageData
 
 /// The messages that a browser needs to show a session that began before it connected.
 struct SeatMemory {

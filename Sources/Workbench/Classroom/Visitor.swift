@@ -1,10 +1,10 @@
 import API
 import NIOCore
 import NIOWebSocket
-import PageBridge
+import PageData
 import Phrases
 
-/// One browser's WebSocket. Text frames are JSON; binary frames are a terminal's output.
+/// One browser's WebSocket. Each message is JSON in a text frame.
 final class Visitor: ChannelInboundHandler {
     typealias InboundIn = WebSocketFrame
 
@@ -37,7 +37,6 @@ final class Visitor: ChannelInboundHandler {
     }
     func tell(_ text: Phrase) { send(.notice, .string(text.text(in: room.settings.language))) }
     func send(line: String) { write(.text, ByteBuffer(string: line)) }
-    func send(output: ByteBuffer) { write(.binary, output) }
 
     /// Sends `reason`, and closes the connection. With `isReplaced`, the page does not offer to rejoin.
     func refuse(_ reason: Phrase, isReplaced: Bool = false) {

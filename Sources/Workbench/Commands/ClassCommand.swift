@@ -34,9 +34,6 @@ package struct ClassCommand: ParsableCommand {
             "In a new class, give all learners the same clusters. By default each gets a seed of their own."
     )
     package var oneSeed = false
-    /// A session with `--page` passes this flag to the server that it starts.
-    @Flag(help: .private)
-    package var pictureOnly = false
     @OptionGroup package var language: LanguageOptions
 
     package init() {}

@@ -3,7 +3,6 @@ import Authoring
 import Encoding
 import LabPrompt
 import Labs
-import PageBridge
 import PageData
 import REPL
 import Session
@@ -13,7 +12,8 @@ import Tutor
 
 /// A whole lab as the presenter's page shows it: `Deck` in `page/messages.d.ts`.
 ///
-/// The lab is played once, in advance, so a presenter can move forward and back without a cluster.
+/// The lab is played once. The page cuts the cues into slides, so a presenter moves both ways without a cluster.
+@MainActor
 struct Deck {
     /// The differences between the lab's expectations and what happened during the play.
     private(set) var findings: [Finding] = []

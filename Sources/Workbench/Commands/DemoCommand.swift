@@ -1,5 +1,3 @@
-import API
-import Encoding
 import Tutor
 import Authoring
 import ArgumentParser
@@ -35,9 +33,6 @@ struct DemoCommand: ParsableCommand {
     var speed: Double = 1
     @Option(help: "Play with this seed rather than the lab's own.")
     var seed: UInt64?
-    /// `kubarium class` gets the slides for its projector with this.
-    @Flag(help: .private)
-    var deck = false
     @OptionGroup var picture: PageOptions
     @OptionGroup var language: LanguageOptions
 
@@ -52,7 +47,7 @@ struct DemoCommand: ParsableCommand {
             StandardError.write(
                 "kubarium: --speed has no effect in a page, which waits for a key each time\n")
         }
-        if all, !picture.page, html == nil, !deck {
+        if all, !picture.page, html == nil {
             throw ValidationError(
                 "--all needs --page or --html; a terminal always shows the whole lab")
         }
@@ -69,7 +64,6 @@ struct DemoCommand: ParsableCommand {
         if let seed { found.seed = seed }
         if let cast { return try record(found, workbench, to: cast) }
         if let html { return try publish(found, workbench, from: named.library, to: html) }
-        if deck { return print(JSONWriter.text(try Deck(found, workbench, showsAll: all).value)) }
         let isTerminal = isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1
         guard isTerminal, !plain else { return try playAtOnce(found, workbench) }
         let lab = found
@@ -125,11 +119,14 @@ struct DemoCommand: ParsableCommand {
         try output.checkPlace()
         let home = (try? language.library())?.home ?? library.home
         let file = try PageFile(home: home)
-        let deck = try Deck(lab, workbench, showsAll: all)
+        let (deck, findings) = try MainActor.assumeIsolated { [all] in
+            let deck = try Deck(lab, workbench, showsAll: all)
+            return (deck.value, deck.findings)
+        }
         try output.write(
-            file.text(of: deck.value, language: texts.language), cause: "kubarium demo --html")
-        for finding in deck.findings { StandardError.write(finding.rendered(texts)) }
-        if !deck.findings.isEmpty { throw ExitCode(1) }
+            file.text(of: deck, language: texts.language), cause: "kubarium demo --html")
+        for finding in findings { StandardError.write(finding.rendered(texts)) }
+        if !findings.isEmpty { throw ExitCode(1) }
     }
 
     @MainActor
@@ -138,9 +135,9 @@ struct DemoCommand: ParsableCommand {
     ) -> Int32 {
         guard let keyboard = RawKeyboard() else { return 1 }
         do {
-            if let page = try picture.feed(in: workbench.texts.language, at: PageFile.page) {
+            if let link = try picture.link(in: workbench.texts.language, at: PageFile.page) {
                 return try Lectern(
-                    lab: lab, workbench: workbench, page: page, keyboard: keyboard,
+                    lab: lab, workbench: workbench, link: link, keyboard: keyboard,
                     showsAll: showsAll
                 ).run()
             }

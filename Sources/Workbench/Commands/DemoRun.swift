@@ -1,21 +1,27 @@
 import Authoring
+import Interaction
 import LabPrompt
 import Labs
 import PageBridge
 import REPL
+import Scenes
 import Session
 import Transcript
 import Tutor
 
 /// A demonstration's script, played item by item on a cluster of its own and without a screen.
+@MainActor
 struct DemoRun {
     let labSession: LabSession
     private(set) var console: SessionConsole
     private let lab: Lab
-    private let host = TerminalHost(isHidden: true)
+    private let frontend: TerminalFrontend
 
-    init(_ lab: Lab, _ workbench: LabWorkbench) throws {
-        labSession = try LabSession(workbench, recording: lab.start, host: host)
+    /// `link` leads to the page that shows a detour.
+    init(_ lab: Lab, _ workbench: LabWorkbench, link: PageLink? = nil) throws {
+        frontend = TerminalFrontend(link: link)
+        frontend.isHidden = true
+        labSession = try LabSession(workbench, recording: lab.start, host: frontend.host)
         LabWorkbench.layOut(lab, in: labSession.session)
         console = SessionConsole(labSession.session)
         self.lab = lab
@@ -24,13 +30,15 @@ struct DemoRun {
     var runner: LabRunner { LabRunner(lab, on: console, texts: labSession.texts) }
 
     /// Opens a prompt on this cluster for the teacher, and returns when the teacher leaves it.
-    @MainActor
-    func lendPrompt(at terminal: String, page: PageFeed?) {
+    func lendPrompt(at terminal: String, scene: SceneName? = nil) {
         labSession.session.control.terminal = terminal
         labSession.session.control.pace = .real
-        host.isHidden = false
-        _ = PromptLoop(labSession, host: host, givesBack: true, page: page).run()
-        host.isHidden = true
+        var settings = InteractiveSession.Settings()
+        settings.isLent = true
+        settings.sceneOfDetour = scene
+        frontend.isHidden = false
+        _ = frontend.run(labSession, settings: settings)
+        frontend.isHidden = true
         // Return to the script's cluster, in case the teacher has opened a lab.
         labSession.comeBack()
         labSession.session.control.pace = .instant

@@ -160,7 +160,7 @@ final class DemoStage {
         keyboard.end()
         print(Texts.mark + texts.demoTakenOver)
         fflush(nil)
-        demoRun.lendPrompt(at: script.terminal(at: player.itemIndex), page: nil)
+        demoRun.lendPrompt(at: script.terminal(at: player.itemIndex))
         demoRun.followSession()
         keyboard.begin()
         screen.resume()

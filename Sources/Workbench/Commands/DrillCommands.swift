@@ -75,7 +75,7 @@ struct DrillCommand: ParsableCommand {
         } catch { throw Failure(error.description) }
         let start: SessionRunner.Start = continues ? .latest : .ask
         try MainActor.assumeIsolated {
-            try SessionRunner(options, kept, language, screen, library: library).run(
+            try SessionRunner(options, kept, language, .terminal(screen), library: library).run(
                 lab: found, from: start)
         }
     }
@@ -157,7 +157,7 @@ struct ExamCommand: ParsableCommand {
         let reviewed = answer.reviewed?.number
         guard task != nil || reviewed != nil else { return }
         try MainActor.assumeIsolated {
-            var runner = SessionRunner(options, kept, language, screen, library: library)
+            var runner = SessionRunner(options, kept, language, .terminal(screen), library: library)
             runner.reviewedTask = reviewed
             try runner.run(lab: task, from: .latest)
         }

@@ -18,6 +18,7 @@ package struct Kubarium: ParsableCommand {
             WhatIfCommand.self,
             WebCommand.self, ClassCommand.self, CourseCommand.self, ReplayCommand.self,
             TryMomentCommand.self,
+            SeatCommand.self, DeckCommand.self, PictureCommand.self,
             RecordCommand.self,
             LintCommand.self, CheckCommand.self, BlessCommand.self, ServeCommand.self,
             EtcdctlSubcommand.self,

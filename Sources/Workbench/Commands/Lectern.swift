@@ -4,7 +4,7 @@ import Foundation
 import LabPrompt
 import Labs
 import PageBridge
-import REPL
+import PageData
 import Session
 import Tutor
 
@@ -13,14 +13,14 @@ import Tutor
 struct Lectern {
     let lab: Lab
     let workbench: LabWorkbench
-    let page: PageFeed
+    let link: PageLink
     let keyboard: RawKeyboard
     let showsAll: Bool
 
     /// Serves the page until the teacher quits; gives the exit code.
     func run() throws -> Int32 {
         let deck = try Deck(lab, workbench, showsAll: showsAll)
-        page.present(deck.value)
+        link.send(ToPage.deck.message(deck.value))
         for finding in deck.findings { print(finding.rendered(workbench.texts), terminator: "") }
         say(workbench.texts.presenterKeys)
         keyboard.begin()
@@ -28,9 +28,11 @@ struct Lectern {
         while let bytes = keyboard.read(within: 100) {
             for key in DemoKey.all(in: bytes) {
                 if key == .quit { return deck.findings.isEmpty ? 0 : 1 }
-                page.reply(.demo, .string(key.rawValue))
+                link.send(ToPage.demo.message(.string(key.rawValue), ["isReply": true]))
             }
-            if let played = page.nextDetour() { try detour(after: played) }
+            while let message = link.receive() {
+                if case .detour(let played?) = PageRequest(message) { try detour(after: played) }
+            }
         }
         return 1
     }
@@ -38,7 +40,7 @@ struct Lectern {
     /// Opens a prompt on a separate cluster, so that the teacher's commands cannot affect the script.
     private func detour(after played: Int) throws {
         let script = DemoScript(lab)
-        let demoRun = try DemoRun(lab, workbench)
+        let demoRun = try DemoRun(lab, workbench, link: link)
         let items = script.items.prefix(max(0, played))
         let labSession = demoRun.labSession
         demoRun.play(items)
@@ -46,9 +48,11 @@ struct Lectern {
         keyboard.end()
         say(workbench.texts.demoTakenOver)
         let place = script.items.dropFirst(items.count).first?.step ?? lab.steps.count
-        page.inDetour(from: lab.withLectureScenes, at: place) {
-            demoRun.lendPrompt(at: script.terminal(at: items.count), page: page)
-        }
+        link.send(["type": .string(ToPage.forget.rawValue), "at": 0])
+        link.send(ToPage.detour.message(true))
+        demoRun.lendPrompt(
+            at: script.terminal(at: items.count), scene: lab.withLectureScenes.scene(at: place))
+        link.send(ToPage.detour.message(false))
         labSession.shutDown()
         say(workbench.texts.demoReturns)
         keyboard.begin()

@@ -2,6 +2,7 @@ import API
 import Encoding
 import Foundation
 import PageBridge
+import PageData
 import Phrases
 import REPL
 

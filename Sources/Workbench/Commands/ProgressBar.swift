@@ -15,15 +15,19 @@ package final class ProgressBar: Sendable {
 
     private let name: String
     private let isShown: Bool
+    private let write: @Sendable (String) -> Void
     private let state = Locked(State())
 
     private static let width = 30
 
-    package init(_ name: String) {
+    /// With `write`, the bar goes there instead of to standard error.
+    package init(_ name: String, write: (@Sendable (String) -> Void)? = nil) {
         self.name = name
+        self.write = write ?? { StandardError.write($0) }
         let variables = ProcessInfo.processInfo.environment
         isShown =
-            isatty(STDERR_FILENO) == 1 && variables["TERM"] != "dumb"
+            write != nil
+            || isatty(STDERR_FILENO) == 1 && variables["TERM"] != "dumb"
             && variables["KUBARIUM_SCREEN_READER"] == nil
     }
 
@@ -36,7 +40,7 @@ package final class ProgressBar: Sendable {
             state.start = start
             guard isShown, .now - start > .seconds(1) else { return }
             let line = Self.line(name, done, of: total)
-            if line != state.lastLine { StandardError.write("\r" + line) }
+            if line != state.lastLine { write("\r" + line) }
             state.lastLine = line
         }
     }
@@ -45,7 +49,7 @@ package final class ProgressBar: Sendable {
     package func clear() {
         state.withLock { state in
             let blanks = String(repeating: " ", count: state.lastLine.count)
-            if !blanks.isEmpty { StandardError.write("\r\(blanks)\r") }
+            if !blanks.isEmpty { write("\r\(blanks)\r") }
             state = State()
         }
     }

@@ -58,7 +58,7 @@ struct PromptCommand: ParsableCommand {
         let downloads = downloads
         let programs = programs
         try MainActor.assumeIsolated {
-            var runner = SessionRunner(options, kept, language, screen, profile: profile)
+            var runner = SessionRunner(options, kept, language, .terminal(screen), profile: profile)
             runner.bridge = bridge
             runner.downloads = downloads
             runner.programs = programs
@@ -144,7 +144,7 @@ struct RunCommand: ParsableCommand {
             attempt.map { .attempt($0) } ?? (continues ? .unfinished : .ask)
         func run(_ lab: Lab, on real: RealCluster?) throws {
             try MainActor.assumeIsolated { [bridge, downloads, programs] in
-                var runner = SessionRunner(options, kept, language, screen, library: library)
+                var runner = SessionRunner(options, kept, language, .terminal(screen), library: library)
                 runner.bridge = bridge
                 runner.real = real
                 runner.downloads = downloads

@@ -144,13 +144,13 @@ struct RecordCommand: ParsableCommand {
         _ workbench: LabWorkbench, _ start: SessionRecording, draft: String
     ) throws -> LabSession {
         let isTerminal = isatty(STDIN_FILENO) == 1
-        let terminal = TerminalHost()
+        let terminal = TerminalFrontend()
         let pipe = PipeHost(write: StandardOutput.show)
         let file = SessionFile(path: draft, cause: "kubarium record")
         let labSession: LabSession
         do {
             labSession = try LabSession(
-                workbench, recording: start, host: isTerminal ? terminal : pipe,
+                workbench, recording: start, host: isTerminal ? terminal.host : pipe,
                 environment: SessionEnvironment(proofOutput: .file(file)))
         } catch { throw Failure("\(error)", code: 1) }
         if isTerminal { print(workbench.texts.recordingBegins) }
@@ -159,7 +159,7 @@ struct RecordCommand: ParsableCommand {
         }
         _ =
             isTerminal
-            ? PromptLoop(labSession, host: terminal).run()
+            ? terminal.run(labSession)
             : PipedSession(labSession, host: pipe).runStandardInput()
         labSession.save()
         return labSession

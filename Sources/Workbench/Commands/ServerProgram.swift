@@ -9,6 +9,8 @@ package protocol ServerCommands: Sendable {
     func teach(_ command: ClassCommand) throws
     /// Serves one learner's page until the process is interrupted.
     func web(_ command: WebCommand) throws
+    /// Serves the page of `--page` until the session that has started this process ends.
+    func showPicture(_ command: PictureCommand) throws
     /// Runs etcdctl against a real socket.
     func etcdctl(_ command: EtcdctlSubcommand) throws
     /// Runs etcdutl on real files.

@@ -1,4 +1,5 @@
 import HostTerminal
+import Interaction
 import LabPrompt
 import PageBridge
 import Platform
@@ -29,13 +30,18 @@ struct SessionRunner {
         case latest
     }
 
+    /// Where the learner types.
+    enum Place {
+        /// At a terminal, or through a pipe.
+        case terminal(TerminalOptions)
+        /// In a page. `isAlone` is true for `kubarium web`, and false in a class.
+        case seat(isAlone: Bool)
+    }
+
     private let options: SessionOptions
     private let kept: KeptOptions
     private var language: LanguageOptions
-    private let isTerminal = isatty(STDIN_FILENO) == 1
-
-    private let appearance: Appearance
-    private let picture: PageOptions
+    private let place: Place
     /// Without labs there is still a cluster to play with.
     private var library: LabLibrary?
     private let profile: Profile?
@@ -51,15 +57,23 @@ struct SessionRunner {
 
     init(
         _ options: SessionOptions, _ kept: KeptOptions, _ language: LanguageOptions,
-        _ screen: TerminalOptions, library: LabLibrary? = nil, profile: Profile? = nil
+        _ place: Place, library: LabLibrary? = nil, profile: Profile? = nil
     ) {
         self.profile = profile
         self.library = library ?? (try? language.library())
         self.options = options
         self.kept = kept
         self.language = language
-        appearance = screen.appearance
-        picture = screen.picture
+        self.place = place
+    }
+
+    private var isSeat: Bool { if case .seat = place { true } else { false } }
+
+    private var isTerminal: Bool { !isSeat && isatty(STDIN_FILENO) == 1 }
+
+    private func warn(_ sentence: String) {
+        let line = "kubarium: \(sentence)\n"
+        if isSeat { SeatFrontend.write(line) } else { StandardError.write(line) }
     }
 
     func run(lab: Lab?, from start: Start = .ask) throws {
@@ -67,7 +81,7 @@ struct SessionRunner {
         try proof?.checkPlace()
         try bridge?.check()
         // A seat always begins with the learner's own cluster, and opens labs from there.
-        guard let lab, !picture.seat, let attempt = try attempt(at: lab, start) else {
+        guard let lab, !isSeat, let attempt = try attempt(at: lab, start) else {
             return try run(lab: lab, continuing: nil)
         }
         // An attempt goes on in its own language, unless `--lang` names one.
@@ -80,7 +94,7 @@ struct SessionRunner {
     }
 
     /// Whether the session runs on a teacher's computer, where the class word is secret.
-    private var isInClass: Bool { picture.seat && !picture.alone }
+    private var isInClass: Bool { if case .seat(isAlone: false) = place { true } else { false } }
 
     /// The file of `--proof`.
     private var proof: OutputFile? {
@@ -88,21 +102,16 @@ struct SessionRunner {
     }
 
     private func run(lab: Lab?, continuing attempt: Attempts.Kept?) throws {
-        // Snapshots are not possible with other threads, with a persistent cluster, or in a class.
-        if isTerminal, bridge?.kubeconfig == nil, real == nil, !options.isKept, !picture.seat {
+        // Other threads and a kept cluster each rule out snapshots.
+        if isTerminal, bridge?.kubeconfig == nil, real == nil, !options.isKept {
             SnapshotKeeper.start()
         }
-        let page = try picture.feed(in: language.texts.language)
-        if let warning = kept.state.store?.load().warning {
-            StandardError.write("kubarium: \(warning)\n")
-        }
-        let terminal = TerminalHost(appearance)
-        let pipe = PipeHost(write: StandardOutput.show)
+        let (host, interact) = try frontend()
+        if let warning = kept.state.store?.load().warning { warn(warning) }
         let labSession = try open(
-            attempt?.recording ?? prelude ?? recording(for: picture.seat ? nil : lab),
-            on: isTerminal ? terminal : pipe)
+            attempt?.recording ?? prelude ?? recording(for: isSeat ? nil : lab), on: host)
         if let proof, !proof.isStream, proof.text != nil {
-            StandardError.write("kubarium: \(language.texts.goesToTrash(proof.path))\n")
+            warn(language.texts.goesToTrash(proof.path))
         }
         let bridge = try bridge?.open()
         defer { bridge?.close() }
@@ -112,8 +121,7 @@ struct SessionRunner {
                 saying: language.texts.bridgeIsOpen(
                     bridge.server, file: bridge.file, context: bridge.context))
         }
-        // A seat's page greets the learner, and has a button for the first lab.
-        if isTerminal, lab == nil, reviewedTask == nil, prelude == nil, !picture.seat {
+        if isTerminal, lab == nil, reviewedTask == nil, prelude == nil {
             let width = WindowSize.current.width
             print(OwnLines.wrapped(language.texts.welcome(to: profile), to: width))
         }
@@ -128,13 +136,13 @@ struct SessionRunner {
         }
         if let attempt { labSession.resume(attempt) }
         if let reviewedTask { labSession.begin(withReviewOf: reviewedTask) }
-        if !isTerminal, attempt != nil, lab != nil { labSession.showTask() }
-        let code =
-            isTerminal
-            ? promptLoop(labSession, terminal, page).run(
-                lab: attempt == nil ? lab : nil, showsTask: attempt != nil)
-            : PipedSession(labSession, host: pipe)
-                .runStandardInput(lab: attempt == nil ? lab : nil)
+        var settings = InteractiveSession.Settings()
+        settings.lab = attempt == nil ? lab : nil
+        settings.showsTask = attempt != nil && lab != nil
+        settings.isAlone = isSeat && !isInClass
+        settings.history = kept.state.folder.map(HistoryFile.init(folder:))
+        if isSeat || isTerminal { settings.labs = (try? language.library())?.labels ?? [] }
+        let code = interact(labSession, settings)
         labSession.save()
         if let proof, proof.isStream {
             try proof.write(labSession.proof.rendered, cause: "--proof")
@@ -142,11 +150,34 @@ struct SessionRunner {
         throw ExitCode(labSession.isFileSaved ? code : 1)
     }
 
+    /// Returns the host for the session, and the function that runs the session until it ends.
+    private func frontend() throws(Failure) -> (
+        host: any SessionHost, run: (LabSession, InteractiveSession.Settings) -> Int32
+    ) {
+        guard case .terminal(let screen) = place else {
+            let seat = SeatFrontend()
+            return (seat.host, seat.run)
+        }
+        let link = try screen.picture.link(in: language.texts.language)
+        if isTerminal {
+            let terminal = TerminalFrontend(screen.appearance, link: link)
+            return (terminal.host, { terminal.run($0, settings: $1) })
+        }
+        let pipe = PipeHost(write: StandardOutput.show)
+        return (
+            pipe,
+            { labSession, settings in
+                if settings.showsTask { labSession.showTask() }
+                return PipedSession(labSession, host: pipe).runStandardInput(lab: settings.lab)
+            }
+        )
+    }
+
     /// Saves the name and the class word. Warns about a new combination, which may be a typo.
     private func enrol(_ learner: String, with word: String) {
         guard let store = kept.state.store, let seed = options.chosenSeed else { return }
         if let last = store.enrolments.last, store.enrolment(with: seed) == nil {
-            StandardError.write("kubarium: \(language.texts.otherEnrolment(last))\n")
+            warn(language.texts.otherEnrolment(last))
         }
         try? store.remember([Enrolment(learner: learner, word: word, seed: seed)])
     }
@@ -168,8 +199,8 @@ struct SessionRunner {
             wallClock: StateOptions.now)
         environment.learner = options.learner
         environment.trash = isInClass ? nil : .standard
-        if isTerminal, !picture.seat { environment.startFolder = try? Workspace(path: ".") }
-        if !picture.seat {
+        if isTerminal { environment.startFolder = try? Workspace(path: ".") }
+        if !isSeat {
             environment.hasRealFile = { FileManager.default.fileExists(atPath: $0) }
             environment.downloads = try downloads?.source(state: kept.state)
             environment.programs = try programs?.source(in: environment.workspace)
@@ -194,11 +225,12 @@ struct SessionRunner {
         if options.topology.holdsManyPods { LargeHeap.prepare() }
         do {
             var texts = language.texts
-            texts.isBesideLesson = picture.seat
+            texts.isBesideLesson = isSeat
             var workbench = LabWorkbench(library: library, texts: texts)
-            if !appearance.isPlain {
-                let start = ProgressBar("start")
-                let replay = ProgressBar("replay")
+            if !host.isReadAloud {
+                let write: (@Sendable (String) -> Void)? = if isSeat { { SeatFrontend.write($0) } } else { nil }
+                let start = ProgressBar("start", write: write)
+                let replay = ProgressBar("replay", write: write)
                 workbench.onBoot = { start.show($0, of: $1) }
                 workbench.onReplay = { replay.show($0, of: $1) }
             }
@@ -208,17 +240,8 @@ struct SessionRunner {
         } catch { throw Failure("\(error)", code: 1) }
     }
 
-    private func promptLoop(_ labSession: LabSession, _ host: TerminalHost, _ page: PageFeed?)
-        -> PromptLoop
-    {
-        let labs = (try? language.library())?.labels ?? []
-        return PromptLoop(
-            labSession, host: host, labs: labs,
-            history: kept.state.folder.map(HistoryFile.init(folder:)), page: page)
-    }
-
     private func recording(for lab: Lab?) -> SessionRecording {
-        let pace = options.pace ?? (isTerminal ? .real : .instant)
+        let pace = options.pace ?? (isTerminal || isSeat ? .real : .instant)
         if var prelude = lab?.prelude {
             prelude.pace = pace
             return prelude
@@ -252,7 +275,7 @@ struct SessionRunner {
                 sayOwner(of: number, at: lab)
                 return Question.isYes(language.texts.goOn, language.texts) ? attempt : nil
             } catch {
-                StandardError.write("kubarium: \(error)\n")
+                warn("\(error)")
                 return nil
             }
         case .latest:
@@ -297,6 +320,6 @@ struct SessionRunner {
         guard let owner = enrolment?.learner ?? attempts.owners[number] else { return }
         let word = library?.argument(for: lab) ?? lab.name
         let note = language.texts.attemptIsOf(owner, number, lab: word)
-        StandardError.write("kubarium: \(note)\n")
+        warn(note)
     }
 }

@@ -1,7 +1,6 @@
 import ArgumentParser
 import Foundation
-import HostTerminal
-import REPL
+import Interaction
 
 /// Options about the learner's own screen.
 struct TerminalOptions: ParsableArguments {

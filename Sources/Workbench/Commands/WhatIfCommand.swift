@@ -138,7 +138,7 @@ struct WhatIfCommand: ParsableCommand {
         let options = try SessionOptions.parse([])
         let kept = try KeptOptions.parse(["--no-state"])
         try MainActor.assumeIsolated { [language, terminal] in
-            var runner = SessionRunner(options, kept, language, terminal)
+            var runner = SessionRunner(options, kept, language, .terminal(terminal))
             runner.prelude = prelude
             try runner.run(lab: nil)
         }

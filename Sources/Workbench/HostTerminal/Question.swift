@@ -1,7 +1,8 @@
 import Foundation
+import Interaction
 package import Labs
 
-/// A question to the learner, answered with a line.
+/// A question that a command asks outside a session. The command waits for the answer.
 package enum Question {
     /// Whether the answer is yes; just Enter is `byDefault`. Asks again until it is yes or no.
     package static func isYes(_ text: String, _ texts: Texts, byDefault: Bool = true) -> Bool {
@@ -10,7 +11,7 @@ package enum Question {
             // The input has ended, so use the default.
             guard let line = line(from: STDIN_FILENO) else { return byDefault }
             if line.allSatisfy(\.isWhitespace) { return byDefault }
-            if let answer = answer(line) { return answer }
+            if let answer = Bool(answer: line) { return answer }
             Screen.show(Texts.mark + texts.yesOrNo + "\n")
         }
     }
@@ -27,14 +28,6 @@ package enum Question {
                 return String(decoding: line, as: UTF8.self)
             }
             line.append(byte)
-        }
-    }
-
-    package static func answer(_ line: String) -> Bool? {
-        switch line.lowercased().filter({ !$0.isWhitespace }) {
-        case "", "y", "yes", "是", "好": true
-        case "n", "no", "否", "不": false
-        default: nil
         }
     }
 }

@@ -8,14 +8,13 @@ package struct ChildProcess {
     /// The parent's end of the socket.
     package let link: Int32
 
-    /// Starts `words`, on the terminal device `terminal` if one is given; nil if that fails.
-    package init?(_ words: [String], environment: [String: String], terminal: String? = nil) {
+    /// Starts `words`; nil if that fails.
+    package init?(_ words: [String], environment: [String: String]) {
         guard let ends = Sockets.pair() else { return nil }
         defer { close(ends.other) }
         guard
             let id = Spawn.inNewSession(
-                words, environment: environment, passing: ends.other, as: PageLink.inherited,
-                terminal: terminal)
+                words, environment: environment, passing: ends.other, as: PageLink.inherited)
         else {
             close(ends.own)
             return nil

@@ -1,58 +1,45 @@
-import Editors
-import HostTerminal
-import Labs
-import Encoding
-import Phrases
-import Platform
-import Simulation
 import CReadline
+import Editors
+import Encoding
 import Foundation
+import HostTerminal
+import Interaction
+import LabPrompt
+import Labs
+import Phrases
+import Session
+import Simulation
 
-/// GNU readline, and the Ctrl-C of the real keyboard.
-///
-/// While a line is typed, `onIdle` is called some ten times a second, so that the cluster goes on.
+/// Reads a line with GNU readline, and keeps other output out of that line.
 @MainActor
 final class LineEditor {
-    /// The result of reading a line.
-    enum Input: Equatable {
-        case line(String)
-        case endOfFile
-        case interrupt
-    }
+    /// The editor to which readline's callbacks belong. Readline has only global state.
+    private(set) static var current: LineEditor?
 
-    private static var onIdle: () -> Void = {}
-    private static var wasInterrupted = false
-    /// Without a prompt, the row may begin with a program's question, which readline could not draw again.
-    private static var mayRedraw = false
-    /// The text with which the next line begins.
-    private static var draft = ""
-    static var complete: (_ line: String, _ cursor: Int) -> Completion = { _, cursor in
-        Completion(start: cursor, candidates: [])
-    }
-    private var history: HistoryFile?
+    /// The prompt of the line that is being read. Nil if no line is being read, or if the line was abandoned.
+    private(set) var prompt: String?
+    private(set) var isInReadline = false
+    private(set) weak var session: InteractiveSession?
+    private weak var labSession: LabSession?
+    /// For screen readers: nothing is ever drawn again.
     private let isPlain: Bool
-    private let withSubstitutes: (String) -> String
-    private var isReading = false
-    /// Whether a teacher can watch the screen, and so must not see a line before it is entered.
-    var canBeWatched = false
-    /// The lines that this run has added to the history.
-    private(set) var typed: [String] = []
-    /// The lines of a paste that `read` has not given yet.
-    var pasted: ArraySlice<String> = []
+    private var onIdle: () -> Void = {}
+    private var wasInterrupted = false
+    /// The text of an abandoned line, with which the next line begins.
+    private var draft = ""
+    /// The lines that readline's history has.
+    private var history: [String] = []
 
-    /// `isPlain` is for screen readers: nothing is ever drawn again. `withSubstitutes` replaces the passwords in a
-    /// line, for the screen and the history.
-    init(
-        isPlain: Bool = false, history: HistoryFile? = nil,
-        withSubstitutes: @escaping (String) -> String, onIdle: @escaping () -> Void
-    ) {
-        self.withSubstitutes = withSubstitutes
-        Self.onIdle = onIdle
-        self.history = history
-        self.isPlain = isPlain
+    init(isPlain: Bool) { self.isPlain = isPlain }
+
+    /// Sets up readline for `session`. With `showsKeys`, readline shows the line although the terminal's echo is off.
+    func prepare(for session: InteractiveSession, in labSession: LabSession, showsKeys: Bool) {
+        Self.current = self
+        self.session = session
+        self.labSession = labSession
         CharacterLocale.ensureUTF8()
         creadline_prepare {
-            MainActor.assumeIsolated { LineEditor.idle() }
+            MainActor.assumeIsolated { LineEditor.current?.idle() }
             return 0
         }
         creadline_read_with { stream in
@@ -60,174 +47,103 @@ final class LineEditor {
             guard creadline_is_within_command() == 0, KeyboardSignals.takeInterrupt() else {
                 return rl_getc(stream)
             }
-            MainActor.assumeIsolated { LineEditor.wasInterrupted = true }
+            MainActor.assumeIsolated { LineEditor.current?.wasInterrupted = true }
             return Int32(UInt8(ascii: "\n"))
         }
         creadline_begin_with {
-            _ = rl_insert_text(MainActor.assumeIsolated { exchange(&LineEditor.draft, with: "") })
+            let draft = MainActor.assumeIsolated { LineEditor.current?.draft ?? "" }
+            _ = rl_insert_text(draft)
             return 0
         }
         if isPlain {
             creadline_be_plain { words, count, _ in CandidateList.show(words, Int(count)) }
         }
+        if showsKeys { creadline_always_echo() }
         creadline_complete_with { _, start, _ in ReadlineCompletion.matches(Int(start)) }
         using_history()
-        stifle_history(Int32(HistoryFile.lineLimit))
-        for line in history?.load() ?? [] { add_history(line) }
         KeyboardSignals.install()
     }
 
-    private static func idle() {
+    private func idle() {
         if KeyboardSignals.takeResumption() { creadline_resume() }
         if KeyboardSignals.takeInterrupt() {
             wasInterrupted = true
-            creadline_abandon_line()
-            return
+            return creadline_abandon_line()
         }
-        StandingLine.run(isGuarded: mayRedraw, onIdle)
+        onIdle()
+        setIdleInterval()
     }
 
-    /// Reads a line behind `prompt`, with editing and history. The line begins as `draft`.
-    ///
-    /// Several pasted lines are one input, as in bash. But Kubarium's own words need an input of their own, so a paste
-    /// with such a word is given line by line, and each line is shown again behind its prompt.
-    func read(prompt: String, draft: String) -> Input {
-        if pasted.isEmpty {
-            let input = readKeys(prompt: prompt, draft: draft)
-            guard case .line(let text) = input,
-                case let lines = TextFile.lines(text).map(String.init),
-                text.contains("\n"), lines.contains(where: { PromptWord(beginning: $0) != nil })
-            else { return input }
-            pasted = lines[...]
+    private func setIdleInterval() {
+        // Readline does not call back with an interval of zero.
+        let interval = max(session?.timeUntilTick ?? .zero, .milliseconds(1))
+        creadline_call_hook_every(Int32(interval.nanoseconds / 1000))
+    }
+
+    /// Reads a line behind `prompt`, and calls `onIdle` while no key comes. Returns nil if the line was abandoned.
+    func read(prompt: String, isSecret: Bool, onIdle: @escaping () -> Void) -> SessionInput? {
+        if let lines = session?.history, lines != history {
+            history = lines
+            clear_history()
+            for line in lines { add_history(line) }
         }
-        let line = pasted.removeFirst()
-        Screen.show(prompt + withSubstitutes(line) + "\n")
+        if isSecret || session?.isAsking == true { draft = "" }
+        self.onIdle = onIdle
+        self.prompt = prompt
+        wasInterrupted = false
+        setIdleInterval()
+        creadline_erase_empty_line(0)
+        isInReadline = true
+        let text = isSecret ? creadline_read_without_echo(prompt) : readline(prompt)
+        isInReadline = false
+        defer { free(text) }
+        let isAbandoned = self.prompt.take() == nil
+        if !isAbandoned || isSecret { draft = "" }
+        if isAbandoned { return nil }
+        guard let text else { return .endOfFile }
+        if isSecret { Screen.show("\n") }
+        if wasInterrupted { return .interrupt }
+        let line = String(cString: text)
+        if !isSecret { finishOnScreen(line, behind: prompt) }
         return .line(line)
     }
 
-    /// Reads a line that neither the screen nor the history gets.
-    func readPassword(prompt: String) -> Input {
-        if let line = pasted.popFirst() {
-            Screen.show(prompt + "\n")
-            return .line(line)
-        }
-        Self.wasInterrupted = false
-        Self.mayRedraw = false
-        isReading = true
-        defer { isReading = false }
-        guard let text = creadline_read_without_echo(prompt) else { return .endOfFile }
-        defer { free(text) }
-        Screen.show("\n")
-        return Self.wasInterrupted ? .interrupt : .line(String(cString: text))
-    }
-
-    func takePasted() -> [String] { Array(exchange(&pasted, with: [])) }
-
-    /// Readline would otherwise show no keys on a terminal whose echo is off.
-    func alwaysShowKeys() { creadline_always_echo() }
-
-    private func readKeys(prompt: String, draft: String) -> Input {
-        Self.wasInterrupted = false
-        Self.draft = draft
-        isReading = true
-        Self.mayRedraw = !isPlain && !prompt.isEmpty
-        creadline_erase_empty_line(0)
-        defer { isReading = false }
-        if canBeWatched { PrivateLine.open(prompt: prompt) }
-        var forWatchers = ""
-        defer { PrivateLine.close(showing: forWatchers) }
-        guard let text = readline(prompt) else { return .endOfFile }
-        defer { free(text) }
-        if Self.wasInterrupted {
-            forWatchers = "^C\n"
-            return .interrupt
-        }
-        let line = String(cString: text)
+    /// Ends the row of the entered `line`, and replaces the line's passwords on the screen.
+    private func finishOnScreen(_ line: String, behind prompt: String) {
+        let columns = ScreenSize.current.columns
+        let typed = (prompt + line).parts(between: "\n")
         // Behind a line that fills its last row, readline relies on the terminal's own wrap. A copy of the screen
         // would then join the line with its output.
-        let width = TextWidth.columns((prompt + line).parts(between: "\n").last ?? "")
-        if isReading, width > 0, width % ScreenSize.current.columns == 0 {
-            PrivateLine.showToLearner("\n")
+        let width = TextWidth.columns(typed.last ?? "")
+        if width > 0, width % columns == 0 { Screen.show("\n") }
+        guard !prompt.isEmpty, !isPlain, let labSession,
+            case let shown = labSession.withSubstitutes(line, at: labSession.session.control.front),
+            shown != line
+        else { return }
+        for row in typed.reversed() {
+            Screen.show(CopiedText.codesErasingLine(rows: TextWidth.columns(row) / columns + 1))
         }
-        let shown = withSubstitutes(line)
-        if isReading { forWatchers = shown + "\n" }
-        // What a program reads without a prompt is data, and not a command.
-        guard !prompt.isEmpty else { return .line(line) }
-        if shown != line, isReading, !isPlain { redraw(prompt + line, as: prompt + shown) }
-        if HistoryFile.keeps(shown) { remember(shown) }
-        return .line(line)
+        Screen.show(prompt + shown + "\n")
     }
 
-    /// Erases `typed`, which stands directly above the cursor, and shows `text` in its place.
-    private func redraw(_ typed: String, as text: String) {
-        for line in typed.parts(between: "\n").reversed() {
-            let rows = TextWidth.columns(line) / ScreenSize.current.columns + 1
-            PrivateLine.showToLearner(CopiedText.codesErasingLine(rows: rows))
-        }
-        PrivateLine.showToLearner(text + "\n")
-    }
-
-    /// Calls `onIdle` each `period` from now on.
-    func callIdle(every period: Duration) {
-        creadline_call_hook_every(Int32(period.nanoseconds / 1000))
-    }
-
-    /// The number of bytes that have been typed but not yet read.
-    static var unreadBytes: Int32 { TerminalDevice(STDIN_FILENO).unreadBytes }
-
-    /// Takes an Enter, if it is the only complete line that has been typed while a command runs.
-    static func takeEmptyLine() -> Bool {
-        var byte: UInt8 = 0
-        return unreadBytes == 1 && Foundation.read(STDIN_FILENO, &byte, 1) == 1
-    }
-
-    /// Takes what has been typed while a command ran, so that the next reader does not get it.
-    static func takeUnread() -> String {
-        var original = termios()
-        guard tcgetattr(STDIN_FILENO, &original) == 0 else { return "" }
-        // In line mode the system holds back a line that has not ended.
-        var settings = original
-        settings.c_lflag &= ~tcflag_t(ICANON)
-        tcsetattr(STDIN_FILENO, TCSANOW, &settings)
-        defer { tcsetattr(STDIN_FILENO, TCSANOW, &original) }
-        var bytes = [UInt8](repeating: 0, count: Int(unreadBytes))
-        let count = bytes.isEmpty ? 0 : Foundation.read(STDIN_FILENO, &bytes, bytes.count)
-        return String(decoding: bytes.prefix(max(0, count)), as: UTF8.self)
-    }
-
-    /// Aborts the current `read`, which returns an empty line, and removes the prompt from the screen.
-    ///
-    /// Returns what was typed in it; nil if no line is being read.
-    func setLineAside() -> String? {
-        guard exchange(&isReading, with: false) else { return nil }
-        let line = creadline_line().map { String(cString: $0) } ?? ""
-        StandingLine.run(isGuarded: false) { PrivateLine.clear() }
+    /// Ends the current `read`, and removes its prompt from the screen. The typed text returns at the next prompt.
+    func abandonLine() {
+        guard prompt.take() != nil else { return }
+        draft = creadline_line().map { String(cString: $0) } ?? ""
+        creadline_clear_line()
         creadline_erase_empty_line(1)
         creadline_abandon_line()
-        return line
     }
 
-    /// Shows what `body` prints above the line being typed, which is drawn again below it.
-    func showAbove(_ body: () -> Void) {
-        guard isReading else { return body() }
-        StandingLine.run(isGuarded: false) {
-            PrivateLine.clear()
-            body()
-            PrivateLine.showAgain()
-        }
-    }
-
-    /// Extends the in-memory history to `lines`, which are already in the history file.
-    func recall(_ lines: [String]) {
-        for line in lines.dropFirst(typed.count) { add_history(line) }
-        typed = lines
-    }
-
-    /// Adds `line` to the history, unless it is the last one there.
-    func remember(_ line: String) {
-        if let last = creadline_last_line(), String(cString: last) == line { return }
-        add_history(line)
-        typed.append(line)
-        history?.append(line)
+    /// Shows `bytes` above the line that is being typed, and draws that line again below them.
+    ///
+    /// Output of programs follows the line instead if the line cannot be drawn again: for a screen reader, or
+    /// without a prompt, when the row may begin with a program's question.
+    func showAbove(_ bytes: [UInt8], hasMessage: Bool) {
+        guard let last = bytes.last else { return }
+        guard let prompt, hasMessage || !isPlain && !prompt.isEmpty else { return Screen.show(bytes) }
+        creadline_clear_line()
+        Screen.show(last == UInt8(ascii: "\n") ? bytes : bytes + "\n".utf8)
+        creadline_show_line_again()
     }
 }

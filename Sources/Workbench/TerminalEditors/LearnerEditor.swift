@@ -1,4 +1,5 @@
 import HostTerminal
+package import Interaction
 package import Labs
 import Platform
 package import Userland
@@ -8,7 +9,7 @@ package import Session
 import UserFiles
 import Simulation
 
-/// The editor for a file of a simulated machine: the learner's own, or else Kubarium's vi or nano.
+/// The editor for a file of a simulated machine: the learner's own, if there is one.
 ///
 /// A file in the master's home is edited in the workspace folder, so that the editor finds the files beside it. Any
 /// other file is edited as an `EditorCopy`, as is one whose name is taken in that folder. Each write counts at once,
@@ -16,76 +17,63 @@ import Simulation
 package struct LearnerEditor: Sendable {
     package let workspace: Workspace?
     package let texts: Texts
-    /// False in a class: a real editor would give the learner a shell on the teacher's machine.
-    let mayStartPrograms: Bool
     /// The variables that choose the editor.
     package var environment = ProcessInfo.processInfo.environment
     /// Receives saved text that cannot be written to the simulated machine.
     var trash = Trash.standard
 
-    package init(workspace: Workspace?, texts: Texts, mayStartPrograms: Bool) {
+    package init(workspace: Workspace?, texts: Texts) {
         self.workspace = workspace
         self.texts = texts
-        self.mayStartPrograms = mayStartPrograms
     }
 
-    /// The editor to open for a typed command.
-    enum Choice: Equatable {
-        /// A command line of the learner's own machine.
-        case program(String)
-        /// Kubarium's own.
-        case vi, nano
-    }
-
-    /// Chooses the editor for `word`. `nano` opens nano. Any other word opens `$VISUAL`, `$EDITOR` or vi; an empty
+    /// Returns the command line of the editor for `word`, or nil if none is installed. `nano` opens nano. Any other word opens `$VISUAL`, `$EDITOR` or vi; an empty
     /// variable counts as unset.
     static func choose(
         _ word: String, environment: [String: String], isInstalled: (String) -> Bool
-    ) -> Choice {
-        if word == "nano" { return isInstalled(word) ? .program(word) : .nano }
+    ) -> String? {
+        if word == "nano" { return isInstalled(word) ? word : nil }
         for name in ["VISUAL", "EDITOR"] {
             if let editor = environment[name], editor.contains(where: { $0 != " " }) {
-                return .program(editor)
+                return editor
             }
         }
-        let found = (word == "vim" ? ["vim", "vi"] : ["vi", "vim"]).first(where: isInstalled)
-        return found.map { .program($0) } ?? .vi
+        return (word == "vim" ? ["vim", "vi"] : ["vi", "vim"]).first(where: isInstalled)
     }
 
-    /// The new contents of the file; nil if there is no screen to edit on.
-    package func edit(_ request: EditRequest) -> [UInt8]? {
-        let environment = mayStartPrograms ? environment : [:]
+    /// Runs the learner's own editor, if there is one that can do what `request` asks for.
+    package func edit(_ request: EditRequest) -> InteractiveSession.OwnEditorResult {
         let choice = Self.choose(request.program, environment: environment) { name in
             (environment["PATH"] ?? "").split(separator: ":").contains { folder in
                 FileManager.default.isExecutableFile(atPath: "\(folder)/\(name)")
             }
         }
-        guard case .program(let editor) = choice else { return editWithOwn(request) }
+        guard let editor = choice else { return .useBuiltIn() }
         // The machine's ~/.vimrc could run commands in a real editor, so only Kubarium's vi reads it.
-        if request.program.hasPrefix("vi"), !request.startup.isEmpty { return editWithOwn(request) }
+        if request.program.hasPrefix("vi"), !request.startup.isEmpty { return .useBuiltIn() }
         // Of the `-c` commands, only a line number is passed to a real editor. Other commands could reach real files.
         let line = request.commands.compactMap { UInt32($0) }.last.map { " +\($0)" } ?? ""
         guard request.commands.count <= (line.isEmpty ? 0 : 1), !request.isReadOnly else {
-            return editWithOwn(request)
+            return .useBuiltIn()
         }
         let takesLine = ["vi", "vim", "nvim", "nano", "emacs"].contains(Path.name(editor))
         let (new, status) = edit(request, with: editor + (takesLine ? line : ""))
         let old = request.contents ?? []
-        if status == 0 { return new }
+        if status == 0 { return .saved(new) }
         if new == old {
-            if [126, 127].contains(status) { return editWithOwn(request, missing: editor) }
+            if [126, 127].contains(status) { return .useBuiltIn(missing: editor) }
             Screen.say(texts.editorFailed(editor, status))
-            return old
+            return .saved(old)
         }
         guard request.isOfKubectlEdit else {
             Screen.say(texts.editorFailedAfterWrite(editor, status))
-            return new
+            return .saved(new)
         }
         // As with the real kubectl, `:cq` cancels the edit.
         setAside(
             new, of: request.path, cause: "kubectl edit",
             saying: texts.editCancelled(editor, status))
-        return old
+        return .saved(old)
     }
 
     /// Puts text that was saved but not applied into the trash. If that fails, prints the text.
@@ -96,15 +84,6 @@ package struct LearnerEditor: Sendable {
         }
         Screen.say(texts.notInTrash(because: reason))
         Screen.show(String(decoding: saved, as: UTF8.self) + "\n")
-    }
-
-    private func editWithOwn(_ request: EditRequest, missing: String? = nil) -> [UInt8]? {
-        let new =
-            request.program == "nano" || request.program == "edit"
-            ? SmallEditor.edit(request, texts, note: missing.map(texts.notInstalled))
-            : ViScreen.edit(request, note: texts.viHelp)
-        if new == nil { Screen.say(texts.noScreen(request.program)) }
-        return new
     }
 
     /// Runs `editor` on the file; each of its writes counts when it happens.

@@ -12,11 +12,20 @@ extension ClassCommand {
         }
         var settings = ClassSettings(
             library: try language.library(), address: listen, port: Int(port),
-            folder: pictureOnly ? nil : try folderOutsideCourse(),
+            folder: try folderOutsideCourse(),
             limits: .init(learners: Int(learners), megabytes: Int(memory), seconds: Int(seconds)))
         settings.renewsKeys = newKeys
         settings.wantsOneSeed = oneSeed
         try serve(settings)
+    }
+}
+
+extension PictureCommand {
+    func perform() throws {
+        try serve(
+            ClassSettings(
+                library: try language.library(), address: nil, port: 0, folder: nil,
+                limits: .init(learners: 1, megabytes: 0, seconds: 0)))
     }
 }
 

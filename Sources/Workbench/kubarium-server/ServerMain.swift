@@ -10,6 +10,7 @@ struct ServerMain: ServerCommands {
 
     func serve(_ command: ServeCommand) throws { try command.perform() }
     func web(_ command: WebCommand) throws { try command.perform() }
+    func showPicture(_ command: PictureCommand) throws { try command.perform() }
     func teach(_ command: ClassCommand) throws { try command.perform() }
     func etcdctl(_ command: EtcdctlSubcommand) throws { try command.perform() }
     func etcdutl(_ command: EtcdutlSubcommand) throws { try command.perform() }

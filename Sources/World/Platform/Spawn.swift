@@ -20,18 +20,13 @@ package enum Spawn {
     }
 
     /// Starts a program in a new session, with no signal blocked or ignored.
-    /// It inherits `descriptor` as `number`, and has the device `terminal`, if given, as its three streams.
+    /// It inherits `descriptor` as `number`.
     package static func inNewSession(
         _ words: [String], environment: [String: String], passing descriptor: Int32,
-        as number: Int32, terminal: String?
+        as number: Int32
     ) -> Int32? {
         start(words, environment) { actions, attributes in
             posix_spawn_file_actions_adddup2(&actions, descriptor, number)
-            if let terminal {
-                for stream in Int32(0)...2 {
-                    posix_spawn_file_actions_addopen(&actions, stream, terminal, O_RDWR, 0)
-                }
-            }
             var none = sigset_t([])
             var all = sigset_t()
             sigfillset(&all)

@@ -5,8 +5,8 @@ import Simulation
 ///
 /// In each case the result is recorded in the session's log.
 package final class SessionEditor: Sendable {
-    /// Returns the new contents of the file; nil if there is no screen.
-    package typealias Edit = @Sendable (EditRequest) -> [UInt8]?
+    /// Returns the new contents of the file, or nil if there is no screen. It may suspend only in `Simulation.standStill`.
+    package typealias Edit = @Sendable (EditRequest) async -> [UInt8]?
 
     private let body: Confined<Edit?>
     private let expected: Confined<[SessionInput]>
@@ -51,7 +51,7 @@ package final class SessionEditor: Sendable {
     }
 
     /// Edits a file and returns the result; nil if no editor is available.
-    func edit(_ request: EditRequest, at terminal: SessionTerminal, isShown: Bool) -> EditResult? {
+    func edit(_ request: EditRequest, at terminal: SessionTerminal, isShown: Bool) async -> EditResult? {
         let start = log.entries.count
         let prepared = terminal.takeEditorText()
         opened.value.append(
@@ -73,7 +73,7 @@ package final class SessionEditor: Sendable {
             live.save = { [self] path, contents in
                 note(contents, at: path, of: request, from: start, terminal)
             }
-            let new = body.value?(live)
+            let new = await body.value?(live)
             inputs = log.entries[start...].dropLast().map(\.input) + [.editor(new)]
         }
         log.replace(from: start, with: inputs, terminal: terminal.name)

@@ -135,10 +135,10 @@ package final class SessionTerminal: ShellTerminal, EditingTerminal, Sendable {
         }
     }
 
-    package func edit(_ request: EditRequest, isShown: Bool) -> EditResult? {
+    package func edit(_ request: EditRequest, isShown: Bool) async -> EditResult? {
         var request = request
         request.isOnMaster = request.process.files === state.value.masterFiles
-        return editor?.edit(request, at: self, isShown: isShown)
+        return await editor?.edit(request, at: self, isShown: isShown)
     }
 
     /// Returns and clears the text that the next editor at this terminal will write.

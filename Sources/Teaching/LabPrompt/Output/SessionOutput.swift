@@ -61,13 +61,13 @@ package final class SessionOutput {
             case .output(let bytes): host.didPrint(printed(bytes, false))
             case .echo(let text): host.didPrint(printed(Array(text.utf8), true))
             }
-            if host.panes?.take(shown, of: terminal.name) == true { return }
             switch shown {
             case .output(let bytes)
-            where host.panes == nil && terminal.name != control.terminal && terminal.isWaiting:
+            where !host.hasPanes && terminal.name != control.terminal && terminal.isWaiting:
                 hidden.add(bytes, at: terminal.name)
-            case .output(let bytes): echo.shown(bytes).forEach(host.show)
-            case .echo(let text): host.show(.echo(text, isPlayed: playing.value))
+            case .output(let bytes):
+                for piece in echo.shown(bytes) { host.show(piece, at: terminal.name) }
+            case .echo(let text): host.show(.echo(text, isPlayed: playing.value), at: terminal.name)
             }
         }
     }
@@ -87,10 +87,9 @@ package final class SessionOutput {
     /// Returns the function that opens the host's editor. After a save, a terminal does not print
     /// the whole file, but a one-line summary of the changes.
     func editor() -> SessionEditor.Edit {
-        { [confinedHost, echo, texts, unowned editor = session.editor] request in
-            let host = confinedHost.value
-            let saved = host.edit(request)
-            if host.isTerminal, let saved, editor.openedFiles.last?.isShown == true {
+        { [confinedHost, echo, texts, simulation = session.simulation, unowned editor = session.editor] request in
+            let saved = await simulation.standStill { confinedHost.value.edit(request, then: $0) }
+            if confinedHost.value.isTerminal, let saved, editor.openedFiles.last?.isShown == true {
                 echo.note(
                     request.name, from: request.contents ?? [], to: saved, texts)
             }
@@ -100,7 +99,7 @@ package final class SessionOutput {
 
     /// Echoes a line that no shell reads, such as `answer b`, together with its prompt.
     func showTyped(_ text: String, at terminal: String) {
-        host.show(.echo(text, isPlayed: state.playing.value))
+        host.show(.echo(text, isPlayed: state.playing.value), at: terminal)
         host.didPrint(printed(at: terminal)(Array(text.utf8), true))
     }
 
@@ -138,7 +137,6 @@ package final class SessionOutput {
     /// each line.
     func show(own text: String) {
         guard !text.isEmpty, !isSilent else { return }
-        host.panes?.follow(session, before: text)
         host.show(.own(text))
         host.didPrint(printed(at: session.control.front)(Array(text.utf8), false))
     }

@@ -58,13 +58,21 @@ extension LabSession {
         let question =
             (texts.isBesideLesson ? lab.name + ": " : "")
             + (unfinished == nil ? texts.goBackToFinished : texts.goOn)
+        guard let number = unfinished ?? finished, !startsAgain else {
+            return begin(lab, continuing: nil)
+        }
+        if lab.isExam || !asks { return begin(lab, continuing: number) }
+        host.ask(question) { [self] in begin(lab, continuing: $0 == true ? number : nil) }
+    }
+
+    /// Continues the attempt `number` at `lab`. Starts a new attempt if `number` is nil, or if that
+    /// attempt cannot be continued.
+    private func begin(_ lab: Lab, continuing number: Int?) {
         var start = lab.start
         start.pace = session.control.pace
         start.seed = participant.seed(for: lab)
         if lab.prelude == nil { start.options = options(for: lab) }
-        if let number = unfinished ?? finished, !startsAgain,
-            lab.isExam || !asks || host.ask(question) ?? false, goOn(with: number, at: lab)
-        {
+        if let number, goOn(with: number, at: lab) {
             remindOfTask()
         } else if switchSession(to: start) {
             if start.seed == participant.ownSeed { noteLearnersSeed() }

@@ -41,15 +41,20 @@ extension LabSession {
                 among: session.simulation.gaps.entries(since: gapMark)
             ).isEmpty
             if !isUnjudged { say(texts.solutionCannotBeTyped(step.label)) }
-        } else if hasChanged, canRewind, session.cluster.real == nil,
-            host.ask(texts.askToSkipFromStart(step.label)) ?? true
-        {
-            reset(to: planner.stepStart, thenSkips: true)
+        } else if hasChanged, canRewind, session.cluster.real == nil {
+            host.ask(texts.askToSkipFromStart(step.label)) { [self] resets in
+                if resets == false { return skipAnyway() }
+                reset(to: planner.stepStart, thenSkips: true)
+            }
         } else {
-            feed(
-                .word("\(PromptWord.skip.rawValue) \(PromptRequest.anyway)"),
-                to: session.control.terminal)
+            skipAnyway()
         }
+    }
+
+    private func skipAnyway() {
+        feed(
+            .word("\(PromptWord.skip.rawValue) \(PromptRequest.anyway)"),
+            to: session.control.terminal)
     }
 
     /// Types the open step's solution, and waits until the cluster meets the step's goals. Returns

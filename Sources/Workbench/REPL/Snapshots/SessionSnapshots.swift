@@ -1,4 +1,5 @@
 import HostTerminal
+import Interaction
 import LabPrompt
 import Tutor
 import Labs
@@ -16,39 +17,33 @@ final class SessionSnapshots {
 
     private struct Message: Codable {
         let rewind: Rewind
-        /// The typed lines, which stay in the line editor's history even if `undo` reverts them.
-        let typed: [String]
-        /// The lines that were pasted after the `undo`.
-        let pasted: [String]
+        let memory: InteractiveSession.Memory
     }
 
     private let labSession: LabSession
-    private let editor: LineEditor
+    private let interactive: InteractiveSession
     private let snapshots = ProcessSnapshots<Mark, Message>()
 
-    init(_ labSession: LabSession, editor: LineEditor) {
+    init(_ labSession: LabSession, _ interactive: InteractiveSession) {
         self.labSession = labSession
-        self.editor = editor
+        self.interactive = interactive
     }
 
-    /// Ends the snapshots of a cluster that was left, and takes a snapshot if one is due. Returns true if the process
-    /// has just resumed from that snapshot.
-    func takeIfDue() -> Bool {
+    /// Ends the snapshots of a cluster that was left, and takes a snapshot if one is due. If the process has just
+    /// resumed from that snapshot, returns the event that completes the `undo` or `reset`.
+    func takeIfDue() -> InteractiveSession.Event? {
         snapshots.drop { $0.generation != labSession.generation }
         // Do not count the boot, because a snapshot would keep the memory of an unused cluster.
         if labSession.commands.isEmpty { snapshots.countFromNow() }
-        guard labSession.canRewind, snapshots.isDue else { return false }
+        guard labSession.canRewind, snapshots.isDue else { return nil }
         let session = labSession.session
         let mark = Mark(
             generation: labSession.generation, index: session.inputLog.count,
             instant: session.simulation.now)
-        guard let message = snapshots.take(at: mark) else { return false }
+        guard let message = snapshots.take(at: mark) else { return nil }
         // Discard any Ctrl-C that reached the snapshot while it was waiting.
         _ = KeyboardSignals.takeInterrupt()
-        editor.recall(message.typed)
-        editor.pasted = message.pasted[...]
-        labSession.complete(message.rewind)
-        return true
+        return .resumed(message.rewind, message.memory)
     }
 
     /// Continues in the latest snapshot from which `rewind` can start. Returns only if there is none.
@@ -58,9 +53,7 @@ final class SessionSnapshots {
                 && $0.instant <= rewind.instant
         }
         if let latest {
-            snapshots.restore(
-                latest,
-                with: Message(rewind: rewind, typed: editor.typed, pasted: Array(editor.pasted)))
+            snapshots.restore(latest, with: Message(rewind: rewind, memory: interactive.memory))
         }
     }
 }

@@ -52,7 +52,7 @@ package struct EditResult: Sendable {
 /// A terminal at which the user can edit a file.
 package protocol EditingTerminal: Terminal {
     /// Returns what the user saved; nil without a screen. With `isShown`, the text is printed.
-    func edit(_ request: EditRequest, isShown: Bool) -> EditResult?
+    func edit(_ request: EditRequest, isShown: Bool) async -> EditResult?
 }
 
 /// `vi` and `nano`: hand a file to the terminal's editor. Without a terminal, `vi` takes its keys from standard input.
@@ -102,7 +102,7 @@ package struct ViProgram: Applet {
             process.machine.processes[process.parent]?.process.arguments.first?.hasPrefix("-")
             ?? false
         guard
-            let result = (process.streams.terminal as? any EditingTerminal)?.edit(
+            let result = await (process.streams.terminal as? any EditingTerminal)?.edit(
                 request, isShown: wasTyped)
         else {
             let advice =

@@ -57,7 +57,7 @@ struct CurlProgram: Applet {
         let began = call.simulation.now
         var meter = CurlMeter(call, options)
         do {
-            try await run(call, options, url, &result, &meter)
+            try await runWithRetries(call, options, url, &result, &meter)
             result.seconds = began.duration(to: call.simulation.now).inSeconds
             try await meter.finish(
                 result.size, of: result.response?.contentLength, result.seconds)
@@ -85,9 +85,9 @@ struct CurlProgram: Applet {
     ) async throws {
         for attempt in 0..<options.retries {
             var problem = "HTTP error"
-            do { try await runWithRetries(call, options, text, &result, &meter) } catch let failure
-                as CurlFailure
-            {
+            do {
+                try await run(call, options, text, &result, &meter)
+            } catch let failure as CurlFailure {
                 let mayPass =
                     [6, 28].contains(failure.code) || failure.code == 7 && options.retriesRefused
                     || options.retriesAll

@@ -1,0 +1,40 @@
+import Cluster
+import LabPrompt
+import Labs
+import Session
+import Tutor
+
+/// Why the prompt holds back an input that is probably a mistake. If the learner repeats the input, it runs.
+enum Caution {
+    /// `exit` would end a cluster with several control-plane nodes, which is not saved. Learners move between machines
+    /// there, and easily type one `exit` too many.
+    case endsCluster
+    /// `yes` is probably meant for a lab's question. The program would push the whole lab out of the terminal's scrollback.
+    case floodsScreen
+
+    init?(_ input: SessionInput, at terminal: SessionTerminal, in labSession: LabSession) {
+        let line = if case .line(let line) = input { line } else { "" }
+        if let lab = labSession.progress.lab {
+            guard !lab.questions.isEmpty, terminal.reader != .program, terminal.prompt != "> ",
+                labSession.progress.answerCommand(for: line) == nil,
+                line.contains(/^\s*yes(?:\s[^|>]*)?$/)
+            else { return nil }
+            self = .floodsScreen
+        } else {
+            let isExit =
+                input == .endOfFile
+                || line.contains(/(?:^|[;&|])\s*(?:exit|quit|logout)(?:\s+\d+)?\s*;?\s*$/)
+            guard isExit, terminal.name.isEmpty, terminal.isInLoginShell,
+                labSession.session.cluster.topology.isStacked
+            else { return nil }
+            self = .endsCluster
+        }
+    }
+
+    func sentence(_ texts: Texts) -> String {
+        switch self {
+        case .endsCluster: texts.exitEndsCluster
+        case .floodsScreen: texts.yesIsProgram
+        }
+    }
+}

@@ -1,0 +1,136 @@
+import LabPrompt
+import Labs
+import Session
+import Simulation
+
+/// The state of the command that runs in the terminal in front.
+struct RunningCommand {
+    let start: SimulatedInstant
+    var offer: WaitOffer
+    var jumpBar: JumpBar?
+    /// Whether the command has just started or received a signal. It then runs briefly even if the page has paused the clock.
+    var hasNewInput = true
+    /// Whether the learner has been told that a typed line must wait for this command.
+    var hasAdvised = false
+}
+
+/// Advances the cluster's clock according to the pace.
+extension InteractiveSession {
+    /// Whether time passes between commands. It also does at the instant pace while an outside client is connected,
+    /// because that client waits in real time.
+    var followsWall: Bool {
+        session.control.effectivePace == .real
+            || session.control.effectivePace == .instant && labSession.hasClients
+    }
+
+    /// Lets the cluster's clock run on from where it stands.
+    func startClock() {
+        pacer.wake()
+        pacer.restart(at: session.simulation.now)
+    }
+
+    func serveClients() {
+        labSession.serveClients()
+        if labSession.hasClients { pacer.wake() }
+    }
+
+    /// Runs the cluster for one slice of real time at most.
+    func runCluster() {
+        // Real time counts from now if the cluster is ahead of it, as after `skip`, or has stood still for a hunt.
+        let now = session.simulation.now
+        if session.takeHasHunted() || !followsWall || now > pacer.now { pacer.restart(at: now) }
+        isBehind = false
+        if !front.isWaiting, !front.hasEnded {
+            runCommand()
+        } else if followsWall {
+            followWall(to: max(pacer.now, session.control.skipsUntil ?? now)) { false }
+        }
+        let rests =
+            pacer.isResting && !labSession.isOnRealCluster && pacer.speed > 0
+            && session.control.effectivePace == .real
+        if exchange(&hasSaidRest, with: rests) != rests, rests { host.say(texts.clockRests) }
+    }
+
+    private func runCommand() {
+        let simulation = session.simulation
+        var command =
+            self.command
+            ?? RunningCommand(
+                start: simulation.now, offer: WaitOffer(at: simulation.now, on: host, texts))
+        defer { self.command = command }
+        command.offer.update(at: simulation.now) { skippableWait }
+        let isDone = { [front] in front.isWaiting || front.hasEnded }
+        host.mayOpenEditor = true
+        defer { host.mayOpenEditor = false }
+
+        if exchange(&command.hasNewInput, with: false), pacer.speed == 0 {
+            simulation.advance(to: simulation.now.advanced(by: Defaults.pausedCommand), until: isDone)
+        } else if let end = command.offer.skipsUntil {
+            pacer.wake()
+            hurry(to: end) { [offer = command.offer] in isDone() || offer.hasNewOutput }
+        } else if let end = session.control.skipsUntil {
+            if command.jumpBar?.end != end {
+                command.jumpBar = JumpBar(from: simulation.now, to: end, at: clock())
+            }
+            hurry(to: end, until: isDone)
+            if simulation.now >= end {
+                host.eraseStatus()
+            } else if !host.isReadAloud,
+                let line = command.jumpBar?.line(for: simulation.now, at: clock(), texts)
+            {
+                host.showStatus(line)
+            }
+        } else if session.control.effectivePace == .real {
+            followWall(to: pacer.now, until: isDone)
+        } else {
+            hurry(to: simulation.now.advanced(by: Defaults.instantStride), until: isDone)
+        }
+        // Finish the instant here, because the command may start an editor in it.
+        if !isDone() { simulation.advance(to: simulation.now) { isDone() || simulation.isTimeHeld } }
+    }
+
+    /// Forgets the command in front, and removes its status line.
+    func endCommand() {
+        if command.take() != nil { host.eraseStatus() }
+    }
+
+    /// Tells the learner, once for each command, why a typed line does not run yet.
+    func noteTypedAhead(isEmptyLine: Bool) {
+        pacer.wake()
+        if !isEmptyLine { command?.offer.withdrawForGood() }
+        guard let command, !command.hasAdvised, !host.isHeld,
+            command.start.duration(to: session.simulation.now) > Defaults.heldPrompt,
+            !isEmptyLine || skippableWait == nil
+        else { return }
+        self.command?.hasAdvised = true
+        host.say(texts.promptIsHeld)
+    }
+
+    /// What the command in front waits for, if Enter may skip that wait. Enter may skip only at the
+    /// real pace, without outside clients or a real cluster.
+    private var skippableWait: Wait? {
+        guard session.control.effectivePace == .real, session.control.skipsUntil == nil,
+            pacer.speed > 0, !labSession.isOnRealCluster, !labSession.hasClients
+        else { return nil }
+        return Wait(at: front, in: session.cluster)
+    }
+
+    /// Runs the cluster towards `instant`, and tells the learner if the cluster cannot keep up with real time.
+    private func followWall(to instant: SimulatedInstant, until isDone: () -> Bool) {
+        runSlice(to: instant, until: isDone)
+        isBehind = session.simulation.now < instant
+        if pacer.noteReached(session.simulation.now) { host.say(texts.clockIsSlow) }
+    }
+
+    /// Runs the cluster towards `instant` without regard to real time.
+    private func hurry(to instant: SimulatedInstant, until isDone: () -> Bool) {
+        runSlice(to: instant, until: isDone)
+        isBehind = true
+        pacer.restart(at: session.simulation.now)
+    }
+
+    private func runSlice(to instant: SimulatedInstant, until isDone: () -> Bool) {
+        let end = clock().advanced(by: LagWatch.slice)
+        session.simulation.advance(to: instant) { isDone() || host.hasMuchOutput || clock() >= end }
+    }
+}

@@ -1,0 +1,87 @@
+import Editors
+import Labs
+import Phrases
+import Simulation
+
+/// Says what a silent command waits for, and lets Enter skip that wait in the cluster's time.
+///
+/// ```
+/// silent ── Defaults.silentCommand ──▶ offered ── Enter ──▶ skipping
+///    ▲                                    │ output             │ output, or Defaults.longestSkip
+///    └────────────────────────────────────┴────────────────────┘
+/// ```
+/// The next output replaces the line, and the Enter is neither shown nor recorded. So a copy of the screen and a proof
+/// are the same as if the learner had waited. Create one for each command.
+struct WaitOffer {
+    private let host: InteractiveHost
+    private let texts: Texts
+    private var silentSince: SimulatedInstant
+    private var outputCount: Int
+    private let firstOutputCount: Int
+    /// When the command was last examined, and its wait then.
+    private var lastLook: (instant: SimulatedInstant, wait: Wait?)?
+    private var offered: Wait?
+    private var isWithdrawnForGood = false
+    /// Until when the cluster is to run at full speed.
+    private(set) var skipsUntil: SimulatedInstant?
+
+    init(at now: SimulatedInstant, on host: InteractiveHost, _ texts: Texts) {
+        self.host = host
+        self.texts = texts
+        silentSince = now
+        outputCount = host.outputCount
+        firstOutputCount = host.outputCount
+    }
+
+    /// Whether a program has shown something since the last `update`.
+    var hasNewOutput: Bool { host.outputCount != outputCount }
+
+    /// Whether an empty line belongs to this offer, and not to the shell.
+    var takesEnter: Bool { offered != nil }
+
+    /// Makes, renews or ends the offer. `find` returns the wait, or nil if the wait must not be skipped.
+    mutating func update(at now: SimulatedInstant, find: () -> Wait?) {
+        if hasNewOutput || skipsUntil.map({ now >= $0 }) == true {
+            withdraw()
+            outputCount = host.outputCount
+            silentSince = now
+        }
+        // The line would overwrite output that has not ended its row.
+        guard skipsUntil == nil, !isWithdrawnForGood,
+            silentSince.duration(to: now) >= Defaults.silentCommand,
+            outputCount == firstOutputCount || host.hasEndedLine
+        else { return }
+        if lastLook.map({ $0.instant.duration(to: now) >= .seconds(1) }) ?? true {
+            lastLook = (now, find())
+        }
+        guard let wait = lastLook?.wait else { return withdraw() }
+        show(wait)
+    }
+
+    mutating func accept(at now: SimulatedInstant) {
+        skipsUntil = skipsUntil ?? now.advanced(by: Defaults.longestSkip)
+    }
+
+    /// Ends all offers for this command. After a line has been typed ahead, each further Enter belongs to the shell.
+    mutating func withdrawForGood() {
+        isWithdrawnForGood = true
+        withdraw()
+    }
+
+    private mutating func show(_ wait: Wait) {
+        // Another line of Kubarium's may have replaced the offer.
+        guard wait != offered || !host.isReadAloud && !host.hasStatus else { return }
+        offered = wait
+        let key = "  " + texts.enterSkipsWait
+        if host.isReadAloud { return host.say(texts.sentence(wait) + key) }
+        let room = host.size.columns - 1 - TextWidth.columns(Texts.mark + key)
+        let sentence = TextWidth.shortened(texts.sentence(wait), to: max(room, 10))
+        host.showStatus(host.appearance.paint(Texts.mark + sentence + key))
+    }
+
+    /// Takes the line off the screen, and ends a skip.
+    private mutating func withdraw() {
+        if offered.take() != nil { host.eraseStatus() }
+        skipsUntil = nil
+    }
+}

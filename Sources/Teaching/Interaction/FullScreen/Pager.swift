@@ -1,0 +1,121 @@
+import Phrases
+import Editors
+import Labs
+
+/// `less` at the prompt: a text, a screenful at a time.
+///
+/// In the session `less` shows all at once, so that recordings and transcripts do not depend on
+/// anybody's window. The prompt holds back what is shown and pages it here.
+struct Pager {
+    private let text: [Substring]
+    private let texts: Texts
+    /// The text as rows of the present width.
+    private var rows: [String] = []
+    private var columns = 0
+    private var height = 1
+    private var top = 0
+    private var pattern = ""
+    /// The pattern while it is typed.
+    private var typed: String?
+    private var note: String?
+
+    init(_ text: String, _ texts: Texts) {
+        var lines = text.split(separator: "\n", omittingEmptySubsequences: false)
+        if lines.last?.isEmpty == true { lines.removeLast() }
+        self.text = lines
+        self.texts = texts
+        note = texts.pagerKeys
+    }
+
+    /// Folds the lines for a window; the last row is the pager's own.
+    mutating func resize(_ size: ScreenSize) {
+        height = max(1, size.rows - 1)
+        guard size.columns != columns else { return }
+        columns = size.columns
+        rows = text.flatMap { TextWidth.wrap(Self.visible($0), to: columns) }
+        move(to: top)
+    }
+
+    /// Whether all can be seen at once.
+    var fits: Bool { rows.count <= height }
+
+    var picture: Picture {
+        let shown = Array(rows[top..<min(rows.count, top + height)])
+        let filled = shown + Array(repeating: "~", count: height - shown.count)
+        let status = typed.map { "/" + $0 } ?? note ?? (isAtEnd ? "(END)" : ":")
+        return Picture(
+            rows: filled + [status.fitted(to: columns - 1)],
+            marked: typed == nil && status != ":" ? [height] : [],
+            cursor: (height, TextWidth.columns(status.fitted(to: columns - 1))))
+    }
+
+    /// Takes a key; false if the pager is to end.
+    mutating func press(_ key: Key) -> Bool {
+        if typed != nil {
+            type(key)
+            return true
+        }
+        note = nil
+        switch key {
+        case .character("q"), .character("Q"), .control("c"): return false
+        case .character(" "), .character("f"), .pageDown, .control("f"), .control("v"):
+            move(to: top + height)
+        case .character("b"), .pageUp, .control("b"): move(to: top - height)
+        case .character("d"), .control("d"): move(to: top + height / 2)
+        case .character("u"), .control("u"): move(to: top - height / 2)
+        case .character("j"), .character("e"), .enter, .down: move(to: top + 1)
+        case .character("k"), .character("y"), .up: move(to: top - 1)
+        case .character("g"), .character("<"), .home: move(to: 0)
+        case .character("G"), .character(">"), .end: move(to: rows.count)
+        case .character("/"): typed = ""
+        case .character("n"): find(isForward: true)
+        case .character("N"): find(isForward: false)
+        default: note = texts.pagerKeys
+        }
+        return true
+    }
+
+    private var isAtEnd: Bool { top + height >= rows.count }
+
+    private mutating func move(to row: Int) { top = max(0, min(row, rows.count - height)) }
+
+    private mutating func type(_ key: Key) {
+        switch key {
+        case .character(let character): typed?.append(character)
+        case .backspace: if typed?.popLast() == nil { typed = nil }
+        case .enter:
+            if let typed, !typed.isEmpty { pattern = typed }
+            typed = nil
+            find(isForward: true)
+        default: typed = nil
+        }
+    }
+
+    /// Goes to the next row that has the pattern; capital letters matter only if it has some.
+    private mutating func find(isForward: Bool) {
+        guard !pattern.isEmpty else { return }
+        let ignoresCase = pattern == pattern.lowercased()
+        let candidates =
+            isForward ? Array(rows.indices.dropFirst(top + 1)) : rows.indices.prefix(top).reversed()
+        let found = candidates.first {
+            (ignoresCase ? rows[$0].lowercased() : rows[$0]).contains(pattern)
+        }
+        guard let found else { return note = texts.notFound(pattern) }
+        // A match in the last rows cannot scroll to the top, because the screen stays full.
+        move(to: found)
+    }
+
+    /// What a screen can show of a line: tabs as blanks, no control characters.
+    private static func visible(_ line: Substring) -> String {
+        var result = ""
+        var column = 0
+        for character in line {
+            let shown = character == "\t" ? String(repeating: " ", count: 8 - column % 8) : nil
+            let isControl = (character.unicodeScalars.first?.value ?? 0) < 32
+            let text = shown ?? (isControl ? "" : String(character))
+            result += text
+            column += TextWidth.columns(text)
+        }
+        return result
+    }
+}

@@ -1,0 +1,48 @@
+import Foundation
+import TestSupport
+import Testing
+
+@testable import Interaction
+
+@Suite("HistoryFile", .contained)
+struct HistoryFileTests {
+    private func withFolder(_ body: (String) throws -> Void) throws {
+        let path = NSTemporaryDirectory() + "kubarium-history-\(UInt64.random(in: 0...UInt64.max))"
+        defer { try? FileManager.default.removeItem(atPath: path) }
+        try body(path)
+    }
+
+    @Test("lines are found by the next run, and only by their owner")
+    func keeps() throws {
+        try withFolder { folder in
+            let file = HistoryFile(folder: folder)
+            #expect(file.load().isEmpty)
+            for line in ["kubectl get po", "clock"] { file.append(line) }
+            #expect(file.load() == ["kubectl get po", "clock"])
+            let attributes = try FileManager.default.attributesOfItem(atPath: folder + "/history")
+            #expect(attributes[.posixPermissions] as? Int == 0o600)
+        }
+    }
+
+    @Test("the file does not grow without end")
+    func caps() throws {
+        try withFolder { folder in
+            try FileManager.default.createDirectory(
+                atPath: folder, withIntermediateDirectories: true)
+            let file = HistoryFile(folder: folder)
+            let lines = (1...5000).map { "echo \($0)\n" }.joined()
+            try lines.write(toFile: folder + "/history", atomically: true, encoding: .utf8)
+            #expect(file.load().count == HistoryFile.lineLimit)
+            #expect(file.load().last == "echo 5000")
+            let kept = try String(contentsOfFile: folder + "/history", encoding: .utf8)
+            #expect(kept.split(separator: "\n").count == HistoryFile.lineLimit)
+        }
+    }
+
+    @Test("a line with a blank before it is not kept")
+    func secret() {
+        #expect(HistoryFile.keeps("kubectl get po"))
+        #expect(!HistoryFile.keeps(" export TOKEN=x"))
+        #expect(!HistoryFile.keeps(""))
+    }
+}
