@@ -390,6 +390,12 @@ let teaching: [Target] = [
             "Transcript", "Userland",
         ]),
     module(
+        "Teaching/Judging",
+        imports: [
+            "API", "Cluster", "Drills", "Encoding", "Evidence", "Labs", "Phrases", "Session",
+            "Simulation", "Transcript", "Tutor", "Userland",
+        ]),
+    module(
         "Teaching/SavedWork",
         imports: [
             "API", "Cluster", "Digests", "Drills", "Encoding", "Evidence", "Labs", "Phrases",
@@ -398,8 +404,8 @@ let teaching: [Target] = [
     module(
         "Teaching/Practice",
         imports: [
-            "Cluster", "Drills", "Labs", "Phrases", "SavedWork", "Session", "Simulation", "Tutor",
-            "UserFiles",
+            "Cluster", "Drills", "Evidence", "Judging", "Labs", "Phrases", "SavedWork", "Session",
+            "Simulation", "Tutor", "UserFiles",
         ]),
     module(
         "Teaching/LabPrompt",
@@ -427,21 +433,21 @@ let teaching: [Target] = [
     module(
         "Teaching/Grading",
         imports: [
-            "API", "Cluster", "Digests", "Drills", "Encoding", "Evidence", "Forking", "LabPrompt",
-            "Labs", "Phrases", "Platform", "SavedWork", "Session", "Simulation", "Transcript",
-            "Tutor", "UserFiles", "Userland", csv,
+            "API", "Cluster", "Digests", "Drills", "Encoding", "Evidence", "Forking", "Judging",
+            "LabPrompt", "Labs", "Phrases", "Platform", "SavedWork", "Session", "Simulation",
+            "Transcript", "Tutor", "UserFiles", csv,
         ]),
     module(
         "Teaching/Migration",
         imports: [
-            "API", "Cluster", "Drills", "Encoding", "Evidence", "Labs", "Phrases", "Session",
-            "Simulation", "Transcript", "Tutor", "UserFiles", "Userland",
+            "API", "Cluster", "Drills", "Encoding", "Evidence", "Judging", "Labs", "Phrases",
+            "SavedWork", "Session", "Simulation", "Transcript", "Tutor", "UserFiles", "Userland",
         ],
         embedsFiles: true),
     module(
         "Teaching/Authoring",
         imports: [
-            "API", "Cluster", "Drills", "Encoding", "Evidence", "Forking", "Grading", "LabPrompt",
+            "API", "Cluster", "Drills", "Encoding", "Evidence", "Forking", "Judging", "LabPrompt",
             "Labs", "Machine", "Phrases", "Races", "Scenes", "Session", "Simulation", "Transcript",
             "Tutor",
         ]),
@@ -498,9 +504,7 @@ let workbench: [Target] = [
         "Workbench/Commands",
         imports: [
             "API", "Authoring", "Cluster", "Digests", "Downloads", "Drills", "Encoding", "Evidence",
-            "Grading",
-            "HostTerminal", "Interaction", "LabPrompt", "Labs", "Migration", "PageBridge", "PageData", "Phrases",
-            "Platform", "PodNetwork", "Practice", "REPL", "Races", "SavedWork", "Scenes", "Session",
+            "Grading", "HostTerminal", "Interaction", "Judging", "LabPrompt", "Labs", "Migration", "PageBridge", "PageData", "Phrases", "Platform", "PodNetwork", "Practice", "REPL", "Races", "SavedWork", "Scenes", "Session",
             "Simulation",
             "Transcript", "Tutor", "UserFiles", "Userland", "WhatIf", argumentParser,
         ],

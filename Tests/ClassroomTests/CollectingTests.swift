@@ -145,10 +145,13 @@ struct CollectingTests {
         // Either the class has personal seeds, or the learner used another class's word.
         let proof = try upload(try firstStep(seed: hasSeedWord ? nil : 4711))
         if hasSeedWord { try lesson.write("word\n", to: "hand-ins/" + HandInFile.seedWord) }
-        let program = GradeProgram(settings: lesson.settings, seedWord: hasSeedWord ? "word" : nil)
+        let settings = lesson.settings
         func add(_ proof: HomeProof, to collector: inout HandInCollector) throws -> String {
-            let result = try program.result(for: Array(proof.text.utf8), lab: proof.lab, of: "Ann")
-            return collector.accept(proof, of: "Ann", result: result).text(in: .english)
+            let reply = try settings.ask(
+                .handIn(
+                    Array(proof.text.utf8), lab: proof.lab.description, learner: "Ann",
+                    seedWord: hasSeedWord ? "word" : nil))
+            return collector.accept(proof, of: "Ann", reply: reply).text(in: .english)
         }
         let refused = try add(
             upload(proof.text.replacing("sleep 30", with: "sleep 31")), to: &collector)
@@ -161,7 +164,7 @@ struct CollectingTests {
             AcceptedProofs.line(for: proof.text, at: "Bob/00.txt"),
             to: "hand-ins/Bob/" + HandInFile.acceptedProofs)
         try lesson.write("{}", to: "class.json")
-        let book = try program.gradebook()
+        let book = try GradeProgram(settings: settings).gradebook()
         #expect(book.contains("Ann,1,1,15") && book.contains("Bob,,,15"), "\(book)")
     }
 

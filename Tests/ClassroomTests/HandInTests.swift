@@ -1,5 +1,6 @@
 import API
 import Evidence
+import Grading
 import Labs
 import Phrases
 import Session
@@ -86,10 +87,9 @@ struct HandInTests {
 
         let next = collector.nextCase()
         let open = try #require(next)
-        let score = try #require(
-            try GradeProgram(settings: lesson.settings).result(
-                for: open.proof, lab: .number(7), of: name)?.score
-        )
+        let reply = try lesson.settings.ask(
+            .handIn(open.proof, lab: "7", learner: name, seedWord: nil))
+        guard case .score(let score, _) = reply else { throw Refusal("the judge gave no score") }
         #expect(score == Score(points: 15, most: 15, steps: 6))
         collector.close(open, score: score)
         #expect(lesson.text("hand-ins/\(name)/07.txt") == old)

@@ -25,7 +25,7 @@ final class Lesson {
 
     var settings: ClassSettings {
         var settings = ClassSettings(
-            library: LabLibrary(root: Self.root, language: .english, migrator: Migrator()),
+            library: LabLibrary(root: Self.root, language: .english, formats: Migrator()),
             address: nil, port: 0,
             folder: path, limits: .init(learners: 2, megabytes: 500, seconds: 60))
         settings.program = BuiltProgram.url.path

@@ -11,7 +11,7 @@ import Testing
 struct PollTests {
     /// Lab 23 asks for a yes or no, for a colour and for a number.
     private func poll(_ index: Int, right: [String], wrong: [[String]] = []) throws -> Poll {
-        let lab = try LabLibrary(root: BuiltProgram.root, language: .english, migrator: Migrator())
+        let lab = try LabLibrary(root: BuiltProgram.root, language: .english, formats: Migrator())
             .lab("23")
         let card: Value = [
             "text": "?", "answer": .string(right[0]), "right": Value(texts: right),

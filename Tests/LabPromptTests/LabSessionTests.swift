@@ -1,6 +1,7 @@
 import Evidence
 import LabTestSupport
 import Phrases
+@testable import Judging
 @testable import LabPrompt
 @testable import SavedWork
 @testable import Tutor
@@ -377,7 +378,7 @@ struct LabSessionTests {
         }
         let lab = try bench.library.lab("9")
         var handIns = HandInCollection(
-            try HandInFile.all(at: folder.path), labs: [lab], migrator: CurrentFormats())
+            try HandInFile.all(at: folder.path), labs: [lab])
         handIns.assignLearners(by: nil, Texts(.english))
         #expect(handIns.all.map(\.lab) == Array(repeating: lab.name, count: files.count))
         let workbench = LabWorkbench(library: bench.library, texts: Texts(.english))

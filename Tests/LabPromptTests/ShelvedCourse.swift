@@ -36,7 +36,7 @@ final class ShelvedCourse {
         } else {
             _ = try? shelf.add(
                 [("labs/1-a/lab.md", Array(new.utf8))], as: "c", replaces: true,
-                migrator: Migrator(), validate: { _ in }
+                formats: Migrator(), validate: { _ in }
             ) {
                 old, new throws(LabError) in
                 let update = CourseUpdate(

@@ -6,11 +6,11 @@ package import Transcript
 /// Tests read labs as the commands do: with the `Migrator`.
 extension LabLibrary {
     package init(root: String, language: Language) {
-        self.init(root: root, language: language, migrator: Migrator())
+        self.init(root: root, language: language, formats: Migrator())
     }
 
     package init(looseFile: String, language: Language) {
-        self.init(looseFile: looseFile, language: language, migrator: Migrator())
+        self.init(looseFile: looseFile, language: language, formats: Migrator())
     }
 }
 
@@ -19,9 +19,7 @@ extension LabParser {
     package static func parse(_ text: String, file: String, name: String, transcript: Transcript)
         throws(LabError) -> Lab
     {
-        let source = LabSource(text, path: file)
-        let parser = LabParser(name: name, transcript: transcript)
-        if let migrated = try Migrator().lab(of: source, parser) { return migrated }
-        return try parser.lab(ofLesson: source)
+        try Migrator().lab(
+            of: LabSource(text, path: file), LabParser(name: name, transcript: transcript))
     }
 }

@@ -1,4 +1,6 @@
 package import Evidence
+import Judging
+import Migration
 package import Phrases
 package import LabPrompt
 package import SavedWork
@@ -183,5 +185,5 @@ package final class TestLearner {
 
 /// Returns the verdict that `grade` gives a proof, but without forking a process.
 package func verdict(ofProof text: String, in lab: Lab, _ workbench: LabWorkbench) -> Verdict {
-    Judge(lab, workbench).verdict(of: text)
+    Migrator.verdict(of: text, by: Judge(lab, workbench))
 }

@@ -1,5 +1,6 @@
 import Evidence
 import LabTestSupport
+import Migration
 import Phrases
 @testable import LabPrompt
 @testable import SavedWork
@@ -103,7 +104,7 @@ struct ProgressStoreTests {
     func damagedExport() {
         let text = #"{"kubarium": 1, "labs": {}, "classes": [{"word": "fall"}]}"#
         let damage = #expect(throws: ProgressBook.Damage.self) {
-            try ProgressExport(parsing: text, CurrentFormats())
+            try ProgressExport(parsing: text, Migrator())
         }
         #expect(damage?.description == "classes.0 is damaged; export again")
     }

@@ -1,6 +1,7 @@
 import Evidence
 import LabTestSupport
 import Phrases
+@testable import Judging
 @testable import LabPrompt
 @testable import SavedWork
 @testable import Tutor
@@ -408,7 +409,7 @@ struct SavedAttemptTests {
         window.type(line)
         _ = finish(window)
         let handIn = try #require(learner.best(of: lab))
-        #expect(handIn.points == 6 && handIn.files(CurrentFormats()) == read)
+        #expect(try handIn.points == 6 && RecordingText.parse(handIn.text).workspaceFiles == read)
         for name in ["private", "sub/inner"] {
             #expect(handIn.text.contains("/root/\(name) ") == named.contains(name), "\(name)")
             let content = Base64.encode(Array("the content of \(name)\n".utf8))

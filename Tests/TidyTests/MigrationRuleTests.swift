@@ -53,6 +53,14 @@ struct MigrationRuleTests {
         #expect(findings.isEmpty, "\(findings.joined(separator: "\n"))")
     }
 
+    @Test("only Migration and the commands mention a migrator")
+    func onlyCommandsMentionMigrator() throws {
+        // Kubernetes has a controller with this word in its name.
+        let others = [Self.migration, "Sources/ControlPlane/ControllerManager/"]
+        let findings = try lines(outside: Self.commands + others) { $0.contains("igrator") }
+        #expect(findings.isEmpty, "\(findings.joined(separator: "\n"))")
+    }
+
     @Test(
         "the search finds each way to name an earlier release or format",
         arguments: [

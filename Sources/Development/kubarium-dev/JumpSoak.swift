@@ -16,7 +16,7 @@ struct JumpSoak {
 
     /// The labs of the checkout in the current directory.
     private let library = LabLibrary(
-        root: FileManager.default.currentDirectoryPath, language: .english, migrator: Migrator())
+        root: FileManager.default.currentDirectoryPath, language: .english, formats: Migrator())
     private let limits = ForkPool.Limits(seconds: 900)
 
     /// Returns whether both modes give the same result for every seed.

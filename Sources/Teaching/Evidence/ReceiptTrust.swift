@@ -14,12 +14,12 @@ package enum ReceiptTrust: Sendable {
     case nothing
 
     /// Whether a recorded step counts in `lab`, given the release and lab version in `origin`.
-    package func accepts(_ origin: Receipt.Origin, in lab: Lab, _ migrator: any WorkMigrator)
+    package func accepts(_ origin: Receipt.Origin, in lab: Lab)
         -> Bool
     {
         switch self {
         case .all: true
-        case .knownVersions: origin.isKnown(to: lab, migrator)
+        case .knownVersions: origin.isKnown(to: lab)
         case .nothing: false
         }
     }
@@ -28,14 +28,11 @@ package enum ReceiptTrust: Sendable {
 extension Receipt.Origin {
     /// Whether this version of `lab` is the current version, a released version, or a version that
     /// the user has opened. Also true if the version cannot be checked.
-    package func isKnown(to lab: Lab, _ migrator: any WorkMigrator) -> Bool {
+    package func isKnown(to lab: Lab) -> Bool {
         // Check a drill's version only if the running release made the drill. The version depends
         // on the seed, so there is no list of known versions.
-        let isChecked =
-            lab.drill == nil
-            ? migrator.origin(ofRelease: release).hasCheckedVersion
-            : release >= RecordingText.currentRelease
-        return !isChecked || version == lab.version
+        let firstChecked = lab.drill == nil ? lab.firstCheckedRelease : RecordingText.currentRelease
+        return release < firstChecked || version == lab.version
             || version.flatMap { lab.knownVersions[$0] } != nil
     }
 }

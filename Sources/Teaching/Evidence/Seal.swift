@@ -102,13 +102,12 @@ package struct Seal: Hashable, Sendable {
 
     /// Returns a copy of the seal in which each finished step that `trust` rejects is listed as
     /// unfinished.
-    package func accepted(by trust: ReceiptTrust, in lab: Lab, _ migrator: any WorkMigrator) -> Seal
-    {
+    package func accepted(by trust: ReceiptTrust, in lab: Lab) -> Seal {
         var seal = self
         seal.total = total(in: lab)
         seal.receipts = []
         for receipt in receipts {
-            if trust.accepts(origin(of: receipt), in: lab, migrator) {
+            if trust.accepts(origin(of: receipt), in: lab) {
                 seal.receipts.append(receipt)
             } else {
                 seal.openSteps.append(receipt.step)

@@ -1,7 +1,7 @@
 import Drills
 import Evidence
 import Forking
-import LabPrompt
+package import Judging
 package import Labs
 import Session
 import Simulation
@@ -35,6 +35,7 @@ package struct Grader {
         package var jobs: Int?
         /// The processor time that one hand-in may take.
         package var secondsPerFile = Judge.secondsPerFile
+        package var reader: Judge.Reader = { $1.verdict(of: $0, in: $2) }
 
         package init() {}
     }
@@ -109,7 +110,8 @@ package struct Grader {
         case .success where options.takesOnlyProofs && !handIn.label.isProof:
             return judge.refused(texts.isNoProof(lab))
         case .success(let text):
-            return judge.verdict(of: text, in: handIn.seed == nil ? fresh : nil)
+            return judge.verdict(
+                ofFile: text, in: handIn.seed == nil ? fresh : nil, reader: options.reader)
         }
     }
 
@@ -156,7 +158,7 @@ package struct Grader {
             handIn.doubts.append(.incompleteText(gap))
         }
         if verdict.points > 0, let lab = labs.first(where: { $0.name == handIn.lab }),
-            ModelSolution(lab).matches(text, workbench.migrator)
+            ModelSolution(lab).matches(text, workbench)
         {
             handIn.notes.append(texts.isModelSolution)
         }

@@ -255,12 +255,6 @@ extension Texts {
         ]
         .map { $0[language] }
     }
-    func stepName(_ number: Int, _ title: String) -> String {
-        let name = Phrase("step \(number)", "第 \(number) 步")[language]
-        // Omit a title that ends with an ellipsis, because it is only the start of the task.
-        return title.isEmpty || title.hasSuffix("…")
-            ? name : Phrase("\(name) \"\(title)\"", "\(name)“\(title)”")[language]
-    }
     func stepRange(_ first: Int, _ last: Int) -> String {
         Phrase("steps \(first) to \(last)", "第 \(first) 至 \(last) 步")[language]
     }

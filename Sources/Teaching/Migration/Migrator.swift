@@ -1,4 +1,22 @@
+package import Labs
+package import Session
+package import UserFiles
+
 /// Turns what an earlier release has stored into today's values, when a command reads it.
-package struct Migrator: Sendable {
+package struct Migrator: StoredFormats {
     package init() {}
+
+    package func recording(_ text: String) throws(RecordingText.SyntaxError) -> SessionRecording {
+        guard let earlier = EarlierSession(text) else { return try RecordingText.parse(text) }
+        return try earlier.migrated()
+    }
+
+    /// Up to release 5, `course add` accepted other encodings.
+    package func courseText(_ bytes: [UInt8]) -> [UInt8] { Array(EarlierEncoding.text(bytes).utf8) }
+
+    package func examRecord(_ json: [UInt8]) -> [UInt8] { ExamRecord.completed(json) }
+
+    package func openAttemptFiles(in state: PrivateFolder) -> [String: [String: Reader]] {
+        SessionsFolder(in: state).open()
+    }
 }

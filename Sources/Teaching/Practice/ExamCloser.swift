@@ -1,5 +1,7 @@
 import Cluster
 import Drills
+import Evidence
+import Judging
 package import Labs
 package import SavedWork
 import Session
@@ -7,11 +9,11 @@ import Simulation
 package import Tutor
 import UserFiles
 
-/// Grades the tasks of an exam. Each task is graded in the state in which the learner left it.
+/// Gives the `Judge` each task of an exam in the state in which the learner left it, and saves the results.
 ///
 /// ```
-/// each attempt that no other continues ──▶ replay ──▶ `check` ──▶ one more proof, unless one is better
-///                                                                 the best proof's points ──▶ the progress
+/// each attempt that no other continues ──▶ replay ──▶ Judge.close ──▶ one more proof, unless one is better
+///                                                                     the best proof's points ──▶ the progress
 /// ```
 /// A task has several attempts to judge if the learner opened it in several terminals.
 ///
@@ -173,9 +175,8 @@ package struct ExamCloser {
     {
         let replay = try restore(attempt, lab, workbench)
         defer { replay.session.shutDown() }
-        let word = lab.isMock ? ExamEntry.judgement.rawValue : PromptWord.check.rawValue
-        _ = replay.receive(.word(word), at: "")
-        return Attempts.Judgement(of: replay)
+        let (proof, verdict) = Judge(lab, workbench).close(replay)
+        return Attempts.Judgement(proof: proof, points: verdict.points, book: replay.progress.book)
     }
 
     /// Returns the points of the best proof. If `number` is given, only that attempt's proofs

@@ -17,11 +17,10 @@ extension Attempts {
         package let points: Int
         package let book: ProgressBook
 
-        /// Takes the results of `core`, which has replayed the attempt and its `check`.
-        package init(of core: TutorCore) {
-            proof = core.proof.rendered
-            points = core.progress.points
-            book = core.progress.book
+        package init(proof: String, points: Int, book: ProgressBook) {
+            self.proof = proof
+            self.points = points
+            self.book = book
         }
     }
 
@@ -59,7 +58,7 @@ extension Attempts {
         let files = (attempt.files ?? [:]).map { name, file in
             "\(name) \(file.isExecutable) \(Digest.sha256.hex(file.contents))"
         }
-        let parts = [text, "\(attempt.origin.release) \(lab.version)"] + files.sorted()
+        let parts = [text, "\(attempt.release) \(lab.version)"] + files.sorted()
         return Digest.sha256.hex(Array(parts.joined(separator: "\n").utf8))
     }
 }

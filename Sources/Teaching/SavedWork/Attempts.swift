@@ -1,5 +1,5 @@
 package import Evidence
-package import Labs
+import Labs
 import Encoding
 import Foundation
 package import Session
@@ -17,7 +17,7 @@ import UserFiles
 /// 2.session                       `--continue`, `reset` or another window: a new attempt
 /// ```
 /// A session's file has three parts: a line of JSON with the `Summary`, a line of JSON with the
-/// `Mirror.Memory`, and the recording. The store's migrator may supply further files, which are
+/// `Mirror.Memory`, and the recording. The store's `formats` may supply further files, which are
 /// never written.
 ///
 /// A proof that cannot be written to this folder goes to the store's spare folder, and counts like the others.
@@ -54,7 +54,8 @@ package struct Attempts: Sendable {
     /// A saved attempt, loaded so that it can be continued.
     package struct Kept: Sendable {
         package var recording: SessionRecording
-        package var origin = WorkOrigin()
+        /// The release that has saved the attempt.
+        package var release: Int
         /// The stored text of the attempt, if the text has no `Seal` that lists the finished steps.
         /// The judge then derives the finished steps from this text.
         package var unsealedText: String?
@@ -95,9 +96,8 @@ package struct Attempts: Sendable {
     private let name: String
     private let store: ProgressStore
     let folder: PrivateFolder
-    /// Additional read-only files that the `WorkMigrator` supplies, keyed by name. They are treated
-    /// as if they were in `folder`.
-    private let migrated: [String: WorkMigrator.Reader]
+    /// Read-only files that count as if they were in `folder`, by name.
+    private let furtherFiles: [String: StoredFormats.Reader]
     /// The numbers of the attempts to ignore, because they belong to other learners. See
     /// `leavingOut(_:)`.
     private var hidden: Set<Int> = []
@@ -107,17 +107,14 @@ package struct Attempts: Sendable {
         self.name = name
         self.store = store
         folder = store.folder.folder("attempts").folder(name)
-        migrated = store.migrator.attemptFiles(in: store.folder)[name] ?? [:]
+        furtherFiles = store.formats.openAttemptFiles(in: store.folder)[name] ?? [:]
     }
 
-    /// The reader for stored sessions and proofs.
-    package var migrator: any WorkMigrator { store.migrator }
-
-    private var fileNames: [String] { folder.names + migrated.keys.sorted() }
+    private var fileNames: [String] { folder.names + furtherFiles.keys.sorted() }
 
     /// The first `count` bytes of the file called `name`; nil if it cannot be read.
     private func head(_ count: Int, of name: String) -> [UInt8]? {
-        guard let read = migrated[name] else { return try? folder.place(name).head(count) }
+        guard let read = furtherFiles[name] else { return try? folder.place(name).head(count) }
         return read().map { Array($0.prefix(count)) }
     }
 
@@ -140,9 +137,10 @@ package struct Attempts: Sendable {
     /// - Throws: If there is no such attempt, or it cannot be read.
     package func session(_ number: Int) throws(ProgressStore.Failure) -> Kept {
         let file = "\(number).session"
-        let path = migrated[file] == nil ? "\(folder.path)/\(file)" : "attempt \(number) of \(name)"
+        let path =
+            furtherFiles[file] == nil ? "\(folder.path)/\(file)" : "attempt \(number) of \(name)"
         do {
-            guard let bytes = try migrated[file]?() ?? folder.read(file) else {
+            guard let bytes = try furtherFiles[file]?() ?? folder.read(file) else {
                 throw FileProblem.system(ENOENT)
             }
             let parts = Self.parts(ofSession: bytes)
@@ -150,10 +148,10 @@ package struct Attempts: Sendable {
                 throw ProgressStore.Failure(description: "this release cannot read it")
             }
             let text = String(decoding: parts[2], as: UTF8.self)
-            let stored = try migrator.session(text)
             return Kept(
-                recording: stored.recording, origin: stored.origin,
-                unsealedText: stored.origin.hasSeal ? nil : text,
+                recording: try store.formats.recording(text),
+                release: RecordingText.release(of: text) ?? RecordingText.currentRelease,
+                unsealedText: RecordingText.hasSealLines(text) ? nil : text,
                 mirror: try? JSONDecoder().decode(Mirror.Memory.self, from: Data(parts[1])),
                 hasLearnersSeed: summary.hasLearnersSeed,
                 seal: Seal(in: text),

@@ -41,11 +41,6 @@ package struct HandIn: Sendable {
         let remedy: String?
     }
 
-    /// Returns the names of the learner's workspace files whose content is included in the proof.
-    package func files(_ migrator: any WorkMigrator) -> [String] {
-        (try? migrator.session(text))?.recording.workspaceFiles ?? []
-    }
-
     /// The usual name of a proof's file, such as `03-downward-env-Ann-Lee.proof`.
     package static func fileName(lab: String, learner: String?) -> String {
         fileStem(lab: lab, learner: learner) + ".proof"
@@ -140,11 +135,10 @@ extension Attempts {
             let verdict = judge(text, lab.with(seed: seed))
             let isBelieved = verdict.points >= candidate.claimed ?? 0
             if !isBelieved, loss == nil {
-                let isUnsealed = (try? migrator.session(text))?.origin.hasSeal == false
                 loss = HandIn.Loss(
                     claimed: candidate.claimed ?? 0, reason: verdict.reason ?? "",
-                    remedy: isUnsealed
-                        ? "kubarium run \(lab.label) --attempt \(candidate.attempt)" : nil)
+                    remedy: RecordingText.hasSealLines(text)
+                        ? nil : "kubarium run \(lab.label) --attempt \(candidate.attempt)")
             }
             let steps = verdict.points == candidate.claimed ? candidate.steps : nil
             var handIn = HandIn(text, lab, seed, verdict, steps: steps)

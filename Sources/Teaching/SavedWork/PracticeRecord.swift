@@ -120,7 +120,7 @@ extension ProgressStore {
         guard let bytes else { return PracticeRecord() }
         guard
             let record = try? JSONDecoder().decode(
-                PracticeRecord.self, from: Data(migrator.examRecord(bytes))),
+                PracticeRecord.self, from: Data(formats.examRecord(bytes))),
             record.kubarium == 1
         else {
             throw Failure(

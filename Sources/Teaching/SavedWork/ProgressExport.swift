@@ -91,7 +91,7 @@ package struct ProgressExport {
         }
         // Leave out unreadable proofs, because one unreadable proof makes an import reject the
         // whole file.
-        proofs.removeAll { (try? store.migrator.session($0.text)) == nil }
+        proofs.removeAll { (try? store.formats.recording($0.text)) == nil }
     }
 
     /// Returns the best proof of each attempt at a lab that is not installed. The proofs cannot be
@@ -134,7 +134,7 @@ package struct ProgressExport {
     }
 
     /// - Throws: If `text` is not an export, or if one of its proofs is damaged.
-    package init(parsing text: String, _ migrator: any WorkMigrator) throws(ProgressBook.Damage) {
+    package init(parsing text: String, _ formats: any StoredFormats) throws(ProgressBook.Damage) {
         book = try ProgressBook(parsing: text)
         let members: Members
         do { members = try JSONDecoder().decode(Members.self, from: Data(text.utf8)) } catch {
@@ -149,7 +149,7 @@ package struct ProgressExport {
             // Require that the lab's name is safe as a path, because it is used as a folder name.
             guard SafeFolder.isInside(entry.lab), !entry.lab.contains("/"),
                 min(entry.steps, entry.points) >= 0,
-                let recording = try? migrator.session(entry.text).recording
+                let recording = try? formats.recording(entry.text)
             else {
                 throw ProgressBook.Damage(description: "proofs[\(index)] is damaged; export again")
             }

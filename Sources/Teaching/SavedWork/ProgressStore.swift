@@ -12,7 +12,7 @@ package import UserFiles
 /// everything that the learner typed.
 package struct ProgressStore: Sendable {
     package let folder: PrivateFolder
-    package let migrator: any WorkMigrator
+    package let formats: any StoredFormats
     private let spareRoot: PrivateFolder?
 
     /// An error in reading or writing the learner's files, with a message for the user.
@@ -22,10 +22,15 @@ package struct ProgressStore: Sendable {
 
     private static let progressFile = "progress.json"
     private static let nameFile = "name"
+    /// The entries that Kubarium makes in the folder.
+    package static let ownNames: Set<String> = [
+        progressFile, "progress.json.damaged", "history", "attempts", "practice.json", "courses",
+        nameFile, enrolmentsFile, "class.json.damaged",
+    ]
 
     /// `spareRoot` is a fallback folder for proofs that cannot be written to `folder`.
-    package init(folder: String, spareRoot: String? = nil, migrator: any WorkMigrator) {
-        self.migrator = migrator
+    package init(folder: String, spareRoot: String? = nil, formats: any StoredFormats) {
+        self.formats = formats
         self.folder = PrivateFolder(folder)
         self.spareRoot = spareRoot.map { PrivateFolder($0) }
     }
@@ -43,11 +48,8 @@ package struct ProgressStore: Sendable {
     /// Reads the learner's progress. If the file is damaged, it is renamed, and `warning` tells the
     /// learner the new name.
     package func load() -> (book: ProgressBook, warning: String?) {
-        let own: Set<String> = [
-            Self.progressFile, "progress.json.damaged", "history", "attempts", "practice.json",
-            "courses", Self.nameFile, Self.enrolmentsFile, "class.json.damaged",
-        ]
-        folder.protect(names: own.union(migrator.protectAttemptFiles(in: folder)))
+        folder.protect(names: Self.ownNames)
+        _ = formats.openAttemptFiles(in: folder)
         guard let bytes = try? folder.read(Self.progressFile) else { return (ProgressBook(), nil) }
         do { return (try ProgressBook(parsing: TextFile.lossyText(bytes)), nil) } catch {
             let aside = try? setAside(Self.progressFile, holding: bytes)
@@ -139,7 +141,7 @@ package struct ProgressStore: Sendable {
     /// The sorted names of the labs that may have a saved proof.
     package var attemptedLabs: [String] {
         let names = folder.folder("attempts").names + (spare?.names ?? [])
-        return Set(names).union(migrator.attemptFiles(in: folder).keys).sorted()
+        return Set(names).union(formats.openAttemptFiles(in: folder).keys).sorted()
     }
 
     package func write(_ text: String, to name: String) throws(Failure) {

@@ -50,10 +50,10 @@ final class ClassFolder: Sendable {
     /// The saved record or a new one, with a seat for every learner who has a folder.
     ///
     /// - Throws: If `class.json` cannot be used; the file then stays as it is.
-    func load(_ migrator: any WorkMigrator, wantingOneSeed: Bool = false) throws(Refusal)
+    func load(_ formats: any StoredFormats, wantingOneSeed: Bool = false) throws(Refusal)
         -> ClassRecord
     {
-        let saved = try saved(migrator)
+        let saved = try saved(formats)
         var record = saved ?? ClassRecord()
         for part in ["learners", "hand-ins", "attempts"].map(folder.folder) {
             record.adopt(
@@ -123,14 +123,14 @@ final class ClassFolder: Sendable {
 
     private var recordPath: String { "\(folder.path)/\(Self.recordName)" }
 
-    private func saved(_ migrator: any WorkMigrator) throws(Refusal) -> ClassRecord? {
+    private func saved(_ formats: any StoredFormats) throws(Refusal) -> ClassRecord? {
         struct Head: Decodable { let version: Int }
 
         let bytes: [UInt8]?
         do { bytes = try folder.read(Self.recordName) } catch {
             throw Refusal("cannot read \(recordPath): \(error); start the class as its owner")
         }
-        guard let data = bytes.map({ Data(migrator.examRecord($0)) }) else { return nil }
+        guard let data = bytes.map({ Data(formats.examRecord($0)) }) else { return nil }
         if let head = try? JSONDecoder().decode(Head.self, from: data),
             head.version > ClassRecord.currentVersion
         {

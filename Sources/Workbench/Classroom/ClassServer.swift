@@ -23,7 +23,7 @@ package struct ClassServer: Sendable {
         let files = try PageFiles(settings)
         let folder = try settings.folder.map(ClassFolder.init)
         let earlier =
-            try folder?.load(settings.library.migrator, wantingOneSeed: settings.wantsOneSeed)
+            try folder?.load(settings.library.formats, wantingOneSeed: settings.wantsOneSeed)
             ?? ClassRecord()
         var record = earlier
         if settings.renewsKeys {

@@ -1,4 +1,4 @@
-import Encoding
+import Grading
 import Labs
 import Phrases
 import SavedWork
@@ -11,7 +11,7 @@ extension ClassSettings {
         SeatFolder(
             ProgressStore(
                 folder: path("learners/" + learner), spareRoot: StateFolder.temporary("proofs"),
-                migrator: library.migrator))
+                formats: library.formats))
     }
 
     /// Runs `ExamCloser` in a process of its own, and waits for it. Returns what to tell the teacher if it has failed.
@@ -19,11 +19,10 @@ extension ClassSettings {
         let seat = seatFolder(of: learner)
         // The learner's session may have done it meanwhile.
         guard seat.awaitsJudge(at: now) else { return nil }
-        let printed = try? output(
-            of: command("exam", "--judge-only"), state: path("learners/" + learner),
-            showsErrors: true)
+        let reply = try? ask(.endedExams, about: learner)
         guard seat.awaitsJudge(at: now) else { return nil }
-        let reason = String(decoding: printed ?? [], as: UTF8.self).trimmed
+        let reason =
+            if case .problems(let lines) = reply { lines.joined(separator: "\n") } else { "" }
         return Phrase(
             "Not all tasks of \(learner)'s exam could be judged; the class tries again before it grades. \(reason)",
             "\(learner) 的考试有题目无法评分；课堂会在评分之前重试。\(reason)")

@@ -1,25 +1,15 @@
 import API
-import Encoding
 import Foundation
 import Grading
 import Labs
 import Phrases
 import UserFiles
 
-/// Runs `kubarium grade`, with the options and formats that the manual describes.
+/// Runs `kubarium grade` on the class's hand-ins, with the options and formats that the manual describes.
 ///
-/// The server has several threads, so it cannot fork a judge with limits itself. Each call blocks, and uses
-/// one processor so that the class has the others.
+/// Each call blocks, and uses one processor so that the class has the others.
 struct GradeProgram: Sendable {
-    /// What `kubarium grade` gives one file.
-    struct FileResult: Sendable {
-        let score: Score
-        /// The first reason for lost points, or the reason why the file cannot be judged.
-        let reason: String?
-    }
-
     let settings: ClassSettings
-    var seedWord: String?
 
     /// Returns the JSON report of all hand-ins, with an entry for each learner who has none.
     func report() throws -> Value {
@@ -43,41 +33,25 @@ struct GradeProgram: Sendable {
 
     private var handIns: PrivateFolder { PrivateFolder(settings.path("hand-ins")) }
 
-    /// Judges a file that the teacher has added to the class, whichever seed it has.
-    ///
-    /// - Returns: Nil if `grade` gives no result, as for an unknown lab.
-    /// - Throws: If the folder for temporary files cannot take the proof, or `grade` does not start.
-    func result(for proof: [UInt8], lab: LabKey, of learner: String) throws -> FileResult? {
-        let temporary = PrivateFolder(NSTemporaryDirectory()).folder(
-            "kubarium-judging-" + ClassLogin.newKey())
-        defer { temporary.removeWhole() }
-        // Use a subfolder, because `grade` also reads files in the parent of the graded folder.
-        let folder = temporary.folder("hand-ins")
-        let name = "0-\(learner).txt"
-        do { try folder.write(proof, to: name) } catch {
-            throw Refusal("cannot write to \(NSTemporaryDirectory()): \(error)")
-        }
-        let output = try run(
-            [folder.path, "--lab", lab.description, "--format", "json", "--accept", name]
-                + (seedWord.map { ["--seed-per-learner=" + $0] } ?? []))
-        guard
-            let entry = (try? JSONDecoder().decode(GradeJSON.self, from: Data(output)))?.submissions
-                .first
-        else { return nil }
-        let score = Score(
-            points: entry.points ?? 0, most: entry.of, steps: entry.steps.count(where: \.done),
-            understood: entry.understood ?? 0)
-        return FileResult(score: score, reason: entry.feedback.first ?? entry.decision)
-    }
-
     private func run(_ arguments: [String]) throws -> [UInt8] {
         try settings.output(of: settings.command("grade", "--jobs", "1") + arguments)
     }
 }
 
 extension ClassSettings {
+    /// Asks `kubarium judge`, and waits for the reply. `learner` names the state folder that the request is about.
+    ///
+    /// - Returns: Nil if the command gives no reply, as for an unknown lab.
+    /// - Throws: If the command does not start.
+    func ask(_ request: JudgeRequest, about learner: String? = nil) throws -> JudgeReply? {
+        let output = try output(
+            of: command("judge"), state: learner.map { path("learners/" + $0) },
+            input: JSONEncoder().encode(request))
+        return try? JSONDecoder().decode(JudgeReply.self, from: Data(output))
+    }
+
     /// Runs `words` with the class's labs, and waits for its end. `state` is its `KUBARIUM_STATE`.
-    func output(of words: [String], state: String? = nil, showsErrors: Bool = false) throws
+    func output(of words: [String], state: String? = nil, input: Data = Data()) throws
         -> [UInt8]
     {
         let process = Foundation.Process()
@@ -88,8 +62,12 @@ extension ClassSettings {
         if let state { environment["KUBARIUM_STATE"] = state }
         process.environment = environment
         process.standardOutput = pipe
-        if showsErrors { process.standardError = pipe }
+        let inputPipe = Pipe()
+        process.standardInput = inputPipe
         try process.run()
+        // The write fails if the process has ended early, and the output is then empty.
+        try? inputPipe.fileHandleForWriting.write(contentsOf: input)
+        try inputPipe.fileHandleForWriting.close()
         return Array(pipe.fileHandleForReading.readDataToEndOfFile())
     }
 }

@@ -1,3 +1,4 @@
+import Grading
 import SavedWork
 import Session
 import API
@@ -152,13 +153,14 @@ struct HandInCollector {
         }
     }
 
-    /// Keeps a proof that the teacher has uploaded, if its `result` has points; returns what to tell the teacher.
-    mutating func accept(_ proof: HomeProof, of learner: String, result: GradeProgram.FileResult?)
+    /// Keeps a proof that the teacher has uploaded, if the judge's `reply` gives it points; returns what to tell the teacher.
+    mutating func accept(_ proof: HomeProof, of learner: String, reply: JudgeReply?)
         -> Phrase
     {
         let key = proof.lab
-        let reason = Phrase(result?.reason.map { " (\($0))" } ?? "")
-        guard let score = result?.score, score.points > 0 else {
+        var reason = Phrase("")
+        if case .score(_, let text?) = reply { reason = Phrase(" (\(text))") }
+        guard case .score(let score, _) = reply, score.points > 0 else {
             return Phrase(
                 "The proof of lab \(key) earns no points, so it was not added for \(learner).",
                 "这份实验 \(key) 的证明没有得分，所以没有为 \(learner) 添加。") + reason

@@ -1,5 +1,6 @@
 import Encoding
 import Foundation
+import Grading
 import Labs
 import SavedWork
 import Session
@@ -60,14 +61,11 @@ struct MomentMaker {
                 "无法把这个时刻保存到 \(course.path)：\(error)。")
         }
         let whole = Moment.courseFolder + "." + name
-        let verdict = String(
-            decoding: (try? settings.output(of: settings.command("try-moment", whole))) ?? [],
-            as: UTF8.self
-        ).trimmed
-        guard verdict == "good" else {
+        let reply = try? settings.ask(.moment(whole))
+        guard case .problems([]) = reply else {
             course.folder("labs").folder(name).removeWhole()
-            throw verdict.isEmpty
-                ? Refusal("This moment cannot be replayed.", "这个时刻无法重放。") : Refusal(verdict)
+            if case .problems(let lines) = reply { throw Refusal(lines.joined(separator: " ")) }
+            throw Refusal("This moment cannot be replayed.", "这个时刻无法重放。")
         }
         return .name(whole)
     }
@@ -91,7 +89,7 @@ struct MomentMaker {
     /// Returns the attempt's recording up to the last command that had finished at the moment.
     private func recording(of source: Source, at lab: Lab?) throws(Refusal) -> SessionRecording {
         let attempts = ProgressStore(
-            folder: settings.path("learners/" + source.learner), migrator: settings.library.migrator
+            folder: settings.path("learners/" + source.learner), formats: settings.library.formats
         ).attempts(
             at: lab)
         guard let number = source.attempt ?? attempts.latest,

@@ -1,6 +1,7 @@
 import API
 import Dispatch
 import Encoding
+import Grading
 import NIOCore
 import PageData
 import Phrases
@@ -29,13 +30,14 @@ extension Room {
         guard !exchange(&isReplaying, with: true) else {
             return teacher.tell(Self.isBusy)
         }
-        let settings = settings
-        let words = settings.command("replay", lab.name, "--step", String(step))
-        DispatchQueue.global().asyncWithFuture(eventLoop: loop) {
-            (try? settings.output(of: words, state: settings.path("learners/" + name))) ?? []
-        }.assumeIsolated().whenSuccess { [self] output in
+        let question = JudgeRequest.replay(lab: lab.name, step: step)
+        DispatchQueue.global().asyncWithFuture(eventLoop: loop) { [settings] in
+            try? settings.ask(question, about: name)
+        }.assumeIsolated().whenSuccess { [self] reply in
             isReplaying = false
-            guard var replay = try? JSONParser.parse(output) else {
+            guard case .replay(let json) = reply,
+                var replay = try? JSONParser.parse(Array(json.utf8))
+            else {
                 return teacher.tell(
                     Phrase("The attempt of \(name) cannot be replayed.", "无法重放 \(name) 的尝试。"))
             }

@@ -1,6 +1,7 @@
 import API
 import Dispatch
 import Foundation
+import Grading
 import NIOCore
 import PageData
 import Phrases
@@ -27,18 +28,19 @@ extension Room {
     func judgeNext() {
         guard !isJudging, let next = collector.nextCase() else { return }
         isJudging = true
-        let program = GradeProgram(settings: settings, seedWord: record.seedWord)
         let name = next.handIns.learner
         let lab = next.handIns.lab
-        DispatchQueue.global().asyncWithFuture(eventLoop: loop) {
-            try program.result(for: next.proof, lab: lab, of: name)?.score
+        let request = JudgeRequest.handIn(
+            next.proof, lab: lab.description, learner: name, seedWord: record.seedWord)
+        DispatchQueue.global().asyncWithFuture(eventLoop: loop) { [settings] in
+            try settings.ask(request)
         }.assumeIsolated().whenComplete { [self] result in
             isJudging = false
             switch result {
-            case .success(let score?):
+            case .success(.score(let score, _)?):
                 collector.close(next, score: score)
                 showPoints(of: name)
-            case .success(nil):
+            case .success:
                 tellTeachers(
                     Phrase(
                         "The hand-in of \(name) for lab \(lab) could not be judged, so no later one replaces it. "
@@ -108,13 +110,15 @@ extension Room {
         do { proof = try HomeProof(base64: base64, of: name, menu: menu) } catch {
             return teacher.tell(error.phrase)
         }
-        let program = GradeProgram(settings: settings, seedWord: record.seedWord)
-        background.asyncWithFuture(eventLoop: loop) {
-            try program.result(for: Array(proof.text.utf8), lab: proof.lab, of: name)
+        let request = JudgeRequest.handIn(
+            Array(proof.text.utf8), lab: proof.lab.description, learner: name,
+            seedWord: record.seedWord)
+        background.asyncWithFuture(eventLoop: loop) { [settings] in
+            try settings.ask(request)
         }.assumeIsolated().whenComplete { [self] result in
             let notice: Phrase
             switch result {
-            case .success(let result): notice = collector.accept(proof, of: name, result: result)
+            case .success(let reply): notice = collector.accept(proof, of: name, reply: reply)
             case .failure(let error):
                 notice = Phrase(
                     "The proof for \(name) could not be judged: \(error). Add it again when that is repaired.",

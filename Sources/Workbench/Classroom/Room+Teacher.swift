@@ -136,7 +136,7 @@ extension Room {
             }
             return
         }
-        let program = GradeProgram(settings: settings, seedWord: record.seedWord)
+        let program = GradeProgram(settings: settings)
         collect { [self] in
             // Without the class word, `kubarium grade` would give no points for correct work.
             do throws(Refusal) { try folder?.prepareHandIns(for: record) } catch {

@@ -2,7 +2,6 @@ import ArgumentParser
 import Encoding
 import Foundation
 import Labs
-import Migration
 import Phrases
 import UserFiles
 
@@ -33,7 +32,7 @@ extension CourseCommand {
             let course: Course
             let handout: Handout
             do throws(LabError) {
-                course = try Course(path: source, migrator: Migrator())
+                course = try Course(path: source)
                 if let fault = try? language.library().readableLabs(of: course).faults.first {
                     throw fault.error
                 }

@@ -134,7 +134,7 @@ struct CourseCommand: ParsableCommand {
                         "kubarium: left out: \(omission.withoutControlCharacters)\n")
                 }
                 added = try shelf.add(
-                    read.files, as: name ?? nameOfSource, replaces: replace, migrator: Migrator(),
+                    read.files, as: name ?? nameOfSource, replaces: replace, formats: Migrator(),
                     validate: library.requireUTF8
                 ) {
                     old, new throws(LabError) in

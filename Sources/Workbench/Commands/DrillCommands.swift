@@ -114,9 +114,6 @@ struct ExamCommand: ParsableCommand {
     var minutes: Int?
     @Option(help: "The level of its repairs; without it 2, or 1 with --mock or --for.")
     var level: Int?
-    /// `kubarium class` passes this flag to judge a learner's ended exams. The teacher sees the output.
-    @Flag(help: .private)
-    var judgeOnly = false
     @OptionGroup var session: SessionOptions
     @OptionGroup var language: LanguageOptions
     @OptionGroup var terminal: TerminalOptions
@@ -129,12 +126,6 @@ struct ExamCommand: ParsableCommand {
         let language = self.language
         let screen = terminal
         let library = try language.library()
-        if judgeOnly {
-            ReplayCommand.limitProcessorTime(replays: 5)
-            let closer = ExamCloser(
-                library, try kept.state.requiredStore(), now: StateOptions.now())
-            return closer.judgeEndedExams().lines.forEach { print($0) }
-        }
         var order = ExamRunner.Order()
         order.tasks = tasks
         order.minutes = minutes

@@ -5,6 +5,7 @@ import Encoding
 import Evidence
 import Foundation
 import Grading
+import Judging
 import Labs
 import Migration
 import SavedWork
@@ -121,7 +122,7 @@ struct GradeCommand: ParsableCommand {
         let isOfClass = storedWord != nil || ClassFiles.areHandIns(folder)
         var handIns = HandInCollection(
             files, labs: labs, choice: choice, faulty: faulty, isOfClass: isOfClass,
-            migrator: library.migrator)
+            label: { [labs] in Migrator.label(of: $0, among: labs) })
         let expected = list.map { Array($0.seeds.keys) } ?? emptyFolders
         if handIns.all.isEmpty, expected.isEmpty { throw Failure("\(folder) holds no hand-ins") }
         if let exam = choice.exams.first(where: { !handIns.exams.contains($0) }) {
@@ -166,6 +167,7 @@ struct GradeCommand: ParsableCommand {
         options.takesOnlyProofs = proofsOnly
         options.jobs = jobs ?? ProcessInfo.processInfo.activeProcessorCount
         options.secondsPerFile = seconds
+        options.reader = Migrator.verdict
         let bar = ProgressBar("grade")
         defer { bar.clear() }
         bar.show(0, of: handIns.all.count)
@@ -315,7 +317,7 @@ struct GradeCommand: ParsableCommand {
         throws(Failure)
     {
         let (text, notes) = worksheet.table.filled(
-            from: book, labs: library.allLabs().labs.map(\.name), Migrator())
+            from: book, labs: library.allLabs().labs.map(\.name), dividing: EarlierFeedback.parts)
         let bytes = Array(((worksheet.needsMark ? "\u{FEFF}" : "") + text).utf8)
         let path = worksheet.copyPath
         var keeper = FileKeeper(cause: "kubarium grade --fill")

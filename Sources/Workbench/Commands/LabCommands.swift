@@ -1,3 +1,5 @@
+import Judging
+import Migration
 import SavedWork
 import Tutor
 import Grading
@@ -130,7 +132,8 @@ struct VerifyCommand: ParsableCommand {
         let proofSeed = named.hasFixedSeed ? nil : RecordingText.seed(of: handIn)
         let lab = named.with(seed: seed ?? proofSeed ?? named.seed)
         if seed == nil, lab.seed != named.seed { print(language.texts.usesSeedOfProof(lab.seed)) }
-        let verdict = Judge(lab, workbench).isolatedVerdict(of: text, seconds: seconds)
+        let verdict = Judge(lab, workbench).isolatedVerdict(
+            of: text, seconds: seconds, reader: Migrator.verdict)
         let report = VerifyReport(verdict, of: lab, language.texts, width: WindowSize.tableWidth)
         print(report.text, terminator: "")
         if verdict.outcome != .passed { throw ExitCode(1) }

@@ -4,7 +4,6 @@ import ArgumentParser
 import Cluster
 import Foundation
 import Labs
-import Migration
 import Phrases
 import Session
 
@@ -115,7 +114,7 @@ struct LintCommand: ParsableCommand {
         for word in labs.isEmpty ? try course ?? language.library().names : labs {
             let (library, names, problems) = try language.labs(language.authored(word))
             for problem in problems { print(problem) }
-            if let course = try? Course(path: word, migrator: Migrator()) {
+            if let course = try? Course(path: word) {
                 for key in course.ignoredKeys {
                     reportIgnored(key, in: "\(word)/\(Course.headFile)")
                 }

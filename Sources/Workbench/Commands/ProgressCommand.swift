@@ -1,3 +1,4 @@
+import Judging
 import Migration
 import Practice
 import SavedWork
@@ -100,7 +101,8 @@ struct ProgressCommand: ParsableCommand {
         try output?.checkPlace()
         let library = try? language.library()
         let export = ProgressExport(
-            of: store, library: library, judge: Judge.ofProofs(library, language.texts))
+            of: store, library: library,
+            judge: Judge.ofProofs(library, language.texts, reader: Migrator.verdict))
         guard let output else { return print(export.rendered) }
         let old = output.text
         let new = export.rendered + "\n"

@@ -58,7 +58,7 @@ struct RecordCommand: ParsableCommand {
                 "--continue takes seed, nodes and etcd members from the unfinished session")
         }
         let text = try UserFile.text(paths.draft, limit: UserFile.mostStoredBytes)
-        do { return try Migrator().session(text).recording } catch {
+        do { return try Migrator().recording(text) } catch {
             throw Failure("\(paths.draft): \(error)", code: 1)
         }
     }
@@ -225,7 +225,7 @@ private struct RecordingPaths {
         if FileManager.default.fileExists(atPath: word + "/" + Course.headFile) {
             let path = word.droppingSuffix("/")
             do {
-                target = .course(try Course(path: path, migrator: Migrator()), folder: path)
+                target = .course(try Course(path: path), folder: path)
             } catch {
                 throw Failure(error.description)
             }

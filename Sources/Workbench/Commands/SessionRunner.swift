@@ -1,6 +1,8 @@
 import HostTerminal
 import Interaction
+import Judging
 import LabPrompt
+import Migration
 import PageBridge
 import Platform
 import SavedWork
@@ -195,7 +197,8 @@ struct SessionRunner {
     private func environment() throws(Failure) -> SessionEnvironment {
         var environment = SessionEnvironment(
             store: kept.state.store, workspace: try options.openWorkspace(),
-            judge: Judge.ofProofs(library, language.texts, keepsScreen: true),
+            judge: Judge.ofProofs(
+                library, language.texts, keepsScreen: true, reader: Migrator.verdict),
             wallClock: StateOptions.now)
         environment.learner = options.learner
         environment.trash = isInClass ? nil : .standard

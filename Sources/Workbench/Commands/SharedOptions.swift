@@ -55,7 +55,7 @@ package struct LanguageOptions: ParsableArguments {
         if let file = LabLibrary.looseFile(for: word) {
             return (
                 LabLibrary(
-                    looseFile: file, language: language, migrator: Migrator(),
+                    looseFile: file, language: language, formats: Migrator(),
                     environment: ProcessInfo.processInfo.environment),
                 [LabLibrary.name(ofFile: file)], []
             )
@@ -83,7 +83,7 @@ package struct LanguageOptions: ParsableArguments {
     package func library() throws(Failure) -> LabLibrary {
         do {
             return try LabLibrary.find(
-                language: language, migrator: Migrator(),
+                language: language, formats: Migrator(),
                 environment: ProcessInfo.processInfo.environment,
                 executable: Bundle.main.executablePath ?? CommandLine.arguments[0],
                 workingDirectory: FileManager.default.currentDirectoryPath)
@@ -264,7 +264,7 @@ struct StateOptions: ParsableArguments {
     static var spareRoot: String { StateFolder.temporary("proofs") }
 
     var store: ProgressStore? {
-        folder.map { ProgressStore(folder: $0, spareRoot: Self.spareRoot, migrator: Migrator()) }
+        folder.map { ProgressStore(folder: $0, spareRoot: Self.spareRoot, formats: Migrator()) }
     }
 
     /// - Throws: If there is no `store`.

@@ -1,5 +1,7 @@
 import Drills
+import Judging
 import LabPrompt
+import Migration
 import Practice
 import SavedWork
 import Tutor
@@ -165,7 +167,8 @@ struct SubmitCommand: ParsableCommand {
             of: found, request, command: command.joined(separator: " "), to: .current,
             from: try state.requiredStore(), LabWorkbench(library: library, texts: texts),
             judge: Judge.ofProofs(
-                library, texts, keepsScreen: path.map(ConsoleTextFile.isWanted) == true))
+                library, texts, keepsScreen: path.map(ConsoleTextFile.isWanted) == true,
+                reader: Migrator.verdict))
         let outcome: Submission.Outcome
         do { outcome = try submission.run() } catch { throw Failure(error.description, code: 1) }
         if outcome.isWithoutStep {

@@ -233,10 +233,7 @@ package final class LearnerSession {
         case .commandFinished:
             note(input, for: name)
             control.failures.look(at: ClusterReader(cluster))
-        case .lab(let lab):
-            note(input, for: name)
-            programs.noteLab(lab)
-        case .word, .carried: note(input, for: name)
+        case .lab, .word, .carried: note(input, for: name)
         }
     }
 

@@ -41,7 +41,7 @@ extension RecordingText {
     /// Parses a recording. Digests are not checked here: a replay renders them again and compares.
     ///
     /// - Throws: For text that `rendered` would not write, such as that of another release, and for impossible
-    ///   sessions. A `WorkMigrator` reads stored files.
+    ///   sessions. `StoredFormats` reads stored files.
     package static func parse(_ text: String) throws(SyntaxError) -> SessionRecording {
         var parser = RecordingParser()
         var number = 0

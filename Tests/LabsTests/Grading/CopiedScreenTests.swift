@@ -6,6 +6,7 @@ import TestSupport
 import Testing
 import Transcript
 
+@testable import Judging
 @testable import Labs
 
 @Suite("Copied screens", .contained)

@@ -7,6 +7,7 @@ import SavedWork
 import TestSupport
 import Testing
 import Transcript
+import Tutor
 
 @testable import Grading
 @testable import Labs
@@ -32,7 +33,9 @@ struct ReceivedHandInTests {
     func modelSolutions() throws {
         for lab in try RealLab.names.map({ try RealLab.lab($0) }) {
             let screen = lab.steps.flatMap(Solution(lab).commands).map(\.rendered).joined()
-            #expect(ModelSolution(lab).matches(screen, CurrentFormats()), "\(lab.name)")
+            #expect(
+                ModelSolution(lab).matches(
+                    screen, LabWorkbench(library: nil, texts: Texts(.english))), "\(lab.name)")
         }
     }
 
@@ -242,7 +245,7 @@ struct GradeFormatTests {
             "3\tCy\t=A1\t6,25\t",
         ]
         #expect(
-            table.filled(from: book, labs: [], CurrentFormats()).text == heading
+            table.filled(from: book, labs: []).text == heading
                 + filled.map { $0 + "\r\n" }.joined())
     }
 

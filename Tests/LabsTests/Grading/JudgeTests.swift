@@ -1,6 +1,7 @@
 import Evidence
 import LabTestSupport
 import Phrases
+@testable import Judging
 @testable import LabPrompt
 @testable import Tutor
 @testable import Grading
@@ -84,11 +85,13 @@ struct JudgeTests {
             "kubectl create configmap three")
         let file = try #require(learner.best(of: lab))
             .contents(ofFile: "a.txt", learner: nil, learner.workbench)
-        let judge = Judge(lab, learner.workbench)
-        #expect(judge.verdict(of: file.replacing("\n", with: "\r\n")).outcome == .passed)
+        func judged(_ text: String) -> Verdict {
+            Judge(lab, learner.workbench).verdict(ofFile: text) { $1.verdict(of: $0, in: $2) }
+        }
+        #expect(judged(file.replacing("\n", with: "\r\n")).outcome == .passed)
         let changed = file.replacing("configmap/two created", with: "configmap/too created")
         let lines = changed.split(separator: "\n", omittingEmptySubsequences: false)
-        let verdict = judge.verdict(of: changed)
+        let verdict = judged(changed)
         #expect(verdict.outcome == .failed && verdict.points == 6)
         #expect(verdict.differences.map { lines[$0.line - 1] } == ["configmap/too created"])
         #expect(verdict.differences.map(\.step) == [1])
@@ -107,7 +110,7 @@ struct JudgeTests {
         var expected = judge.verdict(of: proof)
         #expect(expected.screen == nil)
         expected.screen = ConsoleTextFile.screen(of: proof, in: lab, learner.workbench)
-        judge.keepsScreen = true
+        judge.screenReplay = ConsoleTextFile.replay
         #expect(expected.screen != nil && judge.verdict(of: proof) == expected)
     }
 

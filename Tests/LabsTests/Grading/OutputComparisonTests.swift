@@ -4,6 +4,7 @@ import Testing
 import Transcript
 
 @testable import Grading
+@testable import Judging
 
 @Suite("OutputComparison", .contained)
 struct OutputComparisonTests {

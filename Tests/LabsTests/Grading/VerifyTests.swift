@@ -1,5 +1,6 @@
 import Evidence
 import Grading
+import Judging
 import Labs
 import LabTestSupport
 import Phrases

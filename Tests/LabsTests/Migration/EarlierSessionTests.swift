@@ -1,21 +1,22 @@
 import Evidence
+import Judging
 import LabTestSupport
 import Labs
-import Migration
 import Session
 import Simulation
 import TestSupport
 import Testing
 
 @testable import Grading
+@testable import Migration
 
 @Suite("Sessions of earlier releases", .contained)
 struct EarlierSessionTests {
     private func read(_ release: Int, _ lines: String...) throws(RecordingText.SyntaxError)
-        -> StoredSession
+        -> SessionRecording
     {
         let all = ["kubarium-session \(release)", "seed 3"] + lines + ["end", ""]
-        return try Migrator().session(all.joined(separator: "\n"))
+        return try Migrator().recording(all.joined(separator: "\n"))
     }
 
     @Test(
@@ -23,29 +24,27 @@ struct EarlierSessionTests {
         arguments: 1...RecordingText.currentRelease)
     func everyRelease(release: Int) throws {
         let stored = try read(release, "@1 . line echo a", "@2 . told")
-        #expect(stored.recording.entries.map(\.input) == [.line("echo a"), .commandFinished])
-        #expect(stored.origin.release == release)
-        #expect(stored.origin.hasSeal == (release >= 4))
-        #expect(stored.recording.lacksOptions == (release < 4))
-        let today = try RecordingText.parse(RecordingText(stored.recording).rendered)
-        #expect(today.entries == stored.recording.entries)
+        #expect(stored.entries.map(\.input) == [.line("echo a"), .commandFinished])
+        #expect(stored.lacksOptions == (release < 4))
+        let today = try RecordingText.parse(RecordingText(stored).rendered)
+        #expect(today.entries == stored.entries)
     }
 
     @Test(
         "a space at the end of a line is kept in release 2, and dropped in release 3")
     func blanks() throws {
         #expect(
-            try read(2, "@1 . line a: ", "@1 . line ").recording.entries.map(\.input) == [
+            try read(2, "@1 . line a: ", "@1 . line ").entries.map(\.input) == [
                 .line("a: "), .line(""),
             ])
-        #expect(try read(3, "@1 . line a: ").recording.entries.map(\.input) == [.line("a:")])
+        #expect(try read(3, "@1 . line a: ").entries.map(\.input) == [.line("a:")])
     }
 
     @Test("in a session of release 1, the command `lab N` opens the lab")
     func labsInPlace() throws {
         let stored = try read(1, "@1 . line lab 3", "@2 . told", "@3 . line lab 21", "@4 . told")
-        #expect(stored.recording.labs == ["03-downward-env", "21-optimistic-locking"])
-        #expect(try read(2, "@1 . line lab 3", "@2 . told").recording.labs.isEmpty)
+        #expect(stored.labs == ["03-downward-env", "21-optimistic-locking"])
+        #expect(try read(2, "@1 . line lab 3", "@2 . told").labs.isEmpty)
     }
 
     @Test("a syntax error reports the line number in the stored file, counting a `began-in` line")
@@ -64,17 +63,20 @@ struct EarlierSessionTests {
         let step = CarriedStep(name: "create", points: 3, isShown: false, release: release)
         let origin = try #require(
             Receipt(step, at: SimulatedInstant(secondsSinceEpoch: 0)).carriedFrom)
-        #expect(origin.isKnown(to: try RealLab.lab("03-downward-env"), Migrator()) == (release < 5))
+        var lab = try RealLab.lab("03-downward-env")
+        lab.firstCheckedRelease = Release.firstWithKnownVersions
+        #expect(origin.isKnown(to: lab) == (release < 5))
     }
 
     @Test(
         "only a session that began before release 4 may use a different cluster profile than its lab"
     )
-    func profiles() throws {
-        let unchecked = try [read(3), read(5, "began-in 3")]
-        let checked = try [read(4), read(5), read(5, "began-in 4")]
-        #expect(!unchecked.contains { $0.origin.hasCheckedProfile })
-        #expect(checked.allSatisfy { $0.origin.hasCheckedProfile })
+    func profiles() {
+        let heads = ["3", "5\nbegan-in 3", "4", "5", "5\nbegan-in 4"]
+        let checked = heads.map {
+            EarlierSession("kubarium-session \($0)\nend\n")?.firstRelease.hasCheckedProfiles
+        }
+        #expect(checked == [false, false, true, true, true])
     }
 
     @Test("a proof of release 1 belongs to the last lab that `lab N` has opened")
@@ -82,7 +84,7 @@ struct EarlierSessionTests {
         let lab = try RealLab.lab("30-security")
         let proof =
             "kubarium-session 1\nseed 3\n@1 . line lab 30\n@2 . told\n@3 . line lab 99\n@4 . told\nend\n"
-        #expect(HandInLabel(proof, among: [lab], Migrator()).labs == [lab.name])
+        #expect(Migrator.label(of: proof, among: [lab]).labs == [lab.name])
     }
 
     @Test(
@@ -98,13 +100,13 @@ struct EarlierSessionTests {
     @Test("terminal text with the current lab heading is never mistaken for text from release 2")
     func screens() throws {
         let step = "[root@server4-master ~]$ true\n## step create done (1 of 10)\n"
-        #expect(Migrator().screen(step)?.origin.hasSeal == false)
-        #expect(Migrator().screen("## Lab 4: Downward API\n" + step) == nil)
+        #expect(EarlierScreen.migrated(step) == step)
+        #expect(EarlierScreen.migrated("## Lab 4: Downward API\n" + step) == nil)
     }
 
     @Test("the reply of partition in a terminal text of release 5 gets today's wording")
     func rewordedReply() {
-        let reworded = Migrator().reworded("the network is parted: etcd1 | etcd2 etcd3\n")
+        let reworded = EarlierScreen.reworded("the network is parted: etcd1 | etcd2 etcd3\n")
         #expect(reworded == "the network is partitioned: etcd1 | etcd2 etcd3\n")
     }
 }

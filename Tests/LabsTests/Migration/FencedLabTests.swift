@@ -140,7 +140,7 @@ struct FencedLabTests {
     func courseWithStamps() throws {
         let learner = try TestLearner()
         try learner.write("name: tea\nstamps: yes\n", "tea/course.yaml")
-        let course = try Course(path: learner.folder + "/tea", migrator: learner.library.migrator)
+        let course = try Course(path: learner.folder + "/tea")
         #expect(course.name == "tea")
         #expect(course.ignoredKeys == ["stamps"])
     }

@@ -3,6 +3,7 @@ import Evidence
 import LabTestSupport
 import Migration
 import Phrases
+@testable import Judging
 @testable import LabPrompt
 @testable import SavedWork
 @testable import Tutor
@@ -42,7 +43,7 @@ struct ReleaseTests {
 
     @Test("an unfinished session continues where it stopped")
     func unfinished() throws {
-        let recording = try Migrator().session(text("sessions/03-downward-env.session")).recording
+        let recording = try Migrator().recording(text("sessions/03-downward-env.session"))
         let labSession = try LabSession(workbench, recording: recording)
         #expect(labSession.progress.step?.name == "source")
         #expect(labSession.commands.count == 3)
@@ -55,20 +56,20 @@ struct ReleaseTests {
         let lab = try RealLab.lab("21-optimistic-locking")
         let proof = try text("21.proof")
         let judge = Judge(lab, workbench)
-        let verdict = judge.verdict(of: proof)
+        let verdict = Migrator.verdict(of: proof, by: judge)
         #expect(verdict.outcome == .passed && verdict.points == lab.points)
         #expect(verdict.kind == .proof && !verdict.isSealed && !verdict.replayDiffers)
         // The proof passes if an output differs, but fails if a command was changed.
         let digest = try #require(proof.firstMatch(of: /told [0-9a-f]{64}/)?.output)
         let corrected = proof.replacing(digest, with: "told " + String(repeating: "0", count: 64))
-        let other = judge.verdict(of: corrected)
+        let other = Migrator.verdict(of: corrected, by: judge)
         #expect(other.outcome == .passed)
         #expect(other.unchecked?.contains("release 1, without a seal") == true)
         let today = corrected.replacing(
             "kubarium-session 1", with: "kubarium-session \(RecordingText.currentRelease)")
-        #expect(judge.verdict(of: today).outcome != .passed)
+        #expect(Migrator.verdict(of: today, by: judge).outcome != .passed)
         let forged = proof.replacing("\"stock\":\"5\"", with: "\"stock\":\"6\"")
-        #expect(judge.verdict(of: forged).outcome != .passed)
+        #expect(Migrator.verdict(of: forged, by: judge).outcome != .passed)
     }
 
     @Test("a lab that an earlier release recorded can be finished")
@@ -129,13 +130,13 @@ struct ReleaseTests {
         }
         let judge = Judge(lab, workbench)
         let proof = try text("proofs/\(number).proof", in: Self.second)
-        let verdict = judge.verdict(of: proof)
+        let verdict = Migrator.verdict(of: proof, by: judge)
         // Only lab 0 loses a step, as the changelog says: `kubectl edit` has saved a pod with the
         // UID that it had in release 2.
         #expect(verdict.steps.first { $0.reason != nil }?.name == (number == "00" ? "repair" : nil))
         guard screenPasses else { return }
         let screen = try text("screens/\(number).txt", in: Self.second)
-        let ofScreen = judge.verdict(of: screen)
+        let ofScreen = Migrator.verdict(of: screen, by: judge)
         #expect(lost(ofScreen) == [], "\(VerifyReport(ofScreen, of: lab, texts).text)")
     }
 
@@ -149,7 +150,7 @@ struct ReleaseTests {
         let lab = try #require(workbench.library).lab("25")
         let screen =
             "[root@server4-master ~]$ " + detour + (try text("screens/25.txt", in: Self.second))
-        #expect(Judge(lab, workbench).verdict(of: screen).points == lab.points)
+        #expect(Migrator.verdict(of: screen, by: Judge(lab, workbench)).points == lab.points)
     }
 
     @Test("release 2's state folder provides its progress, session and proof, and is not changed")
@@ -180,7 +181,7 @@ struct ReleaseTests {
         }
         let padded = try text("state/sessions/\(lab.name).proof", in: Self.second).replacing(
             "\n", with: " \n")
-        #expect(Judge(lab, workbench).verdict(of: padded).points == 3)
+        #expect(Migrator.verdict(of: padded, by: Judge(lab, workbench)).points == 3)
     }
 
     @Test("a lab that release 2 recorded can be done")

@@ -1,8 +1,10 @@
+@testable import Migration
+
 import Evidence
 import Foundation
+import Judging
 import LabTestSupport
 import Labs
-import Migration
 import Phrases
 import Session
 import TestSupport
@@ -23,7 +25,7 @@ struct StampedScreenTests {
     }
 
     private func proof(on screen: String, of lab: Lab) throws -> String {
-        try #require(Migrator().proof(onScreen: screen, of: lab, in: library))
+        try #require(StampedScreen(screen)?.proof(of: lab, in: library))
     }
 
     /// Returns `screen` as it is copied from a window with `width` columns.
@@ -51,8 +53,7 @@ struct StampedScreenTests {
     func editedFile() throws {
         let proof = try proof(on: try screen(ofRelease: 5), of: lab)
         var saved: [String] = []
-        for case .editor(let bytes?) in try Migrator().session(proof).recording.entries.map(\.input)
-        {
+        for case .editor(let bytes?) in try Migrator().recording(proof).entries.map(\.input) {
             saved.append(String(decoding: bytes, as: UTF8.self))
         }
         #expect(saved.contains { $0.contains("kind: Pod") })
@@ -71,9 +72,9 @@ struct StampedScreenTests {
     )
     func labAndSeed() throws {
         let screen = try screen(ofRelease: 4)
-        let work = Migrator().work(onScreen: screen, among: ["03-downward-env", lab.name])
-        #expect(work.map(\.lab) == [lab.name])
-        #expect(work.allSatisfy { $0.isMade(with: lab.seed) && !$0.isMade(with: 977) })
+        let label = Migrator.label(of: screen, among: [try library.lab("3"), lab])
+        #expect(label.labs == [lab.name])
+        #expect(label.isMade(with: lab.seed) && !label.isMade(with: 977))
         #expect(RecordingText.seed(of: try proof(on: screen, of: lab.with(seed: 977))) == lab.seed)
     }
 
@@ -83,7 +84,7 @@ struct StampedScreenTests {
     func missingLine() throws {
         let cut = try screen(ofRelease: 4).replacing(
             "kubectl label pod downward tier=demo", with: "")
-        #expect(Migrator().proof(onScreen: cut, of: lab, in: library) == nil)
+        #expect(StampedScreen(cut)?.proof(of: lab, in: library) == nil)
     }
 
     @Test("terminal text yields no proof if its stamps end before its last finished step")
@@ -91,6 +92,6 @@ struct StampedScreenTests {
         let screen = try screen(ofRelease: 4)
         let second = try #require(screen.ranges(of: "## stamp ").dropFirst().first)
         let damaged = screen.replacingCharacters(in: second, with: "## ")
-        #expect(Migrator().proof(onScreen: damaged, of: lab, in: library) == nil)
+        #expect(StampedScreen(damaged)?.proof(of: lab, in: library) == nil)
     }
 }

@@ -32,9 +32,11 @@ struct UnsealedLabTests {
     func unknownFault() throws {
         let library = LabLibrary(root: BuiltProgram.root, language: .english)
         let name = DrillName(faults: ["no-such-fault"], seed: 1, level: 2).description
+        var lab = try RealLab.lab("03-downward-env")
+        lab.name = name
+        let release = try #require(Release(3))
         let error = try #require(throws: LabError.self) {
-            try Migrator().labWithOriginalGoals(
-                named: name, for: Migrator().origin(ofRelease: 3), in: library)
+            try library.labWithOriginalGoals(lab, of: release)
         }
         #expect(error.description.hasPrefix("\(name) cannot be judged by the goals of release 3"))
     }

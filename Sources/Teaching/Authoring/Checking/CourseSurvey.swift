@@ -2,7 +2,6 @@ import Forking
 package import Labs
 import Cluster
 import Foundation
-import Grading
 import Phrases
 import Session
 import Transcript

@@ -1,7 +1,6 @@
 import Forking
 package import Labs
 package import Tutor
-import Grading
 import Cluster
 import Foundation
 import Session

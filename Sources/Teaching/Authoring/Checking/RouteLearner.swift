@@ -1,8 +1,8 @@
 import Evidence
+import Judging
 import LabPrompt
 import Labs
 import Tutor
-import Grading
 import Encoding
 import Cluster
 import Session

@@ -2,7 +2,6 @@ import Cluster
 package import Drills
 import Forking
 import Foundation
-import Grading
 package import Labs
 import Phrases
 import Session
@@ -153,7 +152,7 @@ package struct DrillLint {
         // A built-in fault may refer to a built-in lab that is not in the teacher's library, so
         // search both libraries.
         let installed = LabLibrary(
-            root: library.home, language: .english, migrator: library.migrator)
+            root: library.home, language: .english, formats: library.formats)
         let names = library.names + installed.names
         let numbers = names.compactMap { Int($0.prefix { $0.isNumber }) }
         return entry.labs.filter { !numbers.contains($0) }.map { "lab: there is no lab \($0)" }

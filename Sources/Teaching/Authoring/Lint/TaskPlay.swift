@@ -1,5 +1,4 @@
 import Drills
-import Grading
 import Labs
 import Phrases
 import Session

@@ -31,11 +31,11 @@ struct FeedbackCell {
     private let isHTML: Bool
 
     /// - Parameter isHTML: Whether learners see the cell as HTML, as they do in Moodle.
-    init(_ text: String, isHTML: Bool, _ migrator: any WorkMigrator) {
+    init(_ text: String, isHTML: Bool, dividing: TeachersTable.Dividing) {
         original = text
         originalParts = Self.parts(of: text).flatMap { part -> [Part] in
             if part.isReasons { return [part] }
-            return migrator.parts(ofFeedback: part.text).map {
+            return dividing(part.text).map {
                 Part(
                     text: $0.isReason ? Self.bracketed($0.text, about: nil) : $0.text.trimmed,
                     isReasons: $0.isReason)

@@ -1,6 +1,6 @@
 import Encoding
 import Evidence
-package import Labs
+import Labs
 import Simulation
 
 /// Writes the marks and their reasons into a copy of the table.
@@ -35,13 +35,17 @@ extension TeachersTable {
         var isMarked = false
     }
 
+    /// A function that divides feedback without brackets into the teacher's words and Kubarium's reasons.
+    package typealias Dividing = (String) -> [(text: String, isReason: Bool)]
+
     /// Returns a copy of the table with the points and feedback from `book` filled in, and notes
     /// that tell the teacher what was written.
     ///
     /// - Parameter labs: The names of all labs for which an earlier run may have added a column.
     ///   Reading them is slow, so they are read only if the table has no column for the total.
     package func filled(
-        from book: Gradebook, labs: @autoclosure () -> [String], _ migrator: any WorkMigrator
+        from book: Gradebook, labs: @autoclosure () -> [String],
+        dividing: Dividing = { [($0, false)] }
     ) -> (
         text: String, notes: [String]
     ) {
@@ -53,7 +57,8 @@ extension TeachersTable {
             let cells = rows[member.row.line - 1]
             let comment = columns.feedback.map { cells[$0] } ?? ""
             var entry = Entry(
-                cells: cells, feedback: FeedbackCell(comment, isHTML: isFromMoodle, migrator),
+                cells: cells,
+                feedback: FeedbackCell(comment, isHTML: isFromMoodle, dividing: dividing),
                 earlierMarks: earlierMarks(of: member, layout))
             if let result = book.rows.first(where: { $0.learner == member.label }) {
                 enter(result, of: book, into: &entry, layout)

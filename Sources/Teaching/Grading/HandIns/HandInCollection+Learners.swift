@@ -1,4 +1,5 @@
 import Encoding
+import Judging
 package import Labs
 import SavedWork
 

@@ -1,4 +1,5 @@
 import Drills
+import Judging
 package import Labs
 package import SavedWork
 

@@ -1,5 +1,6 @@
 import Drills
 import Encoding
+package import Judging
 package import Labs
 import Phrases
 import Session
@@ -38,9 +39,10 @@ package struct HandInCollection {
     /// - Parameter labs: The labs to which a file may belong.
     /// - Parameter faulty: The numbers of the labs that cannot be loaded. If a file's name has one
     ///   of these numbers, its lab is not guessed.
+    /// - Parameter label: Reads the label of a handed-in text.
     package init(
         _ files: [HandInFile], labs: [Lab], choice: Choice = Choice(), faulty: Set<Int> = [],
-        isOfClass: Bool = false, migrator: any WorkMigrator
+        isOfClass: Bool = false, label: (String) -> HandInLabel = HandInLabel.init
     ) {
         self.isOfClass = isOfClass
         let finder = LabFinder(labs: labs, choice: choice)
@@ -56,7 +58,7 @@ package struct HandInCollection {
                 handIn.hasAddedLines = hasAddedLines
                 handIn.upload = path.upload
                 if case .success(let text) = text {
-                    handIn.label = HandInLabel(text, among: labs, migrator)
+                    handIn.label = label(text)
                     handIn.isAccepted = accepted.contains(text, at: file.path)
                 }
                 // Reject a name that is not UTF-8, because two learners' names could decode to the same text.

@@ -184,7 +184,7 @@ package struct HandInFile: Sendable, Hashable {
 
 extension HandInFile {
     /// Makes a file that exists only in memory.
-    init(_ text: String, path: String) {
-        self.init(path: path, modified: 0, content: .unpacked(Array(text.utf8)))
+    package init(_ bytes: [UInt8], path: String) {
+        self.init(path: path, modified: 0, content: .unpacked(bytes))
     }
 }

@@ -1,5 +1,6 @@
 import Drills
 import Encoding
+import Judging
 import Labs
 
 /// One hand-in that the teacher has received, with its learner and its lab. The hand-in is a proof,

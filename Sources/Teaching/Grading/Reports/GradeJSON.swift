@@ -3,28 +3,28 @@ import Foundation
 import Labs
 
 /// The output of `grade --format json`, as the manual describes it.
-package struct GradeJSON: Codable, Sendable {
+struct GradeJSON: Encodable, Sendable {
     let passed: Int
     let count: Int
-    package let submissions: [Entry]
+    let submissions: [Entry]
     /// For each exam, the rows of its table, beginning with the heading.
     let exams: [[[String]]]
 
     /// One hand-in.
-    package struct Entry: Codable, Sendable {
+    struct Entry: Encodable, Sendable {
         let learner: String
         @Nullable var lab: String?
         let file: String
         let outcome: String
-        @Nullable package var points: Int?
-        package let of: Int
+        @Nullable var points: Int?
+        let of: Int
         @Nullable var line: Int?
         /// The reason why the hand-in failed, the reasons not to trust it, and further notes,
         /// joined by semicolons.
         @Nullable var reason: String?
-        package let steps: [Step]
+        let steps: [Step]
         let copies: [GradeReport.Copy]
-        @Nullable package var understood: Int?
+        @Nullable var understood: Int?
         @Nullable var questions: Int?
         @Nullable var hints: Int?
         @Nullable var release: Int?
@@ -33,8 +33,8 @@ package struct GradeJSON: Codable, Sendable {
         /// A code for each reason not to trust the hand-in, such as `seed`. The codes are listed
         /// even if the teacher has accepted the hand-in.
         let doubts: [String]
-        @Nullable package var decision: String?
-        package let feedback: [String]
+        @Nullable var decision: String?
+        let feedback: [String]
         let notes: [String]
 
         init(_ row: GradeReport.Row, _ texts: Texts) {
@@ -66,10 +66,10 @@ package struct GradeJSON: Codable, Sendable {
         }
     }
 
-    package struct Step: Codable, Sendable {
+    struct Step: Encodable, Sendable {
         let name: String
         let points: Int
-        package let done: Bool
+        let done: Bool
         let confirmed: Bool
         @Nullable var reason: String?
         @Nullable var line: Int?
@@ -99,14 +99,10 @@ package struct GradeJSON: Codable, Sendable {
     }
 }
 
-/// Encodes nil as `null`. `Codable` alone would leave out the key, and a teacher's script would fail on it.
+/// Encodes nil as `null`. `Encodable` alone would leave out the key, and a teacher's script would fail on it.
 @propertyWrapper
-package struct Nullable<Value: Codable & Sendable>: Codable, Sendable {
-    package var wrappedValue: Value?
+struct Nullable<Value: Encodable & Sendable>: Encodable, Sendable {
+    var wrappedValue: Value?
 
-    package init(wrappedValue: Value?) { self.wrappedValue = wrappedValue }
-
-    package init(from decoder: any Decoder) throws { wrappedValue = try Value?(from: decoder) }
-
-    package func encode(to encoder: any Encoder) throws { try wrappedValue.encode(to: encoder) }
+    func encode(to encoder: any Encoder) throws { try wrappedValue.encode(to: encoder) }
 }

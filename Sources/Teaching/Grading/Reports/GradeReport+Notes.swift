@@ -1,5 +1,6 @@
 import Encoding
 import Evidence
+import Judging
 package import Labs
 
 /// The sentences of a report, which all formats share.

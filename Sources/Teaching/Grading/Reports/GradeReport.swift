@@ -1,5 +1,6 @@
 import Drills
 package import Evidence
+import Judging
 import Labs
 
 /// The result of `grade`: a row for each hand-in, and the decisions that are left to the teacher.

@@ -1,5 +1,6 @@
 import Drills
 import Evidence
+import Judging
 package import Labs
 
 /// A table of points with a row for each learner and a column for each lab. If a learner has

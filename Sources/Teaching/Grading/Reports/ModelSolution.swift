@@ -2,6 +2,7 @@ import Encoding
 import Labs
 import Session
 import Transcript
+import Tutor
 
 /// Recognizes a hand-in that contains exactly the commands of the lab's published solution.
 struct ModelSolution {
@@ -18,9 +19,9 @@ struct ModelSolution {
         allLines = isGuided ? [] : Self.typed(commands.flatMap(\.input))
     }
 
-    func matches(_ text: String, _ migrator: any WorkMigrator) -> Bool {
+    func matches(_ text: String, _ workbench: LabWorkbench) -> Bool {
         guard !firstLines.isEmpty else { return false }
-        guard let recording = try? migrator.session(text).recording else {
+        guard let recording = try? workbench.recording(text) else {
             return Self.typed(
                 TextFile.lines(text).compactMap { Prompt.split(String($0))?.command })
                 == firstLines

@@ -65,7 +65,7 @@ package enum ConsoleTextFile {
     package static func screen(of proof: String, in lab: Lab, _ workbench: LabWorkbench)
         -> ReplayedScreen?
     {
-        try? replay(workbench.migrator.session(proof).recording, in: lab, workbench).screen
+        try? replay(workbench.recording(proof), in: lab, workbench).screen
     }
 
     /// Replays `recording`. Returns the session at its end, and the terminal output.

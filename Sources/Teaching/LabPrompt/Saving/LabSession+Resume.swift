@@ -81,7 +81,7 @@ extension LabSession {
         // point must have been added to the lab later.
         let open = names.reversed().prefix { !done.contains($0) }.reversed()
         var seal = Seal(
-            release: attempt.origin.release, lab: lab.name, version: nil, receipts: receipts,
+            release: attempt.release, lab: lab.name, version: nil, receipts: receipts,
             openSteps: Array(open), understanding: nil)
         // Use the lab's current total, because the points in `receipts` are already scaled to it.
         seal.total = lab.points

@@ -155,8 +155,6 @@ extension Texts {
             "已回到步骤 \(step)；输入 `task` 可查看任务")[language]
     }
 
-    var backAtFreshCluster: String { Phrase("back at a fresh cluster", "回到全新的集群")[language] }
-
     func labFileReplaced(_ name: String, of other: Lab) -> String {
         Phrase(
             "\(name) was the unchanged file of lab \(other.number); it is now this lab's",

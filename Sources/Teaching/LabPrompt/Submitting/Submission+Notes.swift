@@ -38,7 +38,7 @@ extension Submission {
             notes.append(texts.unownedIsBetter(other.attempt, command: commandWithName))
         }
         if let loss = choice.loss { notes.append(texts.lost(loss)) }
-        if case let files = best.files(workbench.migrator), !files.isEmpty {
+        if let files = try? workbench.recording(best.text).workspaceFiles, !files.isEmpty {
             notes.append(texts.holdsFiles(files))
         }
         // A class's server assigns the seed, and grades with it.

@@ -33,7 +33,7 @@ extension LabSession {
                     endCommands()
                     session.advance(until: { false }, limit: Self.settlingTime)
                     leaveNestedShells(at: "")
-                    feed(.word(ExamEntry.review.rawValue), to: "")
+                    feed(.word(ClosingEntry.review.rawValue), to: "")
                 }
                 return TaskReview(
                     task: task, lab: lab, commands: commands,

@@ -36,20 +36,20 @@ package struct Course: Sendable {
     package let folder: LabFolder
     /// Whether this value only wraps a single Killercoda scenario that the user opened by its path.
     private(set) var isLoose = false
-    /// The keys of `course.yaml` that the migrator has dropped, because they have no effect.
+    /// The keys of `course.yaml` that are accepted but have no effect.
     package private(set) var ignoredKeys: [String] = []
 
     /// The file that makes a folder a course, and names it.
     package static let headFile = "course.yaml"
     private static let keys = ["name", "title"]
+    private static let ignoredKey = "stamps"
 
     /// Opens the course in the folder `path`, without reading its labs. If there is no
     /// `course.yaml`, the course gets the name of its folder.
     ///
-    /// - Parameter isAdded: Whether the folder is a copy that `course add` has stored. If so,
-    ///   `migrator` converts the course's text files to UTF-8.
-    package init(path: String, isAdded: Bool = false, migrator: any LabMigrator) throws(LabError) {
-        folder = LabFolder(confinedTo: path, migrator: isAdded ? migrator : nil)
+    /// - Parameter formats: Converts the text files to UTF-8, if the folder is a copy that `course add` has stored.
+    package init(path: String, formats: (any StoredFormats)? = nil) throws(LabError) {
+        folder = LabFolder(confinedTo: path, formats: formats)
         var head: Value = [
             "name": .string(Self.slug(URL(fileURLWithPath: folder.path).lastPathComponent))
         ]
@@ -60,9 +60,9 @@ package struct Course: Sendable {
                 throw LabError("\(file): \(error)")
             }
             let written = head.object.map { Array($0.names) } ?? []
-            let keys = migrator.upgraded(courseKeys: written)
-            ignoredKeys = written.filter { !keys.contains($0) }
-            if let key = keys.first(where: { !Self.keys.contains($0) }) {
+            ignoredKeys = written.filter { $0 == Self.ignoredKey }
+            if let key = written.first(where: { $0 != Self.ignoredKey && !Self.keys.contains($0) })
+            {
                 throw LabError(
                     "\(file): unknown key \(key); there are: \(Self.keys.joined(separator: ", "))")
             }

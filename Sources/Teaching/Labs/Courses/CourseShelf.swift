@@ -35,7 +35,7 @@ package struct CourseShelf: Sendable {
     /// - Parameter validate: Gets the new course before anything is saved, and throws to refuse it.
     package func add(
         _ files: [(path: String, bytes: [UInt8])], as name: String, replaces: Bool,
-        migrator: any LabMigrator, validate: (Course) throws(LabError) -> Void,
+        formats: any StoredFormats, validate: (Course) throws(LabError) -> Void,
         approve: (_ old: Course, _ new: Course) throws(LabError) -> Void
     ) throws(LabError) -> Added {
         let work = folder.folder(".new-\(getpid())")
@@ -47,7 +47,7 @@ package struct CourseShelf: Sendable {
             }
         }
         try saving { () throws(FileProblem) in try draft.fill(with: files) }
-        let course = try Course(path: draft.path, migrator: migrator)
+        let course = try Course(path: draft.path)
         try validate(course)
         guard !course.contents.entries.isEmpty else {
             throw LabError(
@@ -60,7 +60,7 @@ package struct CourseShelf: Sendable {
             guard replaces else {
                 throw LabError("there is a course \(course.name) already; --replace replaces it")
             }
-            if let old = try? Course(path: place.path, isAdded: true, migrator: migrator) {
+            if let old = try? Course(path: place.path, formats: formats) {
                 try approve(old, course)
             }
             try saving { () throws(FileProblem) in
@@ -73,7 +73,7 @@ package struct CourseShelf: Sendable {
             throw error
         }
         return Added(
-            course: try Course(path: place.path, migrator: migrator), trashed: keeper.keptEntries)
+            course: try Course(path: place.path), trashed: keeper.keptEntries)
     }
 
     /// Moves the copy of the course to the trash. Progress and attempts are kept.

@@ -11,7 +11,7 @@ package struct LabFolder: Sendable {
     private let isConfined: Bool
     /// Converts text files to UTF-8 if the folder is a copy that `course add` has stored; nil for
     /// any other folder.
-    private let migrator: (any LabMigrator)?
+    private let formats: (any StoredFormats)?
 
     /// The maximum size of one file, in bytes.
     package static let mostBytes = 16 << 20
@@ -19,9 +19,9 @@ package struct LabFolder: Sendable {
     package static let mostFiles = 20_000
 
     /// Opens a course's folder. No file outside that folder can be read.
-    package init(confinedTo path: String, migrator: (any LabMigrator)? = nil) {
+    package init(confinedTo path: String, formats: (any StoredFormats)? = nil) {
         self.path = Self.real(path) ?? path
-        self.migrator = migrator
+        self.formats = formats
         isConfined = true
     }
 
@@ -29,7 +29,7 @@ package struct LabFolder: Sendable {
     init(trusted path: String) {
         self.path = path
         isConfined = false
-        migrator = nil
+        formats = nil
     }
 
     /// `path` without links and `..`; nil if there is no such file.
@@ -77,11 +77,11 @@ package struct LabFolder: Sendable {
         }
     }
 
-    /// Returns the bytes of a text file. If the folder has a `migrator`, the bytes are converted to
+    /// Returns the bytes of a text file. If the folder has `formats`, the bytes are converted to
     /// UTF-8.
     func textBytes(_ name: String) throws(LabError) -> [UInt8] {
         let bytes = try bytes(name)
-        return migrator?.upgraded(courseText: bytes) ?? bytes
+        return formats?.courseText(bytes) ?? bytes
     }
 
     /// The file's text, in which each line ends with a line feed.

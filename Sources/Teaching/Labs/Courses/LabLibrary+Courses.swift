@@ -25,7 +25,7 @@ extension LabLibrary {
 
     private func course(at path: String) throws(LabError) -> Course {
         let isAdded = addedCoursePaths.contains { LabFolder.real($0) == LabFolder.real(path) }
-        return try Course(path: path, isAdded: isAdded, migrator: migrator)
+        return try Course(path: path, formats: isAdded ? formats : nil)
     }
 
     /// - Throws: If a lab of `course` has a text file that is not UTF-8. The error names the file.

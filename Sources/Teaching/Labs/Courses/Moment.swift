@@ -39,7 +39,7 @@ package struct Moment: Codable, Sendable {
         let bytes = try folder.bytes(path + "/" + file)
         let text = try folder.text(path + "/" + sessionFile)
         guard let moment = try? JSONDecoder().decode(Moment.self, from: Data(bytes)),
-            let recording = try? library.migrator.session(text).recording
+            let recording = try? library.formats.recording(text)
         else { throw LabError("\(folder.path(of: path)) is damaged; delete it") }
         var lab = Lab(
             number: 0, name: "", title: moment.title, section: "", seed: recording.seed, points: 10,

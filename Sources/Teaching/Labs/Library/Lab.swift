@@ -19,6 +19,9 @@ package struct Lab: Sendable {
     /// The total points of each other version of this lab that was released or that this user has
     /// opened.
     package var knownVersions: [LabVersion: Int] = [:]
+    /// The first release whose versions of this lab are in `knownVersions`. A step that was finished
+    /// in a release before it is trusted with any version.
+    package var firstCheckedRelease = 0
     /// The seed in the lab's file, if `seed` has been replaced by a learner's personal seed;
     /// otherwise nil.
     var replacedSeed: UInt64?
@@ -26,7 +29,7 @@ package struct Lab: Sendable {
     /// `kubarium lint` reports flaws in such goals only as warnings.
     package var hasDerivedGoals = false
     /// Whether the outputs in a hand-in that was copied from a terminal must match the outputs of
-    /// the replay. False if a `LabMigrator` has built this lab only to judge stored work.
+    /// the replay. False if this lab was built only to judge stored work.
     package var comparesOutputs = true
     /// How many members the cluster's etcd has.
     package var etcdMembers = 1

@@ -11,7 +11,7 @@ import UserFiles
 extension LabLibrary {
     /// Reads all drill files.
     ///
-    /// - Parameter onIgnored: Gets each key that the migrator has dropped, and its file.
+    /// - Parameter onIgnored: Gets each key that is accepted but has no effect, and its file.
     /// - Throws: If `application.txt` cannot be read, or `ownFaults` is not a folder.
     package func faultCatalog(onIgnored: (_ key: String, _ path: String) -> Void = { _, _ in })
         throws(LabError) -> FaultCatalog
@@ -20,9 +20,8 @@ extension LabLibrary {
         defer { for (key, path) in ignored { onIgnored(key, path) } }
         func drillFile(_ path: String) throws(DrillError) -> DrillFile {
             let written = try self.drillFile(path)
-            let file = migrator.upgraded(written)
-            ignored += Set(written.keys).subtracting(file.keys).sorted().map { ($0, path) }
-            return file
+            if written.keys.contains("seeds") { ignored.append(("seeds", path)) }
+            return written.removing("seeds")
         }
         let application = shared("drills/application.txt")
         let folders = [String(application.dropLast("/application.txt".count)), shared("drills")]

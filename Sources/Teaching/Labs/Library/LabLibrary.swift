@@ -30,25 +30,24 @@ package struct LabLibrary: Sendable {
     package var ownFaults: String?
     /// The log of the lab versions that this user has opened; nil if no log is kept.
     var versionLog: VersionLog?
-    /// Converts stored labs, sessions and proofs when they are read.
-    package let migrator: any LabMigrator
+    package let formats: any StoredFormats
 
-    package init(root: String, language: Language, migrator: any LabMigrator) {
+    package init(root: String, language: Language, formats: any StoredFormats) {
         self.root = root
         home = root
         self.language = language
-        self.migrator = migrator
+        self.formats = formats
     }
 
     /// Creates a library with only one lab. `looseFile` is the path of that lab's Markdown file or
     /// transcript.
     package init(
-        looseFile: String, language: Language, migrator: any LabMigrator,
+        looseFile: String, language: Language, formats: any StoredFormats,
         environment: [String: String] = [:]
     ) {
         self.init(
             root: URL(fileURLWithPath: looseFile).deletingLastPathComponent().path,
-            language: language, migrator: migrator)
+            language: language, formats: formats)
         self.looseFile = looseFile
         versionLog = VersionLog(environment: environment)
     }
@@ -60,7 +59,7 @@ package struct LabLibrary: Sendable {
     ///
     /// - Throws: If no place has labs.
     package static func find(
-        language: Language, migrator: any LabMigrator, environment: [String: String],
+        language: Language, formats: any StoredFormats, environment: [String: String],
         executable: String,
         workingDirectory: String
     ) throws(LabError) -> LabLibrary {
@@ -82,7 +81,7 @@ package struct LabLibrary: Sendable {
         guard let root = places.first(where: { has("labs", $0) && has("transcripts", $0) }) else {
             throw LabError(Texts(language).noLabsFound)
         }
-        var library = LabLibrary(root: root, language: language, migrator: migrator)
+        var library = LabLibrary(root: root, language: language, formats: formats)
         library.home = ([root] + installed).first { has("page", $0) && has("labs", $0) } ?? root
         library.versionLog = VersionLog(environment: environment)
         if let folder = environment["KUBARIUM_FAULTS"], !folder.isEmpty {
@@ -210,7 +209,7 @@ package struct LabLibrary: Sendable {
     /// Reads a lab that consists of one Markdown file.
     func lab(lessonAt file: String, in folder: LabFolder) throws(LabError) -> Lab {
         let head = String(file.reversed().drop { $0 != "/" }.reversed())
-        return try lab(
+        return try formats.lab(
             of: LabSource(try folder.text(file), path: folder.path(of: file), language: language),
             LabParser(name: Self.name(ofFile: file), isLoose: true) {
                 profile($0, beside: head, in: folder)
@@ -246,7 +245,7 @@ package struct LabLibrary: Sendable {
     {
         let text = name + Self.recordedEnding
         let head = String(name.reversed().drop { $0 != "/" }.reversed())
-        var lab = try lab(
+        var lab = try formats.lab(
             of: LabSource(try folder.text(text), path: folder.path(of: text), language: language),
             LabParser(
                 name: String(name.dropFirst(head.count)),
@@ -279,7 +278,7 @@ package struct LabLibrary: Sendable {
         let translation = try file("lab.zh.md")
         let shown = language == .chinese ? translation : nil
         var source = LabSource(
-            // If `lab.zh.md` does not begin with front matter or a title, `migrator` reads that
+            // If `lab.zh.md` does not begin with front matter or a title, `formats` reads that
             // file as a complete lab. `lab.md` may then be missing.
             shown.map { LabSource.isLesson($0.text) } == false
                 ? try file("lab.md")?.text ?? "" : try folder.text(head + "lab.md"),
@@ -301,7 +300,7 @@ package struct LabLibrary: Sendable {
         let hasTranscript =
             folder.has(transcriptFile) || folder.path == root && !folder.isLesson(head + "lab.md")
         let transcript = hasTranscript ? try transcript(transcriptFile, in: folder) : Transcript()
-        var lab = try lab(
+        var lab = try formats.lab(
             of: source,
             LabParser(name: name, transcript: transcript, files: files) {
                 profile($0, beside: head, in: folder)
@@ -309,11 +308,6 @@ package struct LabLibrary: Sendable {
         lab.transcriptFile = folder.path(of: transcriptFile)
         lab.pictures = pictures
         return lab
-    }
-
-    private func lab(of source: LabSource, _ parser: LabParser) throws(LabError) -> Lab {
-        if let migrated = try migrator.lab(of: source, parser) { return migrated }
-        return try parser.lab(ofLesson: source)
     }
 
     /// Whether a file of a lab's folder is copied to the learner's home.

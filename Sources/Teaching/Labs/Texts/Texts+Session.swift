@@ -19,6 +19,9 @@ extension Texts {
     package func tookBack(_ count: Int, _ what: String) -> String {
         Phrase("taken back (\(count)): \(what)", "已撤销（\(count)）：\(what)")[language]
     }
+    package var backAtFreshCluster: String {
+        Phrase("back at a fresh cluster", "回到全新的集群")[language]
+    }
     package func backAtStep(_ step: String) -> String {
         Phrase("back at the start of step \(step)", "回到步骤 \(step) 的开始")[language]
     }

@@ -1,5 +1,3 @@
-import Labs
-
 /// Finds the reasons that `grade --fill` of release 6 has written into a teacher's table.
 ///
 /// That release appended them to the teacher's words without brackets:
@@ -9,7 +7,7 @@ import Labs
 /// ```
 /// A reason is therefore recognized by its wording, in English or Chinese. Text that the teacher
 /// may have written is not changed.
-enum EarlierFeedback {
+package enum EarlierFeedback {
     /// A character of a sentence, a code span, or an HTML entity. A sentence does not extend over a
     /// semicolon or the end of a paragraph, which Moodle's download turns into three spaces.
     private static let unit = #"(?>`[^`\n]*`|&#?\w+;|(?!   |</p>|<br)[^;\n\r])"#
@@ -62,18 +60,19 @@ enum EarlierFeedback {
         "(?:; )?(\(lab)(?:(?:\(step)\(title)?|\(steps))\(lostPoints)(?:\(knownReasons))"
         + "|\(step)\(title)\(lostPoints)\(sentence)|\(wholeFile)))(?:; )?"
 
-    static func parts(of text: String) -> [FeedbackPart] {
+    /// Divides `text` into the teacher's words and the reasons.
+    package static func parts(of text: String) -> [(text: String, isReason: Bool)] {
         guard !text.isEmpty, let regex = try? Regex(pattern, as: (Substring, Substring).self) else {
-            return [FeedbackPart(text, isReason: false)]
+            return [(text, isReason: false)]
         }
-        var parts: [FeedbackPart] = []
+        var parts: [(text: String, isReason: Bool)] = []
         var start = text.startIndex
         for match in text.matches(of: regex) {
             parts.append(
-                FeedbackPart(String(text[start..<match.range.lowerBound]), isReason: false))
-            parts.append(FeedbackPart(String(match.1), isReason: true))
+                (String(text[start..<match.range.lowerBound]), isReason: false))
+            parts.append((String(match.1), isReason: true))
             start = match.range.upperBound
         }
-        return parts + [FeedbackPart(String(text[start...]), isReason: false)]
+        return parts + [(String(text[start...]), isReason: false)]
     }
 }

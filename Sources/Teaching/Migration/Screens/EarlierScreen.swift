@@ -10,9 +10,9 @@ enum EarlierScreen {
     /// In those releases, typing one of Kubarium's commands such as `trace` in a container's shell
     /// gave `not found`. Today the command works there, but only at the start of a line. Putting
     /// `true; ` before the command therefore reproduces the error.
-    static func migrated(_ text: String) -> (text: String, origin: WorkOrigin)? {
+    static func migrated(_ text: String) -> String? {
         let stored = CopiedText.lines(of: text)
-        guard isOfTheseReleases(stored), let origin = Release(2)?.origin else { return nil }
+        guard isOfTheseReleases(stored) else { return nil }
         var lines = stored
         for index in stored.indices.dropLast() where stored[index + 1].hasSuffix("not found") {
             guard let (prompt, command) = Prompt.split(stored[index]), !prompt.isHost,
@@ -20,7 +20,12 @@ enum EarlierScreen {
             else { continue }
             lines[index] = String(stored[index].dropLast(command.count)) + "true; " + command
         }
-        return (lines == stored ? text : lines.joined(separator: "\n") + "\n", origin)
+        return lines == stored ? text : lines.joined(separator: "\n") + "\n"
+    }
+
+    /// Returns `text` with today's reply of `partition` in place of that of releases up to 5.
+    static func reworded(_ text: String) -> String {
+        text.replacing("the network is parted: ", with: "the network is partitioned: ")
     }
 
     /// Whether `lines` come from release 1 or 2, which ended each step with only `step NAME done`.

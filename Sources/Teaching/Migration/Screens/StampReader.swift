@@ -81,7 +81,7 @@ struct StampReader {
         let paces = Pace.allCases
         let (steps, pace) = try number().quotientAndRemainder(dividingBy: paces.count)
         guard releaseNumber <= Self.lastReleaseWithStamps, let release = Release(releaseNumber),
-            release.origin.hasSeal == (result != nil), result?.points.count ?? steps == steps
+            release.hasSeals == (result != nil), result?.points.count ?? steps == steps
         else { throw Damaged() }
         return Stamp(
             release: release, steps: steps, pace: paces[pace], usedHelp: try numbers(),

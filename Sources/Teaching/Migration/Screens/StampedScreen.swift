@@ -1,5 +1,6 @@
 import Cluster
 import Evidence
+import Judging
 import Labs
 import Phrases
 import Session
@@ -42,18 +43,23 @@ struct StampedScreen {
         rows = ScreenRows(copied)
     }
 
-    /// Returns those labs among `names` for which the text has the first stamp of an attempt.
-    func work(among names: [String]) -> [ScreenWork] {
+    /// Returns the label with those labs among `names` for which the text has the first stamp of an attempt.
+    func label(among names: [String]) -> HandInLabel {
         let encoded = rows.encodedStamps
-        return names.compactMap { name in
+        var label = HandInLabel()
+        for name in names.sorted() {
             let link = Stamp.Link(lab: name)
             let stamps = encoded.compactMap { StampReader.read($0.bytes, after: link)?.stamp }
-            guard !stamps.isEmpty else { return nil }
+            if stamps.isEmpty { continue }
             let checksums = stamps.compactMap(\.result?.seedChecksum)
-            return ScreenWork(lab: name) {
+            label.labs.append(name)
+            label.fitsSeed = { [fitsOtherLab = label.fitsSeed] in
                 checksums.isEmpty || checksums.contains(Stamp.checksum(seed: $0))
+                    || fitsOtherLab?($0) == true
             }
         }
+        label.openedLabs = Set(label.labs)
+        return label
     }
 
     /// Returns the proof of the attempt at `lab` with the most finished steps.
@@ -75,20 +81,20 @@ struct StampedScreen {
             work.entries += more.entries
             work.edits += more.edits
         }
-        let origin = newest.release.origin
+        let release = newest.release
         // Stamps do not contain the lab's files. Take the files from the version of the lab that
         // the work is judged against. If that version cannot be restored, grading reports the error
         // later.
-        let original = origin.hasSeal ? nil : try? library?.labWithOriginalGoals(lab, for: origin)
+        let original = release.hasSeals ? nil : try? library?.labWithOriginalGoals(lab, of: release)
         let judged = original ?? lab
         var recording = Self.emptyRecording(for: newest, in: judged)
         recording.entries = Self.addingFiles(of: judged, to: work.entries)
         if !work.edits.isEmpty {
             recording.entries = Self.entries(
-                of: recording, edits: work.edits, origin: origin, in: judged, library)
+                of: recording, edits: work.edits, release: release, in: judged, library)
         }
         var proof = RecordingText(recording, seal: seal(of: chain, in: lab)?.lines ?? [])
-        proof.release = origin.release
+        proof.release = release.number
         return proof.rendered
     }
 
@@ -192,7 +198,7 @@ struct StampedScreen {
     /// cluster, as with `kubectl edit`, so a replay is needed to get them.
     private static func entries(
         of recording: SessionRecording, edits: [@Sendable ([UInt8]) -> [UInt8]?],
-        origin: WorkOrigin, in lab: Lab, _ library: LabLibrary?
+        release: Release, in lab: Lab, _ library: LabLibrary?
     ) -> [InputLogEntry] {
         SimulationScope.run { () -> [InputLogEntry] in
             let workbench = LabWorkbench(library: library, texts: Texts(.english))
@@ -201,7 +207,7 @@ struct StampedScreen {
             guard let core = try? TutorCore(workbench, for: recording, known: lab) else {
                 return recording.entries
             }
-            core.asksForAnswers = origin.hasSeal
+            core.asksForAnswers = release.hasSeals
             let remaining = Locked(edits[...])
             core.session.editor.use({ request in
                 remaining.withLock { $0.popFirst() }?(request.contents ?? [])

@@ -1,5 +1,4 @@
 import Encoding
-import Labs
 import Session
 
 /// The text of a session or a proof that an earlier release has written.
@@ -11,26 +10,34 @@ struct EarlierSession {
     let text: String
     let release: Release
 
-    /// Converts the text into today's `StoredSession`.
+    /// Returns nil unless an earlier release has written `text`.
+    init?(_ text: String) {
+        guard let release = RecordingText.release(of: text).flatMap(Release.init) else {
+            return nil
+        }
+        self.text = text
+        self.release = release
+    }
+
+    /// Converts the text into today's recording.
     ///
     /// - Throws: If the text is damaged. The error's line number refers to the original text.
-    func migrated() throws(RecordingText.SyntaxError) -> StoredSession {
+    func migrated() throws(RecordingText.SyntaxError) -> SessionRecording {
         var recording = try recording()
         recording.lacksOptions = !release.recordsOptions
         if release.opensLabsInPlace { recording.entries = Self.openingLabs(recording.entries) }
         if release.hasPuzzleWithOneSafeguard {
             recording.entries = recording.entries.map(Self.removingOwnWrites)
         }
-        var origin = release.origin
-        if let firstRelease { origin.hasCheckedProfile = firstRelease.origin.hasCheckedProfile }
-        return StoredSession(recording, origin: origin)
+        return recording
     }
 
-    /// The release in which the learner began the session, from the line `began-in`; nil if there
-    /// is no such line. A continued session kept the cluster of that first release.
-    private var firstRelease: Release? {
+    /// The release in which the learner began the session, from the line `began-in` if there is
+    /// one. A continued session kept the cluster of that first release.
+    var firstRelease: Release {
         RecordingText.lines(of: text).first { $0.hasPrefix(Self.beganIn) }
             .flatMap { Int($0.dropFirst(Self.beganIn.count).trimmedEnd) }.flatMap(Release.init)
+            ?? release
     }
 
     private static let beganIn = "began-in "
@@ -39,8 +46,7 @@ struct EarlierSession {
 
     private func recording() throws(RecordingText.SyntaxError) -> SessionRecording {
         let stored = RecordingText.lines(of: text)
-        if !release.origin.hasSeal, let index = stored.firstIndex(where: { $0.hasPrefix("seal ") })
-        {
+        if !release.hasSeals, let index = stored.firstIndex(where: { $0.hasPrefix("seal ") }) {
             throw RecordingText.SyntaxError(
                 line: index + 1,
                 message: "release \(release.number) wrote no seal; the first line was changed")

@@ -1,4 +1,3 @@
-import Labs
 import Session
 
 /// An earlier release of Kubarium. The properties say what that release's sessions and proofs
@@ -30,14 +29,13 @@ struct Release {
     /// Whether the puzzle of lab 43 removed only the safeguard `expectations`.
     var hasPuzzleWithOneSafeguard: Bool { number == 6 }
 
-    /// The checks that grading can apply to a session or proof of this release.
-    var origin: WorkOrigin {
-        var origin = WorkOrigin(release: number)
-        origin.hasSeal = number >= 4
-        origin.hasCheckedVersion = number >= 5
-        // Check the cluster's profile only from release 4 on. Release 4 made the nodes of the
-        // Killercoda profiles smaller, so the profile in older work need not equal today's.
-        origin.hasCheckedProfile = number >= 4
-        return origin
-    }
+    /// Whether this release's files list their finished steps and points. If not, the points come from a replay
+    /// against the goals that the lab had then.
+    var hasSeals: Bool { number >= 4 }
+
+    /// Whether the profile of a session must equal today's. Release 4 made the nodes of the Killercoda profiles smaller.
+    var hasCheckedProfiles: Bool { number >= 4 }
+
+    /// The first release whose versions of labs are known.
+    static let firstWithKnownVersions = 5
 }

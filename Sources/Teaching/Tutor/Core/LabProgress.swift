@@ -281,7 +281,7 @@ package final class LabProgress: Sendable {
         }
         let foundNoCause =
             hasClues && programs.contains(UsedHelp.Insight.why.rawValue) && !ended.hasNamedCause
-            && lab?.isExam == false
+            && lab?.refusalOfInsight == nil
         let outcome = scorecard.observe(command, result, written: ended.written, in: view)
         state.value.scorecard = scorecard
         if outcome != .nothing { return settle(texts, in: view, advance: advance) }

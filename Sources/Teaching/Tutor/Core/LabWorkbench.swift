@@ -29,8 +29,11 @@ package struct LabWorkbench: Sendable {
         self.topology = topology
     }
 
-    /// The reader for stored sessions and proofs.
-    package var migrator: any WorkMigrator { library?.migrator ?? CurrentFormats() }
+    /// Reads a saved session or a proof, in any format that the library reads.
+    package func recording(_ text: String) throws(RecordingText.SyntaxError) -> SessionRecording {
+        guard let library else { return try RecordingText.parse(text) }
+        return try library.formats.recording(text)
+    }
 
     /// Returns a copy of the workbench with the topology that `recording` was made on.
     package func fitting(_ recording: SessionRecording) -> LabWorkbench {

@@ -28,9 +28,10 @@ extension TutorCore {
     /// needs real files or a new cluster, such as `undo`, returns a ``PromptAction``, which only
     /// the interactive prompt performs.
     package func dispatch(_ request: PromptRequest, hasNews: Bool = false) -> [TutorEvent] {
-        if let answer = answerInExam(request) { return answer }
+        if let answer = specialAnswer(to: request) { return answer }
         if let refusal = refusalOnRealCluster(of: request) { return .note(refusal) }
         let arguments = request.arguments
+        let refusesSolution = progress.lab?.refusals[.solution] != nil
         switch (request.word, arguments.first) {
         case (.task, nil), (.lab, nil): return task(in: console)
         case (.task, "--all"): return allDemands()
@@ -38,10 +39,11 @@ extension TutorCore {
         case (.check, "--all"): return check(showsRules: true, hasNews: hasNews)
         case (.hint, nil), (.check, "hint"): return progress.active.nextHint(texts, in: console)
         case (.answer, let typed?): return answer(typed)
-        case (.skip, nil) where progress.lab?.isExam == true: return .action(.openNext)
+        case (.skip, nil) where refusesSolution: return .action(.openNext)
         case (.solution, nil): return refusalOfSolution() ?? solution()
         case (.skip, nil): return refusalOfSolution() ?? skip()
-        case (.skip, PromptRequest.anyway) where progress.lab?.isExam == false: return giveUp()
+        case (.skip, PromptRequest.anyway) where progress.lab != nil && !refusesSolution:
+            return giveUp()
         case (.optional, nil):
             defer { noteStart() }
             return progress.openOptional(texts, in: console)

@@ -41,12 +41,12 @@ package final class TutorCore {
     package private(set) var labStart: Start?
     package private(set) var stepStart: Start?
     /// The number of entries at the start of the recording that `undo` must keep. Those entries
-    /// restore an earlier attempt, or hold the work of an exam that is over.
+    /// restore an earlier attempt, or hold the work that is under review.
     package private(set) var carriedEntries = 0
     /// Whether a step was credited from an earlier attempt without being solved on this cluster. If
     /// so, the objects that the step creates may be missing.
     package private(set) var hasPassedStep = false
-    /// Whether the learner is reviewing a task of a finished exam.
+    /// Whether the learner is reviewing work whose time is over.
     package private(set) var isInReview = false
     /// How many inputs from clients outside Kubarium, such as a real kubectl, have been checked
     /// against the lab's goals.
@@ -233,6 +233,7 @@ package final class TutorCore {
             guard let terminal = session.existingTerminal(name) else { return [] }
             follower.typed(input, at: terminal, index: index)
         case .lab(let name):
+            session.programs.setRestartCommand("kubarium run \(name) --continue")
             if let lab = known?.name == name ? known : try? workbench.library?.lab(name) {
                 events = begin(lab)
             }
@@ -242,8 +243,8 @@ package final class TutorCore {
             if labStart?.index == index { labStart?.index = index + 1 }
             if stepStart?.index == index { stepStart?.index = index + 1 }
         case .commandFinished: events = judgeCommand(at: name)
-        case .word(ExamEntry.judgement.rawValue): events = check(hasNews: false)
-        case .word(ExamEntry.review.rawValue): beginReview()
+        case .word(ClosingEntry.check.rawValue): events = check(hasNews: false)
+        case .word(ClosingEntry.review.rawValue): beginReview()
         case .word(let line):
             events = PromptRequest(line: line, for: .shellElsewhere).map { respond(to: $0) } ?? []
         case .carried(let step):
@@ -262,7 +263,7 @@ package final class TutorCore {
     }
 
     private func begin(_ lab: Lab) -> [TutorEvent] {
-        session.control.refuseInsight(because: lab.isExam ? Self.noInsightInExam : nil)
+        session.control.refuseInsight(because: lab.refusalOfInsight)
         session.mayInterruptScripts = lab.course != nil
         if lab.course != nil { session.home.trustOnlyTypedWork() }
         let events = progress.open(lab, texts, asksForAnswers: asksForAnswers, in: console)

@@ -88,14 +88,14 @@ struct ControllerWord: Applet {
         let path = call.process.resolve(file)
         let name = LearnerPrograms.name(of: path)
         guard LearnerPrograms.isScript(path) || programs.isLearnerTyping else {
-            return try await fail(
+            throw failure(
                 Phrase(
                     "\(name) would run on your own computer, so only a command that you type can start it.",
-                    "\(name) 需要在你自己的电脑上运行，因此只有你亲自输入的命令才能启动它。"), call)
+                    "\(name) 需要在你自己的电脑上运行，因此只有你亲自输入的命令才能启动它。"))
         }
         let refusal = programs.install(path, on: call.process.machine, as: role)
         if let problem = refusal.flatMap({ ProgramProblem($0, of: name) }) {
-            return try await call.fail("controller: " + problem.text[control.language])
+            throw AppletFailure(problem.text[control.language])
         }
         let news =
             cluster.actors.hasBuiltIn(role.name)
@@ -152,10 +152,10 @@ struct ControllerWord: Applet {
         guard let run = programs.controller(in: role.name)?.notableRun,
             let input = try? JSONParser.parse(run.input.bytes)
         else {
-            return try await fail(
+            throw failure(
                 Phrase(
                     "no program has run in the place of the \(role.title.english). Type controller \(role.name) FILE, and create an object for that program.",
-                    "还没有程序接替\(role.title.chinese)并被调用过。请先换上一个程序，再为它创建一个对象。"), call)
+                    "还没有程序接替\(role.title.chinese)并被调用过。请先换上一个程序，再为它创建一个对象。"))
         }
         // Ignore a broken pipe: the input is large, and a reader such as `head` may exit early.
         try? await call.write(JSONWriter.pretty(input, escapesHTML: false) + [UInt8(ascii: "\n")])
@@ -164,9 +164,5 @@ struct ControllerWord: Applet {
 
     private func say(_ sentence: Phrase, _ call: Call) async throws -> Int32 {
         try await call.succeed(sentence.text(in: control.language))
-    }
-
-    private func fail(_ sentence: Phrase, _ call: Call) async throws -> Int32 {
-        try await call.fail("controller: " + sentence.text(in: control.language))
     }
 }

@@ -55,7 +55,8 @@ package final class LearnerPrograms: Sendable {
     private struct State {
         var source: (any ProgramSource)?
         var isLive = false
-        var lab: String?
+        /// The command that starts this session again.
+        var restartCommand = "kubarium"
         /// By the name of the role.
         var installations: [String: Installation] = [:]
         var installationCount = 0
@@ -113,7 +114,8 @@ package final class LearnerPrograms: Sendable {
     /// Whether the real program `name` has stayed alive after its last run.
     func staysAlive(_ name: String) -> Bool { state.value.source?.isAlive(name) == true }
 
-    func noteLab(_ name: String) { state.value.lab = name }
+    /// Sets the command that starts this session again, which the refusal of a program shows.
+    package func setRestartCommand(_ command: String) { state.value.restartCommand = command }
 
     /// Syncs all objects again for each program whose file has changed, as soon as the cluster runs.
     func lookForEdits() {
@@ -252,7 +254,7 @@ package final class LearnerPrograms: Sendable {
             let bytes = answers.answer(to: question, mayChange: true) {
                 guard state.value.source != nil, let new = run() else { return nil }
                 let last = answers.lastAnswer(to: question).flatMap(Self.answer)
-                return new.repeats(last) ? nil : Self.bytes(of: new)
+                return new.repeats(last) ? nil : RecordedAnswers.bytes(of: new)
             }
             return bytes.flatMap(Self.answer) ?? refusal
         }
@@ -261,7 +263,7 @@ package final class LearnerPrograms: Sendable {
     /// The answer for a real program that may not run. Its error output is the command that allows it.
     var refusal: ProgramAnswer {
         if answers.isFull { return ProgramAnswer(.sessionIsFull) }
-        let start = state.value.lab.map { "kubarium run \($0) --continue" } ?? "kubarium"
+        let start = state.value.restartCommand
         return ProgramAnswer(
             .notAllowed, errors: Array("\(start) --workspace . --allow-program .".utf8))
     }
@@ -285,12 +287,6 @@ package final class LearnerPrograms: Sendable {
             state.value.hangs[version] = answer
         }
         return answer
-    }
-
-    private static func bytes(of answer: ProgramAnswer) -> [UInt8]? {
-        let encoder = JSONEncoder()
-        encoder.outputFormatting = .sortedKeys
-        return (try? encoder.encode(answer)).map { Array($0) }
     }
 
     private static func answer(in bytes: [UInt8]) -> ProgramAnswer? {

@@ -1,4 +1,5 @@
 import Digests
+import FoundationEssentials
 import Simulation
 
 /// The answer of a controller program or a webhook on the learner's computer.
@@ -74,6 +75,13 @@ package final class RecordedAnswers: Sendable {
             guard case .answer(let answer) = entry.input else { continue }
             state.value.expected[answer.key] = (entry.instant, answer.bytes)
         }
+    }
+
+    /// Returns `value` as JSON with sorted keys, so that equal answers have equal bytes.
+    static func bytes(of value: some Encodable) -> [UInt8]? {
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = .sortedKeys
+        return (try? encoder.encode(value)).map(Array.init)
     }
 
     private func record(_ bytes: [UInt8], for key: String) -> [UInt8] {

@@ -57,8 +57,6 @@ struct SessionWebhooks: WebhookTransport {
             case .success(let bytes): .body(String(decoding: bytes, as: UTF8.self))
             case .failure(let failure): .failure(failure)
             }
-        let encoder = JSONEncoder()
-        encoder.outputFormatting = .sortedKeys
-        return (try? encoder.encode(reply)).map(Array.init)
+        return RecordedAnswers.bytes(of: reply)
     }
 }

@@ -99,9 +99,7 @@ final class Hunter: Sendable {
             answers.isFull
             ? nil
             : answers.answer(to: question, mayChange: true) {
-                let encoder = JSONEncoder()
-                encoder.outputFormatting = .sortedKeys
-                return programs.isLive ? (try? encoder.encode(run())).map { Array($0) } : nil
+                programs.isLive ? RecordedAnswers.bytes(of: run()) : nil
             }
         if let recorded,
             let ending = try? JSONDecoder().decode(HuntEnding.self, from: Data(recorded))

@@ -1,10 +1,9 @@
 import Cluster
 import Labs
 import Machine
-import Session
+package import Session
 package import Simulation
 import Transcript
-package import Tutor
 
 /// Finds the position in a recording to which `undo`, `reset` or the web page's timeline goes back.
 /// The planner does not change the session.
@@ -16,10 +15,10 @@ package struct RewindPlanner {
         package let instant: SimulatedInstant
         /// The description of the target in the message to the learner: the reverted command, or a
         /// phrase for a position such as the start of the step.
-        let name: String
+        package let name: String
         /// True for `undo`, which continues the attempt and also reverts the command in the workspace. Any other rewind
         /// begins a new attempt, and leaves the workspace's files alone.
-        var isUndo = false
+        package var isUndo = false
     }
 
     /// If an outside client writes within this time after the previous change, `undo` reverts both
@@ -95,14 +94,14 @@ package struct RewindPlanner {
 
     /// The start of the session, before anything was typed. If a lab is open, the start of the lab
     /// instead.
-    var clusterStart: Target? {
+    package var clusterStart: Target? {
         guard core.progress.lab == nil else { return labStart }
         return Target(index: 0, instant: session.origin.instant, name: texts.backAtFreshCluster)
     }
 
     /// Returns the position in the recording at the simulated time `instant`, but not earlier than
     /// the start of the open lab.
-    func target(at instant: SimulatedInstant) -> Target {
+    package func target(at instant: SimulatedInstant) -> Target {
         let earliest =
             core.carriedEntries > 0
             ? session.inputLog[core.carriedEntries - 1].instant : core.labStart?.instant
@@ -117,7 +116,7 @@ package struct RewindPlanner {
     ///
     /// A rewind never reverts a file that the learner changed in the real workspace folder, or that
     /// an update of the lab supplied. Only the last version of each file is returned.
-    func filesFromOutside(behind target: Target) -> [InputLogEntry] {
+    package func filesFromOutside(behind target: Target) -> [InputLogEntry] {
         var paths: Set<String> = []
         return session.inputLog[target.index...].reversed()
             .filter { entry in

@@ -1,8 +1,6 @@
-package import Drills
-package import Labs
 package import Session
 
-/// The result of checking the cluster of an exam's task.
+/// The result of checking the cluster of a task that is under review.
 package struct TaskFindings {
     /// For a task that asks the learner to build something: all goals, and the violated conditions
     /// that had to stay true.
@@ -30,16 +28,5 @@ package struct TaskFindings {
             item.advice.removeAll { [remedy = item.gap?.remedy] in $0 == remedy }
             items.append(item)
         }
-    }
-}
-
-extension Drill {
-    /// Returns the drill's explanation, followed by the solution. The solution's commands are not
-    /// wrapped and have no `## ` prefix, so that the learner can copy them.
-    package func solutionEvents(_ texts: Texts) -> [TutorEvent] {
-        [
-            .notes([texts.explanationHeading]), .markdown(explanation(in: texts.language)),
-            .notes(["", texts.solutionHeading]), .table(solution.map { $0 + "\n" }.joined()),
-        ]
     }
 }

@@ -21,11 +21,11 @@ struct ConsoleTextReader {
     private static let mostRereadRows = 12
 
     /// - Parameter readings: The attempts that the text may show, the likeliest first.
-    /// - Returns: The work, and whether the text opens an editor but does not show the saved file.
+    /// - Returns: The first replay, the best one, and the lines that differ from all replays.
     /// - Throws: If no cluster can be made.
     /// - Precondition: `readings` is not empty.
     func read(_ readings: [ConsoleText], in fresh: LabWorkbench.FreshSession?) throws(ClusterError)
-        -> (work: RecordedWork, lacksEdit: Bool)
+        -> (first: Retyping, best: Retyping, differences: [OutputDifference])
     {
         var first = try Retyping(readings[0], of: lab, workbench, fresh: fresh)
         for reading in readings.dropFirst() where first.doneSteps < lab.steps.count {
@@ -48,11 +48,7 @@ struct ConsoleTextReader {
             if replay.doneSteps > best.doneSteps { best = replay }
             differences = self.differences(among: replays, best: best)
         }
-        let work = RecordedWork(
-            source: .consoleText(session: best.core, differences: differences),
-            recording: best.core.recording, seal: nil, origin: WorkOrigin(),
-            marks: marks(of: first), lastLine: first.text.lines.count)
-        return (work, first.lacksEdit)
+        return (first, best, differences)
     }
 
     /// Corrects wrong guesses about wrapped commands. For each command whose output differs in the
@@ -92,15 +88,18 @@ struct ConsoleTextReader {
             return own.comparison.mismatches(with: outputs).map(difference.at)
         }
     }
+}
 
-    private func marks(of replay: Retyping) -> [CopyMark] {
-        let ofCommands = replay.text.commands.flatMap { command -> [CopyMark] in
-            guard let reply = replay.replies[command.line], let output = reply.outputs.first
+extension Retyping {
+    /// Details of the text that would show that another hand-in is a copy of it.
+    var marks: [CopyMark] {
+        let ofCommands = text.commands.flatMap { command -> [CopyMark] in
+            guard let reply = replies[command.line], let output = reply.outputs.first
             else { return [] }
             return CopyMark.marks(
                 of: command, claimed: reply.comparison.shown.lines, replayed: output,
                 exitCode: reply.exitCode, in: lab)
         }
-        return ofCommands + [CopyMark(.text, replay.text.lines.joined(separator: "\n"))]
+        return ofCommands + [CopyMark(.text, text.lines.joined(separator: "\n"))]
     }
 }

@@ -1,13 +1,15 @@
+import Cluster
 package import Evidence
 import Encoding
 import Forking
 import Foundation
+package import Judging
 import LabPrompt
 package import Labs
 package import SavedWork
 import Session
 import Simulation
-import Tutor
+package import Tutor
 
 /// Judges hand-ins in forked processes, so that a replay that crashes or hangs affects only one
 /// hand-in.
@@ -22,31 +24,55 @@ extension Judge {
     /// a slow computer gets the same points.
     ///
     /// - Parameter keepsScreen: Whether the replay also captures the text for `submit N FILE.txt`.
-    package static func ofProofs(_ library: LabLibrary?, _ texts: Texts, keepsScreen: Bool = false)
+    package static func ofProofs(
+        _ library: LabLibrary?, _ texts: Texts, keepsScreen: Bool = false, reader: @escaping Reader
+    )
         -> HandIn.Judge
     {
         let workbench = LabWorkbench(library: library, texts: texts)
         return { text, lab in
             var judge = Judge(lab, workbench)
-            judge.keepsScreen = keepsScreen
-            return judge.isolatedVerdict(of: text, seconds: 20 * secondsPerFile)
+            if keepsScreen { judge.screenReplay = ConsoleTextFile.replay }
+            return judge.isolatedVerdict(of: text, seconds: 20 * secondsPerFile, reader: reader)
         }
     }
 
     /// Judges `text` in a forked process with limited processor time. If this process has several
     /// threads and so cannot fork, it judges `text` itself, without limits.
-    package func isolatedVerdict(of text: String, seconds: Int = secondsPerFile) -> Verdict {
+    package func isolatedVerdict(of text: String, seconds: Int, reader: Reader) -> Verdict {
         if text.utf8.count > HandInText.mostBytes {
             return unreadable(texts.refused(.large(bytes: text.utf8.count)))
         }
-        guard ForkPool.canFork else { return SimulationScope.run { verdict(of: text) } }
+        guard ForkPool.canFork else {
+            return SimulationScope.run { verdict(ofFile: text, reader: reader) }
+        }
         var result = unreadable(texts.crashed(0))
         judgeInProcesses(count: 1, seconds: seconds * timeFactor(for: text), width: 1) { _ in
-            verdict(of: text)
+            verdict(ofFile: text, reader: reader)
         } finished: { _, verdict in
             result = verdict
         }
         return result
+    }
+
+    /// Judges `text`, which may also be a file of `submit` with a readable copy above the proof. Edits
+    /// in that copy are reported.
+    package func verdict(
+        ofFile text: String, in fresh: LabWorkbench.FreshSession? = nil, reader: Reader
+    ) -> Verdict {
+        guard let proof = ConsoleTextFile.proof(in: text) else { return reader(text, self, fresh) }
+        var judge = self
+        judge.screenReplay = ConsoleTextFile.replay
+        var verdict = reader(proof, judge, fresh)
+        // `limit` holds the lab's total points, and stays nil if the proof was refused.
+        let isExact = verdict.isSealed && verdict.unchecked == nil && verdict.limit != nil
+        if isExact,
+            let screen = verdict.screen ?? ConsoleTextFile.screen(of: proof, in: lab, workbench)
+        {
+            verdict.report(differences(in: ConsoleTextFile.screen(in: text), from: screen), texts)
+        }
+        if screenReplay == nil { verdict.screen = nil }
+        return verdict
     }
 
     /// Returns how many times the usual processor time the judge gets for `text`.

@@ -1,6 +1,5 @@
 import Cluster
 import Encoding
-import LabPrompt
 import Labs
 import Session
 import Simulation
@@ -55,7 +54,7 @@ final class Retyping {
     /// Whether the text opens an editor but does not show the saved file.
     private(set) var lacksEdit = false
 
-    private let lab: Lab
+    let lab: Lab
     private let pace: TypingPace
     /// The latest shell command. Kubarium commands such as `hint` do not count.
     private var previous: Transcript.Command?

@@ -1,12 +1,12 @@
 package import Evidence
-import Labs
+package import Labs
 import Session
-import Tutor
+package import Tutor
 
 /// Builds verdicts. A verdict lists each step's points, and the reason if a step earns none.
 extension Judge {
     /// Why a step earns no points, and the line of the hand-in to which the reason refers.
-    struct Loss {
+    package struct Loss {
         let reason: String
         let line: Int
     }
@@ -34,7 +34,9 @@ extension Judge {
     /// - Parameters:
     ///   - losses: The steps that earn nothing even if they were done, by name.
     ///   - line: The last line of the hand-in.
-    func scoreReplay(_ core: TutorCore, losses: [String: Loss] = [:], at line: Int) -> Verdict {
+    package func scoreReplay(_ core: TutorCore, losses: [String: Loss] = [:], at line: Int)
+        -> Verdict
+    {
         let progress = core.progress
         let receipts = progress.receipts(of: lab)
         let open = steps(besides: receipts)
@@ -110,14 +112,14 @@ extension Judge {
 extension Verdict {
     /// Returns a sentence that says how many steps have kept their points although a replay in the
     /// current lab does not finish them. Returns an empty list if there are no such steps.
-    func noteOnChangedLab(_ texts: Texts) -> [String] {
+    package func noteOnChangedLab(_ texts: Texts) -> [String] {
         guard let release, !unconfirmed.isEmpty else { return [] }
         return [texts.labHasChanged(since: release, steps: unconfirmed.count)]
     }
 
     /// Stores `differences`, and marks the verdict as failed because of the first difference. Does
     /// nothing if `differences` is empty.
-    mutating func report(_ differences: [OutputDifference], _ texts: Texts) {
+    package mutating func report(_ differences: [OutputDifference], _ texts: Texts) {
         guard let first = differences.first else { return }
         self.differences = differences
         outcome = .failed
@@ -127,7 +129,7 @@ extension Verdict {
 
     /// Records `note`, which says what the judge could not check. `names` are the steps that earn
     /// points because the proof lists them as done, although no replay has confirmed that.
-    mutating func note(unchecked note: String, unconfirmed names: Set<String> = []) {
+    package mutating func note(unchecked note: String, unconfirmed names: Set<String> = []) {
         for index in steps.indices where names.contains(steps[index].name) {
             steps[index].isConfirmed = false
         }

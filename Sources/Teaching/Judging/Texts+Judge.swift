@@ -1,4 +1,4 @@
-import Labs
+package import Labs
 import Phrases
 import Session
 
@@ -18,12 +18,12 @@ extension Texts {
         }
     }
 
-    var tooMuch: String {
+    package var tooMuch: String {
         Phrase(
             "judging it takes too long and was stopped; --seconds gives it more time",
             "评判该文件耗时过长，已中止；可用 --seconds 增加时间")[language]
     }
-    func crashed(_ signal: Int32) -> String {
+    package func crashed(_ signal: Int32) -> String {
         Phrase(
             "the judge itself failed on this file, perhaps out of memory (signal \(signal))",
             "评判程序在此文件上出错，可能是内存不足（信号 \(signal)）")[language]
@@ -76,8 +76,14 @@ extension Texts {
 
     // MARK: - Steps and points
 
+    package func stepName(_ number: Int, _ title: String) -> String {
+        let name = Phrase("step \(number)", "第 \(number) 步")[language]
+        // A title that ends with an ellipsis is only the beginning of the task.
+        return title.isEmpty || title.hasSuffix("…")
+            ? name : Phrase("\(name) \"\(title)\"", "\(name)“\(title)”")[language]
+    }
     var usedSolution: String { Phrase("The solution was used.", "使用了解答。")[language] }
-    var notDone: String { Phrase("The step is not finished.", "这一步没有完成。")[language] }
+    package var notDone: String { Phrase("The step is not finished.", "这一步没有完成。")[language] }
     var outputDiffers: String { Phrase("An output differs.", "输出不一致。")[language] }
     func lostStep(_ step: String, reason: String) -> String {
         Phrase("No points for \(step): \(reason)", "\(step)未得分：\(reason)")[language]
@@ -97,7 +103,7 @@ extension Texts {
 
     /// Returns a phrase such as "made with another version of the lab (...)". Pass
     /// nil for `release` or `version` to leave that part out.
-    func madeWith(release: Int?, version: (LabVersion, total: Int)?) -> String {
+    package func madeWith(release: Int?, version: (LabVersion, total: Int)?) -> String {
         let parts = [
             release.map { Phrase("release \($0)", "第 \($0) 版")[language] },
             version.map {
@@ -134,33 +140,17 @@ extension Texts {
     var outputsNotCompared: String {
         Phrase(", so its outputs were not compared", "，因此未比对其输出")[language]
     }
-    func releaseLacked(_ lab: Lab, _ release: Int) -> String {
-        Phrase(
-            "it claims to be of release \(release), which did not have \(lab.name)",
-            "它声称由第 \(release) 版生成，但该版本没有 \(lab.name)")[language]
-    }
-    var hasNoSeal: String { Phrase(", without a seal", "，没有凭据")[language] }
-    var judgedByTypedLines: String {
-        Phrase(
-            "; it is judged by what was typed, and an edit would not be noticed",
-            "；按输入的命令评判，无法发现文件是否被改动")[language]
-    }
     func outputsDiffer(from line: Int) -> String {
         Phrase(
             "; its outputs differ from line \(line) on, so it is judged by what was typed, and an edit would not be noticed",
             "；从第 \(line) 行起输出不同，因此按输入的命令评判，无法发现文件是否被改动")[language]
-    }
-    var hasNoReceipts: String {
-        Phrase(
-            "; it has no receipts, so if you have changed this lab since, grade it with the earlier version",
-            "；它没有凭据，如果你此后修改过该实验，请用修改前的版本评分")[language]
     }
     var wasRebuilt: String {
         Phrase(
             "begun before an update; some of its steps count by the receipts of that attempt",
             "始于更新之前；部分步骤按那次尝试的凭据计分")[language]
     }
-    func notConfirmed(_ steps: [String]) -> String {
+    package func notConfirmed(_ steps: [String]) -> String {
         Phrase(
             "not confirmed: " + steps.joined(separator: ", "),
             "未经确认：" + steps.joined(separator: "、"))[language]
@@ -171,8 +161,5 @@ extension Texts {
             "; a mail or an editor may have changed its lines, so ask for the file that submit wrote",
             "；邮件或编辑器可能改动了其中的行，请让学员提交 submit 生成的文件")[language]
     }
-    var semicolon: String { Phrase("; ", "；")[language] }
-    func isUnsealed(release: Int) -> String {
-        madeWith(release: release, version: nil) + hasNoSeal + judgedByTypedLines
-    }
+    package var semicolon: String { Phrase("; ", "；")[language] }
 }

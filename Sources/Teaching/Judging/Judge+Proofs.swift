@@ -1,25 +1,24 @@
 import Cluster
-import Evidence
-import LabPrompt
+package import Evidence
 import Labs
 import Session
-import Tutor
+package import Tutor
 
-/// Judges proofs: those of this release and lab version, those of another release or version, and
-/// those without a seal.
+/// Judges proofs: those of this release and lab version, and those of another release or version.
 extension Judge {
     // MARK: - This release and this version of the lab
 
     func judgeCurrentProof(
-        _ work: RecordedWork, proof: String, in fresh: LabWorkbench.FreshSession?
+        _ work: RecordedWork, in fresh: LabWorkbench.FreshSession?
     ) throws(ClusterError) -> Verdict {
         if let refusal = refusal(of: work) { return refusal }
         let (core, screen) = try replay(work.recording, in: fresh)
-        guard let departure = departure(of: proof, isSealed: work.seal != nil, from: core) else {
+        guard let departure = departure(of: work.text, isSealed: work.seal != nil, from: core)
+        else {
             // Let the cluster finish if the text has no output digests. Such a text is the saved
             // session of an unfinished attempt, which the learner may have handed in during a
             // rollout.
-            if !RecordingText.hasDigests(proof) { core.settleAwaitedSteps() }
+            if !RecordingText.hasDigests(work.text) { core.settleAwaitedSteps() }
             var verdict = scoreExactReplay(core, at: work.lastLine)
             verdict.screen = screen
             return verdict
@@ -31,7 +30,7 @@ extension Judge {
             let reached = try reachedSteps(of: work, seal, in: nil)
             verdict = scoreReceipts(reached, open: steps(besides: reached), at: work.lastLine)
             verdict.note(
-                unchecked: texts.madeWith(release: work.origin.release, version: nil)
+                unchecked: texts.madeWith(release: work.release, version: nil)
                     + texts.outputsDiffer(from: departure.line))
         } else {
             verdict = refused(departure.message, line: departure.line)
@@ -40,12 +39,11 @@ extension Judge {
         return verdict
     }
 
-    /// Replays `recording`, and captures the terminal's output if the judge `keepsScreen`.
+    /// Replays `recording`, and captures the terminal's output if the judge has a `screenReplay`.
     private func replay(_ recording: SessionRecording, in fresh: LabWorkbench.FreshSession?)
         throws(ClusterError) -> (core: TutorCore, screen: ReplayedScreen?)
     {
-        if keepsScreen {
-            let shown = try ConsoleTextFile.replay(recording, in: lab, workbench, fresh: fresh)
+        if let shown = try? screenReplay?(recording, lab, workbench, fresh) {
             return (shown.core, shown.screen)
         }
         let core = try TutorCore(workbench, for: recording, fresh: fresh, known: lab)
@@ -85,10 +83,10 @@ extension Judge {
         var note = texts.wasRebuilt
         for receipt in core.progress.receipts(of: lab) where receipt.earned > 0 {
             guard let origin = receipt.carriedFrom else { continue }
-            if !origin.isKnown(to: lab, workbench.migrator) {
+            if !origin.isKnown(to: lab) {
                 note = texts.hasUnknownVersion(counts: workbench.trust == .all)
             }
-            if workbench.trust.accepts(origin, in: lab, workbench.migrator) {
+            if workbench.trust.accepts(origin, in: lab) {
                 carried.insert(receipt.step)
             } else {
                 losses[receipt.step] = Loss(reason: texts.onlyByReceipt, line: line)
@@ -99,6 +97,17 @@ extension Judge {
             verdict.note(unchecked: note, unconfirmed: carried)
         }
         return verdict
+    }
+
+    /// Judges work whose time is over, as in an exam. The learner may not have typed a last `check`,
+    /// so this method adds one to the session `core`, which has replayed the work.
+    ///
+    /// - Returns: The proof that ends with this `check`, and the verdict that `verdict(of:)` gives that proof.
+    package func close(_ core: TutorCore) -> (proof: String, verdict: Verdict) {
+        let word = core.isBlind ? ClosingEntry.check.rawValue : PromptWord.check.rawValue
+        _ = core.receive(.word(word), at: "")
+        let proof = core.proof.rendered
+        return (proof, scoreExactReplay(core, at: proof.utf8.count { $0 == 10 }))
     }
 
     // MARK: - Another release or another version of the lab
@@ -115,7 +124,7 @@ extension Judge {
             return refusal
         }
         let reached = try reachedSteps(of: work, seal, in: refusal == nil ? fresh : nil)
-        let accepted = seal.accepted(by: workbench.trust, in: lab, workbench.migrator)
+        let accepted = seal.accepted(by: workbench.trust, in: lab)
         var verdict = scoreReceipts(reached, open: steps(besides: reached), at: work.lastLine)
         var unconfirmed: Set<String> = []
         if !accepted.receipts.isEmpty, accepted.points(in: lab) >= verdict.points {
@@ -135,7 +144,7 @@ extension Judge {
         verdict.understanding = seal.understanding
         verdict.isOfEarlierRelease =
             seal.release < workbench.release && seal.total(in: lab) == lab.points
-            && seal.receipts.allSatisfy { seal.origin(of: $0).isKnown(to: lab, workbench.migrator) }
+            && seal.receipts.allSatisfy { seal.origin(of: $0).isKnown(to: lab) }
         let note = note(on: seal, earning: verdict.points)
         verdict.note(unchecked: note, unconfirmed: unconfirmed)
         return verdict
@@ -152,7 +161,7 @@ extension Judge {
             release: isOfThisRelease ? nil : seal.release,
             version: isOtherLab ? seal.version.map { ($0, total) } : nil)
         let hasUnknownVersion = seal.receipts.contains {
-            !seal.origin(of: $0).isKnown(to: lab, workbench.migrator)
+            !seal.origin(of: $0).isKnown(to: lab)
         }
         guard hasUnknownVersion, workbench.trust == .all || seal.points(in: lab) > points else {
             return origin + texts.outputsNotCompared
@@ -171,31 +180,8 @@ extension Judge {
         return check.finish()
     }
 
-    // MARK: - A release without seals
-
-    func judgeUnsealedProof(_ work: RecordedWork, in fresh: LabWorkbench.FreshSession?)
-        throws(ClusterError) -> Verdict
-    {
-        if let refusal = refusal(of: work) { return refusal }
-        let core = try TutorCore(workbench, for: work.recording, fresh: fresh, known: lab)
-        core.asksForAnswers = false
-        let entries = work.recording.entries
-        core.replay(entries) { entry, _ in
-            guard case .commandFinished = entry.input else { return }
-            let next = entries.first { $0.instant > entry.instant }
-            core.settleAfterProxySync(following: entry.instant, before: next?.instant)
-        }
-        var verdict = scoreReplay(core, at: work.lastLine)
-        verdict.note(unchecked: texts.isUnsealed(release: work.origin.release))
-        return verdict
-    }
-
     /// Returns a refusal if the recording's seed or cluster differs from the lab's, and nil otherwise.
-    private func refusal(of work: RecordedWork) -> Verdict? {
-        var recording = work.recording
-        if !work.origin.hasCheckedProfile, recording.profile != nil, lab.profile != nil {
-            recording.profile = lab.profile
-        }
-        return workbench.refusal(of: recording, in: lab).map { refused($0.message, line: $0.line) }
+    package func refusal(of work: RecordedWork) -> Verdict? {
+        workbench.refusal(of: work.recording, in: lab).map { refused($0.message, line: $0.line) }
     }
 }

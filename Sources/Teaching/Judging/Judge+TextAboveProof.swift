@@ -1,19 +1,17 @@
-import Evidence
-import LabPrompt
+package import Evidence
 import Labs
 import Transcript
 
 /// `submit FILE.txt` writes a readable copy of the session above the proof. This extension lets
 /// `verify` report edits in that copy.
 extension Judge {
-    /// Returns the lines of the readable part of `file` that differ from the `replay` of its proof.
-    func differences(in file: String, from replay: ReplayedScreen) -> [OutputDifference] {
+    /// Returns the lines of `screen`, the readable part of a file, that differ from the `replay` of its proof.
+    package func differences(in screen: String, from replay: ReplayedScreen) -> [OutputDifference] {
         func commands(_ screen: String) -> [Transcript.Command]? {
             let lines = CopiedText.lines(of: screen.withPlainSpaces)
             return try? Transcript(parsing: lines.joined(separator: "\n")).commands
         }
         guard let expected = commands(replay.text) else { return [] }
-        let screen = ConsoleTextFile.screen(in: file)
         let found = commands(screen) ?? []
         var differences: [OutputDifference] = []
         for index in 0..<max(found.count, expected.count) {

@@ -1,0 +1,36 @@
+import Evidence
+package import Labs
+
+/// What a class's server asks of `kubarium judge`. The server has several threads, so it cannot fork a
+/// judge with limits itself.
+///
+/// The request is the command's input, and a `JudgeReply` is its output, both as JSON.
+package enum JudgeRequest: Codable, Sendable {
+    /// Judges a file of `learner`, whichever seed it has. `seedWord` is the class word.
+    case handIn([UInt8], lab: String, learner: String, seedWord: String?)
+    /// Judges the ended exams in the state folder.
+    case endedExams
+    /// Tries whether the moment with this name is a usable exercise.
+    case moment(String)
+    /// Replays a step, counted from 0, of an attempt in the state folder.
+    case replay(lab: String, step: Int)
+}
+
+/// The answer to a `JudgeRequest`.
+package enum JudgeReply: Codable, Sendable {
+    /// What a hand-in is worth. `reason` says why the first points were lost, or why the file cannot be judged.
+    case score(Score, reason: String?)
+    /// Why tasks were not judged, or why a moment is no exercise. Empty if all is well.
+    case problems([String])
+    /// The JSON that the page shows for a replay.
+    case replay(String)
+
+    package init(_ row: GradeReport.Row, _ texts: Texts) {
+        let verdict = row.verdict
+        let score = Score(
+            points: row.points ?? 0, most: verdict.mostPoints,
+            steps: verdict.steps.count(where: \.isDone),
+            understood: verdict.understanding?.understood ?? 0)
+        self = .score(score, reason: row.feedback(texts).first ?? row.decision(texts))
+    }
+}

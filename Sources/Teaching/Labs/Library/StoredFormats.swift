@@ -1,0 +1,30 @@
+package import Session
+package import UserFiles
+
+/// Turns the content of stored files into today's values. The files stay unchanged.
+///
+/// A program gives its formats to the two types that read files, `LabLibrary` and `ProgressStore`.
+package protocol StoredFormats: Sendable {
+    /// Reads a file's content; nil if the file cannot be read.
+    typealias Reader = @Sendable () -> [UInt8]?
+
+    /// Reads a saved session or a proof.
+    ///
+    /// - Throws: If `text` is damaged, or was written by a newer release of Kubarium.
+    func recording(_ text: String) throws(RecordingText.SyntaxError) -> SessionRecording
+
+    /// Builds the lab in `source` with `parser`.
+    ///
+    /// - Throws: An error that names the file and the line.
+    func lab(of source: LabSource, _ parser: LabParser) throws(LabError) -> Lab
+
+    /// Returns a text file of a course that `course add` has stored, in UTF-8.
+    func courseText(_ bytes: [UInt8]) -> [UInt8]
+
+    /// Returns the stored JSON record of exams, with any missing members added.
+    func examRecord(_ json: [UInt8]) -> [UInt8]
+
+    /// Finds the files of attempts that are in `state` but outside its folder `attempts`, and makes them private.
+    /// The keys are the lab's name, and then the name that the file would have in `attempts`.
+    func openAttemptFiles(in state: PrivateFolder) -> [String: [String: Reader]]
+}
