@@ -146,6 +146,8 @@ let x509: Target.Dependency = .product(name: "X509", package: "swift-certificate
 let machinery: [Target] = [
     systemLibrary("Machinery/CZlib", debianPackages: "zlib1g-dev"),
     module("Machinery/Simulation", imports: [heap]),
+    systemLibrary("Machinery/CStandard"),
+    module("Machinery/UserFiles", imports: ["Simulation"]),
     module("Machinery/Encoding", imports: ["CZlib"]),
     module("Machinery/Digests", imports: ["Encoding", crypto]),
     module("Machinery/API", imports: ["Encoding", "Simulation"], embedsFiles: true),
@@ -153,7 +155,8 @@ let machinery: [Target] = [
     module("Machinery/Template", imports: ["API", "Digests", "Encoding", "Simulation"]),
     module("Machinery/Patterns"),
     module(
-        "Machinery/JQ", imports: ["API", "Encoding", "Patterns", "Simulation"], embedsFiles: true),
+        "Machinery/JQ", imports: ["API", "CStandard", "Encoding", "Patterns", "Simulation"],
+        embedsFiles: true),
     module("Machinery/Editors", imports: ["Encoding", "Patterns"]),
     module("Machinery/GoCommandLine", imports: ["Encoding", "Simulation"]),
     module(
@@ -172,7 +175,7 @@ let controlPlane: [Target] = [
     module("ControlPlane/SQLite", imports: ["CSQLite", "Simulation"]),
     module(
         "ControlPlane/Etcd",
-        imports: ["CSQLite", "Digests", "Encoding", "Raft", "SQLite", "Simulation"]),
+        imports: ["CSQLite", "Digests", "Encoding", "Raft", "SQLite", "Simulation", "UserFiles"]),
     module("ControlPlane/Kinds", imports: ["API", "CEL", "Encoding", "PKI", "Simulation"]),
     module(
         "ControlPlane/APIServer",
@@ -183,7 +186,7 @@ let controlPlane: [Target] = [
         imports: ["API", "Client", "Digests", "Encoding", "Simulation"]),
     module(
         "ControlPlane/Scheduler",
-        imports: ["API", "CEL", "Client", "Encoding", "Simulation"],
+        imports: ["API", "CEL", "CStandard", "Client", "Encoding", "Simulation"],
         embedsFiles: true),
 ]
 
@@ -193,8 +196,8 @@ let node: [Target] = [
     module(
         "Node/Userland",
         imports: [
-            "API", "Digests", "Editors", "Encoding", "Machine", "PKI", "Patterns", "PodNetwork",
-            "Simulation",
+            "API", "CStandard", "Digests", "Editors", "Encoding", "Machine", "PKI", "Patterns",
+            "PodNetwork", "Simulation",
         ]),
     module(
         "Node/ContainerRuntime",
@@ -238,7 +241,7 @@ let addOns: [Target] = [
     module(
         "AddOns/AddOnSupport",
         imports: ["API", "Client", "Encoding", "Machine", "PodNetwork", "Simulation", "Userland"]),
-    module("AddOns/PromQL", imports: ["API", "Encoding", "Simulation"]),
+    module("AddOns/PromQL", imports: ["API", "CStandard", "Encoding", "Simulation"]),
     module(
         "AddOns/Ingress",
         imports: [
@@ -287,8 +290,8 @@ let tools: [Target] = [
     module(
         "Tools/Kubectl",
         imports: [
-            "API", "Client", "Digests", "Encoding", "GoCommandLine", "PKI", "Simulation",
-            "Template",
+            "API", "CStandard", "Client", "Digests", "Encoding", "GoCommandLine", "PKI",
+            "Simulation", "Template",
         ],
         embedsFiles: true),
     module("Tools/Etcdctl", imports: ["Encoding", "Etcd", "GoCommandLine", "Simulation"]),
@@ -322,9 +325,8 @@ let tools: [Target] = [
 
 let world: [Target] = [
     systemLibrary("World/Platform/CPlatform"),
-    module("World/Platform", imports: ["CPlatform"], exclude: ["CPlatform"]),
+    module("World/Platform", imports: ["CPlatform", "UserFiles"], exclude: ["CPlatform"]),
     systemLibrary("World/CArchive", debianPackages: "libarchive-dev"),
-    module("World/UserFiles", imports: ["CArchive", "Platform"]),
     module(
         "World/Cluster",
         imports: [
@@ -336,7 +338,8 @@ let world: [Target] = [
             "Simulation", "Storage", "UserFiles", "Userland",
         ],
         embedsFiles: true),
-    module("World/Forking", imports: ["Platform"]),
+    module("World/Forking", imports: ["Platform", "UserFiles"]),
+    module("World/Linux", imports: ["CArchive", "Forking", "Platform", "UserFiles"]),
     module("World/Transcript", imports: ["Encoding"]),
     module("World/Phrases", imports: ["Encoding"]),
     module(
@@ -350,8 +353,8 @@ let world: [Target] = [
         "World/Races",
         imports: [
             "API", "APIServer", "Client", "Cluster", "ContainerRuntime", "ControllerManager",
-            "Encoding", "Etcd", "Forking", "JQ", "Machine", "PKI", "Phrases", "Scheduler",
-            "Simulation",
+            "Encoding", "Etcd", "JQ", "Machine", "PKI", "Phrases", "Scheduler", "Simulation",
+            "UserFiles",
         ]),
     module(
         "World/Scenes",
@@ -364,9 +367,8 @@ let world: [Target] = [
         "World/Session",
         imports: [
             "API", "APIServer", "AddOnSupport", "Client", "Cluster", "ContainerRuntime",
-            "Diagnosis", "Digests", "Encoding", "Etcd", "Forking", "Machine", "Phrases",
-            "PodNetwork", "Proxy", "Races", "Scenes", "Simulation", "Transcript", "UserFiles",
-            "Userland",
+            "Diagnosis", "Digests", "Encoding", "Etcd", "Machine", "Phrases", "PodNetwork", "Proxy",
+            "Races", "Scenes", "Simulation", "Transcript", "UserFiles", "Userland",
         ]),
 ]
 
@@ -377,8 +379,8 @@ let teaching: [Target] = [
     module(
         "Teaching/Labs",
         imports: [
-            "API", "CMarkGFM", "Cluster", "Digests", "Drills", "Encoding", "Phrases", "Scenes",
-            "Session", "Simulation", "Transcript", "UserFiles", "Userland",
+            "API", "CMarkGFM", "CStandard", "Cluster", "Digests", "Drills", "Encoding", "Phrases",
+            "Scenes", "Session", "Simulation", "Transcript", "UserFiles", "Userland",
         ]),
     module("Teaching/Evidence", imports: ["Labs", "Session", "Simulation"]),
     module(
@@ -410,10 +412,9 @@ let teaching: [Target] = [
     module(
         "Teaching/LabPrompt",
         imports: [
-            "API", "Cluster", "Diagnosis", "Digests", "Drills", "Encoding", "Evidence", "Forking",
-            "Labs", "Machine", "Phrases", "Practice", "Races", "SavedWork", "Scenes", "Session",
-            "Simulation",
-            "Transcript", "Tutor", "UserFiles", "Userland",
+            "API", "Cluster", "Diagnosis", "Digests", "Drills", "Encoding", "Evidence", "Labs",
+            "Machine", "Phrases", "Practice", "Races", "SavedWork", "Scenes", "Session",
+            "Simulation", "Transcript", "Tutor", "UserFiles", "Userland",
         ]),
     module(
         "Teaching/PageData",
@@ -434,8 +435,8 @@ let teaching: [Target] = [
         "Teaching/Grading",
         imports: [
             "API", "Cluster", "Digests", "Drills", "Encoding", "Evidence", "Forking", "Judging",
-            "LabPrompt", "Labs", "Phrases", "Platform", "SavedWork", "Session", "Simulation",
-            "Transcript", "Tutor", "UserFiles", csv,
+            "LabPrompt", "Labs", "Linux", "Phrases", "Platform", "SavedWork", "Session",
+            "Simulation", "Transcript", "Tutor", "UserFiles", csv,
         ]),
     module(
         "Teaching/Migration",
@@ -448,14 +449,15 @@ let teaching: [Target] = [
         "Teaching/Authoring",
         imports: [
             "API", "Cluster", "Drills", "Encoding", "Evidence", "Forking", "Judging", "LabPrompt",
-            "Labs", "Machine", "Phrases", "Races", "Scenes", "Session", "Simulation", "Transcript",
-            "Tutor",
+            "Labs", "Linux", "Machine", "Phrases", "Races", "Scenes", "Session", "Simulation",
+            "Transcript", "Tutor", "UserFiles",
         ]),
     module(
         "Teaching/WhatIf",
         imports: [
-            "API", "Cluster", "ContainerRuntime", "Diagnosis", "Encoding", "Forking", "Machine",
-            "Phrases", "PodNetwork", "Scenes", "Session", "Simulation", "UserFiles", "Userland",
+            "API", "Cluster", "ContainerRuntime", "Diagnosis", "Encoding", "Forking", "Linux",
+            "Machine", "Phrases", "PodNetwork", "Scenes", "Session", "Simulation", "UserFiles",
+            "Userland",
         ]),
 ]
 
@@ -463,8 +465,8 @@ let workbench: [Target] = [
     module(
         "Workbench/Gateway",
         imports: [
-            "API", "APIServer", "Cluster", "Digests", "Encoding", "Kubeadm", "Kubectl", "PKI",
-            "Platform", "Simulation", "UserFiles", webSocket,
+            "API", "APIServer", "Cluster", "Digests", "Encoding", "Kubeadm", "Kubectl", "Linux",
+            "PKI", "Platform", "Simulation", "UserFiles", webSocket,
         ] + nio),
     module(
         "Workbench/RealKubernetes",
@@ -504,9 +506,10 @@ let workbench: [Target] = [
         "Workbench/Commands",
         imports: [
             "API", "Authoring", "Cluster", "Digests", "Downloads", "Drills", "Encoding", "Evidence",
-            "Grading", "HostTerminal", "Interaction", "Judging", "LabPrompt", "Labs", "Migration", "PageBridge", "PageData", "Phrases", "Platform", "PodNetwork", "Practice", "REPL", "Races", "SavedWork", "Scenes", "Session",
-            "Simulation",
-            "Transcript", "Tutor", "UserFiles", "Userland", "WhatIf", argumentParser,
+            "Grading", "HostTerminal", "Interaction", "Judging", "LabPrompt", "Labs", "Linux", "Migration",
+            "PageBridge", "PageData", "Phrases", "Platform", "PodNetwork", "Practice", "REPL",
+            "Races", "SavedWork", "Scenes", "Session", "Simulation", "Transcript", "Tutor", "UserFiles",
+            "Userland", "WhatIf", argumentParser,
         ],
         resources: [.copy("../../../labs"), .copy("../../../transcripts"), .copy("../../../page")]),
     module(
@@ -550,9 +553,9 @@ let development: [Target] = [
     program(
         "Development/kubarium-dev",
         imports: [
-            "Benchmarks", "Cluster", "Forking", "JumpFuzz", "Labs", "ManifestFuzz", "Migration",
-            "PKI", "Phrases",
-            "Platform", "RaftSimulation", "RequestFuzz", "Simulation", argumentParser,
+            "Benchmarks", "Cluster", "Forking", "JumpFuzz", "Labs", "Linux", "ManifestFuzz",
+            "Migration", "PKI", "Phrases", "Platform", "RaftSimulation", "RequestFuzz",
+            "Simulation", "UserFiles", argumentParser,
         ]),
 ]
 
@@ -561,7 +564,7 @@ let development: [Target] = [
 let allTests: [Target] = [
     testLibrary("EtcdConformance", imports: ["Etcd"]),
     testLibrary("LabTestSupport", imports: ["Grading", "LabPrompt", "Migration", "TestSupport"]),
-    testLibrary("TestSupport", imports: ["Simulation"]),
+    testLibrary("TestSupport", imports: ["Linux", "Simulation", "UserFiles"]),
     tests("APIServerTests", imports: ["APIServer", "RequestFuzz"], exclude: ["testdata"]),
     tests("APITests", imports: ["API"]),
     tests("BenchmarksTests", imports: ["Benchmarks"]),

@@ -2,11 +2,11 @@ import Foundation
 import Platform
 import TestSupport
 import Testing
+import UserFiles
 
 @Suite("A real program with an input and limits", .contained)
 struct PipedProgramTests {
-    private func run(_ script: String, input: [UInt8] = [], seconds: Int = 30) -> PipedProgram.Reply
-    {
+    private func run(_ script: String, input: [UInt8] = [], seconds: Int = 30) -> ProgramReply {
         PipedProgram(["/bin/sh", "-c", script], in: "/usr")
             .ask(input, isLast: true, seconds: seconds, outputLimit: 1 << 20)
     }

@@ -1,14 +1,23 @@
 import Foundation
+import Linux
 import Simulation
 package import Testing
+import UserFiles
 
 /// The trait of every suite: it keeps a test from using up the memory or the threads of the others.
 ///
+/// - The test runs on the real computer, unless it uses a `MemoryComputer`.
 /// - Each simulation that the test has created is shut down when the test ends.
 /// - Fewer tests run at once than Swift has threads. A test that drives a simulation or waits for a
 ///   process blocks its thread. If all threads are blocked, the work that they wait for never runs.
 package struct Contained: SuiteTrait, TestTrait, TestScoping {
     package let isRecursive: Bool
+
+    /// Traits are created before any test's arguments, which may read files already.
+    fileprivate init(isRecursive: Bool) {
+        self.isRecursive = isRecursive
+        ThisComputer.install(LinuxComputer())
+    }
 
     private static let slots = Slots(free: max(1, ProcessInfo.processInfo.activeProcessorCount - 1))
 

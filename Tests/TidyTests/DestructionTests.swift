@@ -9,6 +9,7 @@ struct DestructionTests {
         #"(?<![\w.]|func |case )(unlink|unlinkat|rename|renameat|rmdir|truncate|ftruncate)\("#
         + #"|\.(removeItem|moveItem|replaceItem|createFile)\w*\(|\bO_TRUNC\b"#
         + #"|write\(\s*toFile:|write\(\s*to: (URL|url|file)\b"#
+        + #"|ThisComputer\.current\.(write|remove|move)\("#
 
     /// Files that change only what Kubarium itself has made.
     private static let exceptions = [
@@ -21,19 +22,21 @@ struct DestructionTests {
         "ControlPlane/Etcd/Disk/DataDirectory.swift": "a database's own files",
     ]
 
-    @Test("only UserFiles and the listed exceptions remove or replace real files")
+    @Test("only UserFiles, its Linux side and the listed exceptions remove or replace real files")
     func onlyTheKeeper() throws {
         let calls = try NSRegularExpression(pattern: Self.calls)
         let found = try TidyTests.sources().filter { source in
             // A file that imports no system module cannot make system calls.
             let text = source.lines.joined(separator: "\n")
-            guard text.range(of: "import (Foundation|Glibc)", options: .regularExpression) != nil
+            guard
+                text.range(of: "import (Foundation|Glibc|UserFiles)", options: .regularExpression)
+                    != nil
             else { return false }
             let code = source.lines.map(TidyTests.code).joined(separator: "\n")
             return calls.firstMatch(in: code, range: NSRange(0..<code.utf16.count)) != nil
         }
         let others = found.map { String($0.path.dropFirst("Sources/".count)) }
-            .filter { !$0.hasPrefix("World/UserFiles/") }
+            .filter { !$0.hasPrefix("Machinery/UserFiles/") && !$0.hasPrefix("World/Linux/") }
         #expect(Set(others) == Set(Self.exceptions.keys))
     }
 }

@@ -85,7 +85,7 @@ final class FileKeeperTests {
     @Test("the second folder takes what the first cannot; without one, the file stays")
     func unwritable() throws {
         var keeper = FileKeeper(cause: "", trash: Trash(folders: ["/dev/null/trash"]))
-        #expect(throws: FileProblem.notKept(.system(ENOTDIR))) { try keeper.remove(put("a", "a")) }
+        #expect(throws: FileProblem.notKept(.notAFolder)) { try keeper.remove(put("a", "a")) }
         #expect(text("a") == "a")
         let two = Trash(folders: ["/dev/null/trash", base + "/trash"])
         keeper = FileKeeper(cause: "", trash: two)
@@ -119,6 +119,15 @@ final class FileKeeperTests {
             #expect(throws: FileProblem.self) { try keeper.remove(work.place(name)) }
         }
         #expect(text("link") == "secret" && work.isFolder("folder"))
+    }
+
+    @Test("append makes a private file, adds to its end, and follows no link")
+    func appending() throws {
+        let folder = PrivateFolder(base + "/own")
+        for byte in [1, 2] as [UInt8] { try folder.append([byte], to: "log") }
+        #expect(try folder.place("log").read() == FilePlace.File(contents: [1, 2], mode: 0o600))
+        #expect(symlink("log", folder.path + "/link") == 0)
+        #expect(throws: FileProblem.linkInTheWay) { try folder.append([3], to: "link") }
     }
 
     @Test("files that several threads add at once get different numbers")

@@ -1,8 +1,4 @@
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
+import CStandard
 
 /// `sum`, `topk` and the like.
 enum Aggregation: String, Sendable {

@@ -1,12 +1,7 @@
 import API
+import CStandard
 import Encoding
 import Simulation
-
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
 
 /// The functions of jq that map an input and the values of their arguments to one output.
 struct Builtins {

@@ -1,6 +1,6 @@
 import Crypto
 import Encoding
-import Foundation
+import FoundationEssentials
 import Simulation
 import SwiftASN1
 import X509

@@ -1,6 +1,6 @@
 import Digests
 import Encoding
-import Foundation
+import FoundationEssentials
 package import Simulation
 import SwiftASN1
 import X509

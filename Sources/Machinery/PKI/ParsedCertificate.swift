@@ -1,4 +1,4 @@
-import Foundation
+import FoundationEssentials
 import Simulation
 import SwiftASN1
 import X509

@@ -1,6 +1,6 @@
 import Encoding
 import Crypto
-import Foundation
+import FoundationEssentials
 package import Simulation
 
 /// Signs and checks JSON Web Tokens (RFC 7519) with the cluster's service-account key.

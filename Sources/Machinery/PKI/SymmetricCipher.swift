@@ -1,6 +1,6 @@
 import Crypto
 import CryptoExtras
-import Foundation
+import FoundationEssentials
 
 /// AES with one key. A message is the nonce followed by the ciphertext.
 package struct SymmetricCipher: Sendable {

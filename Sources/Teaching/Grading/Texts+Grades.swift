@@ -1,4 +1,5 @@
 package import Labs
+import Linux
 import Phrases
 import UserFiles
 

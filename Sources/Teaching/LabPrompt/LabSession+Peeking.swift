@@ -1,11 +1,11 @@
 import Cluster
-import Forking
-import Foundation
+import FoundationEssentials
 import Labs
 import Phrases
 import Session
 import Simulation
 import Tutor
+import UserFiles
 
 /// Checks goals on the cluster's state between commands, without adding an entry to the recording.
 ///
@@ -14,7 +14,7 @@ import Tutor
 /// the process has threads and cannot fork, the check runs in the session itself and is recorded.
 extension LabSession {
     /// The processor time that a forked process may use to check all goals of one step.
-    private static let peekLimits = ForkPool.Limits(seconds: 5)
+    private static let peekSeconds = 5
     private static let shortestPause = Duration.seconds(1)
     private static let longestReuse = Duration.seconds(4)
 
@@ -108,9 +108,7 @@ extension LabSession {
     }
 
     private func checkInCopy(_ states: [StateCondition]) -> [ConditionOutcome]? {
-        guard ForkPool.canFork else { return nil }
-        var outcomes: [ConditionOutcome]?
-        ForkPool(limits: Self.peekLimits, width: 1).run(1) { _ in
+        let result = ThisComputer.current.startCopy(seconds: Self.peekSeconds) { _ in
             // Disconnect the terminals in the forked process, so that output of background jobs
             // does not reach the web page.
             for terminal in session.openTerminals { terminal.onShown(nil) }
@@ -122,13 +120,10 @@ extension LabSession {
                 return reason.text(in: texts.language)
             }
             return (try? Array(JSONEncoder().encode(reasons))) ?? []
-        } finished: { _, answer in
-            guard case .bytes(let bytes) = answer else { return }
-            outcomes = (try? JSONDecoder().decode([String?].self, from: Data(bytes)))?.map {
-                $0.map { .differs(Phrase($0)) } ?? .holds
-            }
+        }?.finish()
+        return (try? JSONDecoder().decode([String?].self, from: Data(result ?? [])))?.map {
+            $0.map { .differs(Phrase($0)) } ?? .holds
         }
-        return outcomes
     }
 
     /// Whether enough time has passed for another recorded check of the goals. Each recorded check

@@ -3,6 +3,7 @@ import Phrases
 import Session
 import Transcript
 import Tutor
+import UserFiles
 
 /// Suggests `--workspace` or `--online` to a learner who tries to use a file from the real computer
 /// or from the internet.
@@ -24,13 +25,13 @@ extension LabSession {
     /// Tells the learner if a command could not find a file that exists in the real working
     /// directory, outside the simulation. The note appears once for each file.
     func adviseOnRealFile(after ended: EndedCommand) {
-        guard workspace == nil, host.isTerminal, let exists = environment.hasRealFile,
+        guard workspace == nil, host.isTerminal, environment.isOnOwnComputer,
             let command = ended.command, command.prompt.isHost
         else { return }
         let commandRun = CommandRun(typed: command, output: ended.result.output)
         for case .noSuchFile(let name, _) in ErrorReader(commandRun).reasons {
             let isBelow = !name.hasPrefix("/") && !name.split(separator: "/").contains("..")
-            guard isBelow, exists(name) else { continue }
+            guard isBelow, RealFile(name).exists else { continue }
             let note = texts.fileIsOutside(name)
             if output.isNew(note) { say(note) }
             return

@@ -40,14 +40,13 @@ package struct SessionEnvironment {
     /// A sentence that tells the learner which name and which class word produced the seed. Nil on
     /// a class's server, which keeps the class word secret.
     package var seedNote: String?
-    /// Returns whether a relative path exists in the real working directory. Nil if Kubarium does
-    /// not run on the learner's own computer.
-    package var hasRealFile: ((String) -> Bool)?
+    /// Whether the working directory is the learner's own. False on a class's server.
+    package var isOnOwnComputer = false
     /// Downloads real files from the internet. Nil if Kubarium does not run on the learner's own
     /// computer.
     package var downloads: (any DownloadSource)?
     /// Runs controller programs on the learner's own computer. Nil without `--allow-program`.
-    package var programs: (any ProgramSource)?
+    package var programs: ComputerPrograms?
     /// The options that the learner must give again to continue with the same files and programs.
     package var optionsToContinue: [String] = []
 

@@ -1,6 +1,6 @@
 import Digests
 import Evidence
-import Foundation
+import FoundationEssentials
 package import Labs
 import Session
 package import Tutor

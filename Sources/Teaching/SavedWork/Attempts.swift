@@ -1,7 +1,7 @@
 package import Evidence
 import Labs
 import Encoding
-import Foundation
+import FoundationEssentials
 package import Session
 import UserFiles
 
@@ -141,7 +141,7 @@ package struct Attempts: Sendable {
             furtherFiles[file] == nil ? "\(folder.path)/\(file)" : "attempt \(number) of \(name)"
         do {
             guard let bytes = try furtherFiles[file]?() ?? folder.read(file) else {
-                throw FileProblem.system(ENOENT)
+                throw FileProblem.absent
             }
             let parts = Self.parts(ofSession: bytes)
             guard parts.count == 3, let summary = summary(of: number), summary.kubarium == 1 else {

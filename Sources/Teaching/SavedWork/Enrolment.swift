@@ -1,5 +1,5 @@
 import Encoding
-import Foundation
+import FoundationEssentials
 import Labs
 import Session
 import Tutor

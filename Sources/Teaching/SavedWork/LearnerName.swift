@@ -1,5 +1,5 @@
 import Encoding
-import Foundation
+import UserFiles
 
 /// Finds a learner's name in the name of a file, and compares spellings of a name.
 package enum LearnerName {
@@ -101,7 +101,7 @@ package enum LearnerName {
     }
 
     package static func withoutAccents(_ name: String) -> String {
-        name.decomposedStringWithCanonicalMapping.unicodeScalars
+        ThisComputer.current.decomposed(name).unicodeScalars
             .filter { !(0x300...0x36F).contains($0.value) }.map(String.init).joined()
     }
 

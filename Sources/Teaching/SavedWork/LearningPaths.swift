@@ -1,8 +1,8 @@
 import Encoding
-import Foundation
 package import Labs
 package import Phrases
 package import Tutor
+import UserFiles
 
 /// The learning paths that `labs/paths.txt` recommends. A learning path is a sequence of labs.
 ///
@@ -24,8 +24,8 @@ package struct LearningPaths {
     package init(_ library: LabLibrary, book: ProgressBook = ProgressBook()) {
         self.library = library
         self.book = book
-        let file = FileManager.default.contents(atPath: library.root + "/labs/paths.txt")
-        paths = TextFile.lines(TextFile.lossyText(Array(file ?? Data()))).compactMap { line in
+        let file = try? RealFile(library.root + "/labs/paths.txt").read()
+        paths = TextFile.lines(TextFile.lossyText(file ?? [])).compactMap { line in
             let parts = line.split(separator: "|").map { String($0).trimmed }
             guard parts.count == 3, !line.hasPrefix("#") else { return nil }
             let labs = parts[2].split(separator: " ").flatMap { word in

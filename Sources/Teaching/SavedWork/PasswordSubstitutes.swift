@@ -1,5 +1,5 @@
 import Digests
-import Foundation
+import FoundationEssentials
 import UserFiles
 
 /// Assigns `substitute-1`, `substitute-2` and so on to a learner's passwords.

@@ -1,5 +1,5 @@
 package import Drills
-import Foundation
+import FoundationEssentials
 import Labs
 import UserFiles
 
@@ -113,7 +113,7 @@ extension ProgressStore {
     package func practice() throws(Failure) -> PracticeRecord {
         let bytes: [UInt8]?
         do { bytes = try folder.read(Self.practiceFile) } catch {
-            if error == .system(ENOTDIR) { return PracticeRecord() }
+            if error == .notAFolder { return PracticeRecord() }
             throw Failure(
                 description: "\(folder.path)/\(Self.practiceFile) cannot be read: \(error)")
         }

@@ -1,5 +1,5 @@
 import Drills
-import Foundation
+import FoundationEssentials
 package import Labs
 import Session
 package import Tutor

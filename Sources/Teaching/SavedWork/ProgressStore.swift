@@ -1,7 +1,6 @@
 import Digests
 package import Labs
 import Encoding
-import Foundation
 package import Tutor
 package import UserFiles
 
@@ -39,7 +38,7 @@ package struct ProgressStore: Sendable {
     /// `spareRoot` does not exist yet, or belongs to another user.
     var spare: PrivateFolder? {
         guard let spareRoot, spareRoot.isOwn else { return nil }
-        let digest = Digest.sha256.hex(Array(FilePlace.absolute(folder.path).utf8))
+        let digest = Digest.sha256.hex(Array(RealFile(folder.path).absolutePath.utf8))
         return spareRoot.folder(String(digest.prefix(8)))
     }
 

@@ -47,7 +47,7 @@ package struct ClassCommand: ParsableCommand {
     /// - Throws: A sentence if `--folder` asks for a new class inside a course, or if a class cannot be moved out.
     package func folderOutsideCourse() throws(Failure) -> String {
         let wanted = folder ?? Self.defaultFolder
-        let path = FilePlace.absolute(wanted)
+        let path = RealFile(wanted).absolutePath
         guard let course = Course.root(around: path) else { return wanted }
         // spring/monday/kubarium-class becomes spring-monday-class.
         let names = path.dropFirst(course.count).split(separator: "/").map {

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Authoring
 import Encoding
 import Foundation
 import Labs
@@ -36,7 +37,7 @@ extension CourseCommand {
                 if let fault = try? language.library().readableLabs(of: course).faults.first {
                     throw fault.error
                 }
-                handout = try Handout(of: course, CourseSource(path: source))
+                handout = try Handout(of: course, CourseSource(path: source).files)
             } catch { throw Failure("\(folder): \(error)", code: 1) }
             try write(handout, to: target)
             for entry in course.contents.entries where entry.kind == .scenario {
@@ -70,7 +71,7 @@ extension CourseCommand {
                     TextFile.lossyText(Array($0))
                 }
                 try manager.createDirectory(atPath: path, withIntermediateDirectories: true)
-                guard let target = SafeFolder(path: path) else { throw FileProblem.system(EACCES) }
+                guard let target = SafeFolder(path: path) else { throw FileProblem.denied() }
                 for name in (earlier ?? "").parts(between: "\n", omittingEmpty: true)
                 where !names.contains(name) {
                     try keeper.remove(target.place(name, creating: true))

@@ -76,7 +76,7 @@ struct CourseCommand: ParsableCommand {
                 try FileManager.default.createDirectory(
                     atPath: folder + "/labs", withIntermediateDirectories: true)
                 guard let target = SafeFolder(path: folder) else {
-                    throw FileProblem.system(EACCES)
+                    throw FileProblem.denied()
                 }
                 for (file, text) in [
                     (Course.headFile, "name: \"\(name)\"\ntitle: \"\(name)\"\n"),
@@ -193,7 +193,7 @@ struct CourseCommand: ParsableCommand {
         /// The course's name, derived from `source`. A repository and its archives give the same name.
         private var nameOfSource: String {
             let last =
-                (LabFolder.real(source) ?? source).split { $0 == "/" || $0 == ":" }.last.map(
+                (RealFile(source).realPath ?? source).split { $0 == "/" || $0 == ":" }.last.map(
                     String.init) ?? ""
             let stem = [".git", ".zip", ".tgz", ".gz", ".tar", "-main", "-master"].reduce(last) {
                 $0.droppingSuffix($1)

@@ -7,6 +7,7 @@ import Foundation
 import Grading
 import Judging
 import Labs
+import Linux
 import Migration
 import SavedWork
 import Session

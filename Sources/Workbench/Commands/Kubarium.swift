@@ -1,6 +1,8 @@
 package import ArgumentParser
 import Cluster
+import Linux
 import Session
+import UserFiles
 
 /// The root command of the `kubarium` executable.
 ///
@@ -29,6 +31,7 @@ package struct Kubarium: ParsableCommand {
 
     /// Runs the command line. Without `server`, commands that need it go to `kubarium-server`.
     package static func main(server: (any ServerCommands)?) {
+        ThisComputer.install(LinuxComputer())
         ServerProgram.$linked.withValue(server) { runCommandLine() }
     }
 

@@ -27,8 +27,9 @@ struct OutputFile {
         do {
             let place = try FilePlace(path: path)
             head = try place.head(Self.headBytes)
-            guard place.isInWritableFolder || access(path, W_OK) == 0 else {
-                throw FileProblem.system(EACCES)
+            guard access(RealFile(place.path).parent.path, W_OK) == 0 || access(path, W_OK) == 0
+            else {
+                throw FileProblem.denied()
             }
         } catch { throw Failure("\(path) cannot be written: \(error)", code: 1) }
         guard let head, !head.isEmpty, !isOfKind(TextFile.lossyText(head)) else { return }
@@ -56,7 +57,7 @@ struct OutputFile {
         } catch { throw Failure("\(path) cannot be written: \(error)", code: 1) }
     }
 
-    var isStream: Bool { FilePlace.isStream(path) }
+    var isStream: Bool { RealFile(path).isStream }
 
     private func isOfKind(_ head: String) -> Bool {
         let head = head.drop(while: \.isWhitespace)

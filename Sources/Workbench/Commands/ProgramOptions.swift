@@ -1,4 +1,5 @@
 import ArgumentParser
+import HostTerminal
 import Session
 
 /// Which programs of the learner's computer the word `controller` may run.
@@ -17,6 +18,10 @@ struct ProgramOptions: ParsableArguments {
         guard let workspace else {
             throw Failure("--allow-program needs the program's folder, as in: --workspace .")
         }
-        return try ComputerPrograms(allowing: allowProgram, in: workspace)
+        do {
+            return try ComputerPrograms(allowing: allowProgram, in: workspace) {
+                KeyboardSignals.hasInterrupt
+            }
+        } catch { throw Failure(error.description) }
     }
 }

@@ -89,7 +89,7 @@ struct RestoreCommand: ParsableCommand {
         {
             found = all.filter { first <= $0.number && $0.number <= last }
         } else {
-            let path = FilePlace.absolute(word)
+            let path = RealFile(word).absolutePath
             let folder = path == "/" ? path : path + "/"
             found =
                 all.last { $0.path == path }.map { [$0] }

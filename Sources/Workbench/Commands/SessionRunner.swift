@@ -204,7 +204,7 @@ struct SessionRunner {
         environment.trash = isInClass ? nil : .standard
         if isTerminal { environment.startFolder = try? Workspace(path: ".") }
         if !isSeat {
-            environment.hasRealFile = { FileManager.default.fileExists(atPath: $0) }
+            environment.isOnOwnComputer = true
             environment.downloads = try downloads?.source(state: kept.state)
             environment.programs = try programs?.source(in: environment.workspace)
             environment.optionsToContinue =

@@ -176,7 +176,7 @@ struct SubmitCommand: ParsableCommand {
         }
         print(texts.handIn(outcome.path))
         // If the proof goes to a device or a pipe, print the notes to standard error.
-        let isStream = FilePlace.isStream(outcome.path)
+        let isStream = RealFile(outcome.path).isStream
         for note in outcome.notes { isStream ? StandardError.write(note + "\n") : print(note) }
     }
 }

@@ -1,5 +1,6 @@
 import Encoding
 import Foundation
+import Linux
 import Phrases
 import UserFiles
 
@@ -12,7 +13,7 @@ enum UserFile {
     ///
     /// - Throws: If the file cannot be read, has more than `limit` bytes, or is not UTF-8.
     static func text(
-        _ path: String, limit: Int = InputFile.mostBytes,
+        _ path: String, limit: Int = RealFile.mostBytes,
         in language: Language = LanguageOptions.ofLocale
     ) throws(Failure) -> String {
         let bytes = try bytes(path, limit: limit, in: language)
@@ -25,12 +26,12 @@ enum UserFile {
     ///
     /// - Throws: If the file cannot be read, or has more than `limit` bytes.
     static func bytes(
-        _ path: String, limit: Int = InputFile.mostBytes,
+        _ path: String, limit: Int = RealFile.mostBytes,
         in language: Language = LanguageOptions.ofLocale
     ) throws(Failure) -> [UInt8] {
         do throws(FileProblem) {
-            if path == "-" { return try InputFile.read(descriptor: STDIN_FILENO, limit: limit) }
-            return try InputFile.read(path, limit: limit)
+            if path == "-" { return try LinuxComputer.read(descriptor: STDIN_FILENO, limit: limit) }
+            return try RealFile(path).read(limit: limit)
         } catch {
             guard error == .tooBig else { throw Failure("\(path) cannot be read") }
             throw Failure(

@@ -47,7 +47,7 @@ package struct RealFileSource: DownloadSource {
     private func mirrored(_ name: String) throws(DownloadProblem) -> [UInt8]? {
         guard let mirror, SafeFolder.isInside(name), !mirror.isFolder(name) else { return nil }
         do { return try mirror.place(name).read(limit: Defaults.downloadBytes)?.contents } catch {
-            if error.isAbsence { return nil }
+            if error == .absent { return nil }
             throw .failed(
                 Phrase(
                     "The mirror's \(name) cannot be read: \(error).", "无法读取镜像目录中的 \(name)：\(error)。"

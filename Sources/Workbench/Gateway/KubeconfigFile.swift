@@ -110,7 +110,7 @@ struct KubeconfigFile {
         // A special file, such as /dev/stdout, is only written, never read.
         guard PrivateFile.isRegular(path) else { return nil }
         let bytes: [UInt8]
-        do { bytes = try InputFile.read(path) } catch {
+        do { bytes = try RealFile(path).read() } catch {
             throw GatewayError("cannot read the kubeconfig \(path): \(error)")
         }
         guard let text = TextFile.decode(bytes) else {

@@ -1,4 +1,5 @@
 import Foundation
+import Linux
 import UserFiles
 
 /// Writes files that contain a private key, so that only their owner can read them.
@@ -11,7 +12,7 @@ package enum PrivateFile {
     /// - Throws: If the file cannot be written.
     package static func write(_ text: String, to path: String, what: String) throws(GatewayError) {
         do throws(FileProblem) {
-            guard !isRegular(path) || access(path, W_OK) == 0 else { throw .system(errno) }
+            guard !isRegular(path) || access(path, W_OK) == 0 else { throw .last }
             try FileKeeper.write(
                 Array(text.utf8), toPath: path, mode: 0o600, cause: "kubarium, writing \(what)")
         } catch { throw GatewayError("cannot write \(what) \(path): \(error)") }
@@ -19,8 +20,7 @@ package enum PrivateFile {
 
     /// Whether `path` leads to a file, and not to a folder, a device or nothing.
     static func isRegular(_ path: String) -> Bool {
-        var status = stat()
-        return stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFREG
+        RealFile(path).status?.kind == .file
     }
 }
 

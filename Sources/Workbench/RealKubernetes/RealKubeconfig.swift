@@ -155,7 +155,7 @@ package struct RealKubeconfig: Sendable {
     }
 
     static func read(_ path: String) throws(ClusterError) -> [UInt8] {
-        do { return try InputFile.read(path) } catch {
+        do { return try RealFile(path).read() } catch {
             throw ClusterError("cannot read \(path): \(error)")
         }
     }

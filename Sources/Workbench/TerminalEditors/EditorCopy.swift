@@ -39,9 +39,10 @@ final class EditorCopy {
         let before = seen
         seen = [:]
         for file in savedFiles {
-            guard let version = (try? folder.place(file))?.version else { continue }
+            guard let status = (try? folder.place(file))?.status else { continue }
+            let version = status.version
             seen[file] = version
-            guard version == before[file], version != taken[file], version.isSettled else {
+            guard version == before[file], version != taken[file], status.isSettled else {
                 continue
             }
             taken[file] = version

@@ -168,8 +168,8 @@ struct RealFiles: EtcdctlFiles {
 
     func read(_ path: String) throws(EtcdctlFileError) -> [UInt8] {
         // A device has no size to check, so it gets the usual limit.
-        let limit = FilePlace.isStream(path) ? InputFile.mostBytes : Self.mostSnapshotBytes
-        do { return try InputFile.read(path, limit: limit) } catch {
+        let limit = RealFile(path).isStream ? RealFile.mostBytes : Self.mostSnapshotBytes
+        do { return try RealFile(path).read(limit: limit) } catch {
             throw EtcdctlFileError(reason: error.description)
         }
     }

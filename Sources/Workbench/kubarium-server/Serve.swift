@@ -80,7 +80,7 @@ extension ServeCommand {
     private func tokens() throws(Failure) -> String? {
         guard let tokenAuthFile else { return nil }
         let bytes: [UInt8]
-        do { bytes = try InputFile.read(tokenAuthFile) } catch {
+        do { bytes = try RealFile(tokenAuthFile).read() } catch {
             throw Failure("cannot read \(tokenAuthFile): \(error)", code: 1)
         }
         do { return try TextFile.text(bytes, named: tokenAuthFile) } catch {

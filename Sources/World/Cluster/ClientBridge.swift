@@ -14,6 +14,8 @@ import Simulation
 package protocol ClientBridge: Sendable {
     /// The next input from a client; nil if no input is waiting.
     func nextInput() -> ClientInput?
+    /// Lets `duration` of real time pass, in which clients can send more.
+    func pause(for duration: Duration)
     /// Never blocks. Output for a call that has ended is dropped.
     func send(_ output: CallOutput, to call: Int)
     /// Ends the calls up to `last` after their cluster has shut down. A watch receives `status` first.

@@ -1,5 +1,6 @@
 import Foundation
 import Platform
+package import UserFiles
 
 /// Runs jobs in forked processes, so that a job cannot harm other jobs or the caller.
 ///
@@ -35,12 +36,24 @@ package struct ForkPool {
         case crashed(Int32)
     }
 
-    /// A job that runs concurrently with the caller. The job ends if the caller's process ends.
-    package struct BackgroundJob {
-        fileprivate let child: Child
+    /// A job that runs beside the caller.
+    private struct Copy: ProcessCopy {
+        let pool: ForkPool
+        let child: Child
+        let line: ParentLine
+
+        func finish(within patience: Duration?, answering answer: ([UInt8]) -> [UInt8]) -> [UInt8]?
+        {
+            var children = [child]
+            if let patience { children[0].deadline = pool.clock.now + patience }
+            while children[0].descriptor >= 0 {
+                if pool.wait(&children, orFor: line.descriptor) { line.serve(with: answer) }
+            }
+            return if case .bytes(let bytes) = pool.reap(children[0]) { bytes } else { nil }
+        }
     }
 
-    fileprivate struct Child {
+    private struct Child {
         var job: Int
         var process: pid_t
         var descriptor: Int32
@@ -86,42 +99,16 @@ package struct ForkPool {
         }
     }
 
-    /// Runs one job, and answers what the job asks on `line` meanwhile. Ctrl-C does not end the job.
-    package func run(
-        line: ParentLine, answering answer: ([UInt8]) -> [UInt8], work: () -> [UInt8]
-    ) -> Answer {
+    /// Starts `work`, and returns at once; nil if no process can be started. Ctrl-C and Ctrl-Z do not affect the job.
+    package func begin(_ work: (_ ask: @escaping ProcessCopy.Ask) -> [UInt8]) -> (any ProcessCopy)?
+    {
         let memory = UInt(ProcessReport.own.addressSpaceBytes) + limits.memory
-        let started = start(0, memory: memory) { _ in
-            signal(SIGINT, SIG_IGN)
-            return work()
-        }
-        guard let started else { return .crashed(0) }
-        var children = [started]
-        while children[0].descriptor >= 0 {
-            if wait(&children, orFor: line.descriptor) { line.serve(with: answer) }
-        }
-        return reap(children[0])
-    }
-
-    /// Starts `work`, and returns at once. Ctrl-C and Ctrl-Z do not affect the job.
-    ///
-    /// - Returns: The job, which the caller passes to `finish` once; nil if no process can be started.
-    package func begin(_ work: () -> Void) -> BackgroundJob? {
-        let memory = UInt(ProcessReport.own.addressSpaceBytes) + limits.memory
+        let line = ParentLine()
         let started = start(0, memory: memory) { _ in
             for number in [SIGINT, SIGTSTP] { signal(number, SIG_IGN) }
-            work()
-            return []
+            return work { line.ask($0) }
         }
-        return started.map { BackgroundJob(child: $0) }
-    }
-
-    /// Waits until `job` has ended, and kills it if that takes longer than `patience`.
-    package func finish(_ job: BackgroundJob, within patience: Duration) {
-        var children = [job.child]
-        children[0].deadline = clock.now + patience
-        while children[0].descriptor >= 0 { wait(&children) }
-        _ = reap(children[0])
+        return started.map { Copy(pool: self, child: $0, line: line) }
     }
 
     /// `memory` is the address space that the copy may have. Unit: bytes.

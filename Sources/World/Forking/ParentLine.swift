@@ -1,9 +1,7 @@
 import Foundation
 
-/// Lets one forked copy at a time ask its parent for something that only the parent may do.
-///
-/// Create the line before the fork, and pass it to ``ForkPool/run(line:answering:work:)``.
-package final class ParentLine: Sendable {
+/// Lets a forked copy ask its parent for something that only the parent may do.
+final class ParentLine: Sendable {
     private let questions = Pipe()
     private let answers = Pipe()
 
@@ -12,7 +10,7 @@ package final class ParentLine: Sendable {
     /// A pipe that is ready for writing takes this many bytes without blocking.
     private static let chunk = 512
 
-    package init() {
+    init() {
         for pipe in [questions, answers] {
             _ = fcntl(pipe.fileHandleForReading.fileDescriptor, F_SETFD, FD_CLOEXEC)
             _ = fcntl(pipe.fileHandleForWriting.fileDescriptor, F_SETFD, FD_CLOEXEC)
@@ -20,7 +18,7 @@ package final class ParentLine: Sendable {
     }
 
     /// Sends `question` from the copy, and waits for the parent's answer.
-    package func ask(_ question: [UInt8]) -> [UInt8]? {
+    func ask(_ question: [UInt8]) -> [UInt8]? {
         send(question, through: questions, timeout: -1)
         return receive(from: answers, timeout: -1)
     }

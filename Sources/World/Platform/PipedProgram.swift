@@ -1,26 +1,11 @@
 import Foundation
+package import UserFiles
 
-/// A real program that reads inputs and prints answers, within limits.
+/// A child process that reads inputs from a pipe, and prints answers within limits.
 ///
 /// The caller's thread waits for each answer. When the program ends, the processes that it has started are killed.
-package final class PipedProgram {
-    /// How the wait for an answer has ended.
-    package enum Ending: Equatable {
-        /// The program has printed a line, and goes on running.
-        case answered
-        /// The exit code as a shell reports it: 126 or 127 if the program cannot start, and 128 + N after the signal N.
-        case exited(Int32)
-        case timedOut
-        case printedTooMuch
-        case interrupted
-    }
-
-    /// What the program has printed for one input.
-    package struct Reply {
-        package var output: [UInt8] = []
-        package var errors: [UInt8] = []
-        package var ending = Ending.exited(126)
-    }
+package final class PipedProgram: RunningProgram {
+    private typealias Ending = ProgramReply.Ending
 
     /// How long the children of a program that has ended may go on printing, as `tee` does for a script.
     private static let childrenGrace = DispatchTimeInterval.milliseconds(100)
@@ -44,17 +29,11 @@ package final class PipedProgram {
 
     deinit { end() }
 
-    /// Writes `input`, and waits for the answer. The program ends unless the reply's ending is `answered`.
-    ///
-    /// - Parameters:
-    ///   - isLast: Whether to close the program's input, and wait for its end. Otherwise one line is the answer.
-    ///   - outputLimit: How many bytes the program may print to each of its two streams.
-    ///   - isInterrupted: Returns whether Ctrl-C has been pressed.
     package func ask(
         _ input: [UInt8], isLast: Bool, seconds: Int, outputLimit: Int,
         isInterrupted: () -> Bool = { false }
-    ) -> Reply {
-        guard id != nil else { return Reply() }
+    ) -> ProgramReply {
+        guard id != nil else { return ProgramReply(.exited(126)) }
         let start = DispatchTime.now()
         streams.send(input, closes: isLast)
 
@@ -81,7 +60,7 @@ package final class PipedProgram {
             if reasonToStop() == .printedTooMuch { ending = .printedTooMuch }
         }
         if ending != .answered { end() }
-        return Reply(output: streams.output, errors: streams.errors, ending: ending ?? .interrupted)
+        return ProgramReply(ending ?? .interrupted, output: streams.output, errors: streams.errors)
     }
 
     private func end() {

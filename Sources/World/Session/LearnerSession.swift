@@ -1,5 +1,4 @@
 import Diagnosis
-import Foundation
 package import Cluster
 import Etcd
 package import Machine
@@ -335,7 +334,7 @@ package final class LearnerSession {
                 dropNextInput()
                 feed(entry.input, to: "")
             } else if let dispatcher {
-                usleep(UInt32(Defaults.bridgePoll.nanoseconds / 1000))
+                dispatcher.bridge.pause(for: Defaults.bridgePoll)
                 simulation.advance(
                     to: min(simulation.now.advanced(by: Defaults.bridgePoll), end), until: isDone)
                 dispatcher.serve(self) { isDone() || simulation.now >= end }

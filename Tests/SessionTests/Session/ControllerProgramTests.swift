@@ -3,6 +3,7 @@ import Races
 import Simulation
 import TestSupport
 import Testing
+import UserFiles
 
 @testable import Session
 
@@ -16,9 +17,18 @@ struct ControllerProgramTests {
 
     private let session: LearnerSession
     private let console: SessionConsole
+    /// A computer whose programs bind the pod `web`.
+    private let computer: MemoryComputer
+    private let runs = Locked(0)
 
     init() throws {
-        session = try LearnerSession(.init(simulation: Simulation(seed: 3)))
+        computer = MemoryComputer { [runs] _ in
+            runs.withLock { $0 += 1 }
+            let binding =
+                #"{"kind": "Binding", "metadata": {"name": "web"}, "target": {"name": "server5-node1"}}"#
+            return Array(#"{"writes": [{"create": \#(binding)}]}"#.utf8)
+        }
+        session = try computer.run { try LearnerSession(.init(simulation: Simulation(seed: 3))) }
         console = SessionConsole(session)
     }
 
@@ -154,31 +164,23 @@ struct ControllerProgramTests {
                 "always watches pods"))
     }
 
-    /// A computer whose program `own.py` binds the pod `web`.
-    private final class Computer: ProgramSource {
-        var runs = 0
-
-        func version(of name: String) -> String? { name == "own.py" ? "1" : nil }
-
-        func isAlive(_ name: String) -> Bool { false }
-
-        func endRuns() {}
-
-        func run(_ name: String, input: [UInt8]) -> ProgramAnswer? {
-            runs += 1
-            let binding =
-                #"{"kind": "Binding", "metadata": {"name": "web"}, "target": {"name": "server5-node1"}}"#
-            return ProgramAnswer(output: Array(#"{"writes": [{"create": \#(binding)}]}"#.utf8))
+    /// Allows the real program `own.py`, and runs `body` on the computer that has it.
+    private func withRealProgram(_ body: () -> Void) throws {
+        try computer.run {
+            try PrivateFolder("/work").write(Array("#!python3".utf8), to: "own.py")
+            session.programs.use(
+                try ComputerPrograms(allowing: ["own.py"], in: Workspace(path: "/work")) { false })
+            body()
         }
     }
 
     @Test("a replay has the answers of a real program, without the program")
     func replay() throws {
-        let computer = Computer()
-        session.programs.use(computer)
-        console.type("controller scheduler own.py; kubectl run web --image=nginx")
-        #expect(console.type(Self.nodeOfWeb) == ["server5-node1"])
-        #expect(computer.runs == 1)
+        try withRealProgram {
+            console.type("controller scheduler own.py; kubectl run web --image=nginx")
+            #expect(console.type(Self.nodeOfWeb) == ["server5-node1"])
+        }
+        #expect(runs.withLock { $0 } == 1)
 
         let text = RecordingText(SessionRecording(seed: 3, entries: session.inputLog)).rendered
         let copy = try LearnerSession(.init(simulation: Simulation(seed: 3)))
@@ -188,18 +190,19 @@ struct ControllerProgramTests {
     }
 
     @Test("a real program runs only if it is allowed, and not for a course")
-    func permission() {
+    func permission() throws {
         #expect(
             console.type("controller scheduler own.py").joined().contains(
                 "kubarium --workspace . --allow-program ."))
-        let computer = Computer()
-        session.programs.use(computer)
-        #expect(console.type("controller scheduler other.py").joined().contains("--allow-program"))
-        let refusal = HiddenScript(text: "controller scheduler /root/own.py").run(in: session)
-        #expect(refusal?.contains("only a command that you type") == true)
-        session.feed(.courseTypes(true), to: "")
-        #expect(console.type("controller scheduler own.py").joined().contains("that you type"))
-        console.type("kubectl run web --image=nginx")
-        #expect(computer.runs == 0)
+        try withRealProgram {
+            #expect(
+                console.type("controller scheduler other.py").joined().contains("--allow-program"))
+            let refusal = HiddenScript(text: "controller scheduler /root/own.py").run(in: session)
+            #expect(refusal?.contains("only a command that you type") == true)
+            session.feed(.courseTypes(true), to: "")
+            #expect(console.type("controller scheduler own.py").joined().contains("that you type"))
+            console.type("kubectl run web --image=nginx")
+        }
+        #expect(runs.withLock { $0 } == 0)
     }
 }

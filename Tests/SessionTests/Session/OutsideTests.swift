@@ -2,6 +2,7 @@ import Encoding
 import API
 import APIServer
 import Cluster
+import Foundation
 import Simulation
 import TestSupport
 import Testing
@@ -45,6 +46,7 @@ private final class TestBridge: ClientBridge {
     func nextInput() -> ClientInput? {
         state.withLock { $0.inputs.isEmpty ? nil : $0.inputs.removeFirst() }
     }
+    func pause(for duration: Duration) { usleep(UInt32(duration.nanoseconds / 1000)) }
     func send(_ output: CallOutput, to call: Int) {
         state.withLock { $0.outputs[call, default: []].append(output) }
     }

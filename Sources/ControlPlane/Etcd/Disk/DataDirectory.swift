@@ -1,11 +1,6 @@
 import CSQLite
 import SQLite
-
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
+import UserFiles
 
 /// A directory with one SQLite database in it, and the mark of what was acknowledged.
 ///
@@ -56,7 +51,7 @@ final class DataDirectory: Sendable {
             } else if try mark.read() != nil {
                 throw EtcdError.disk("no etcd.db")
             } else {
-                try Self.create(file, in: path, kind, fill)
+                try Self.create(file, kind, fill)
             }
             database = try Self.openWithLog(file, maximumPages: kind.maximumPages)
         } catch {
@@ -94,7 +89,9 @@ final class DataDirectory: Sendable {
 
     /// Makes the files private to their owner: SQLite makes them readable by all.
     private func restrictFiles() {
-        for name in Self.fileNames { chmod("\(path)/\(name)", 0o600) }
+        for name in Self.fileNames {
+            ThisComputer.current.setMode(of: "\(path)/\(name)", to: 0o600)
+        }
     }
 
     /// Runs `body` atomically as the commit `number`, and records that number in the mark.
@@ -158,17 +155,15 @@ final class DataDirectory: Sendable {
     /// Builds the database under a temporary name and renames it when it is complete. An empty
     /// `etcd.db` therefore always indicates damage.
     private static func create(
-        _ file: String, in directory: String, _ kind: Kind,
+        _ file: String, _ kind: Kind,
         _ fill: (SQLiteConnection) throws -> Void
     ) throws {
         let draft = file + ".new"
-        func removeDraft() { for suffix in ["", "-wal", "-journal"] { unlink(draft + suffix) } }
+        func removeDraft() { remove(["", "-wal", "-journal"].map { draft + $0 }) }
         removeDraft()
         defer { removeDraft() }
         // SQLite treats an empty file as a new database, and gives its log the same permissions.
-        let descriptor = open(draft, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
-        guard descriptor >= 0 else { throw SystemError(code: errno, path: draft) }
-        closeDescriptor(descriptor)
+        try ThisComputer.current.write([], to: RealFile(draft), as: .new, mode: 0o600)
         let database = try SQLiteDatabase(path: draft)
         try database.transaction { connection in
             try connection.run("PRAGMA application_id = \(SQLiteHeader.applicationID)")
@@ -180,20 +175,15 @@ final class DataDirectory: Sendable {
         // changes nothing.
         try database.withConnection { try $0.run(script: "PRAGMA journal_mode = WAL") }
         database.close()
-        guard rename(draft, file) == 0 else { throw SystemError(code: errno, path: file) }
-        try flush(directory: directory)
+        try ThisComputer.current.move(draft, to: file)
     }
 
     /// Removes the files that a failed start created.
     static func removeFiles(in directory: String) {
-        for name in fileNames { unlink("\(directory)/\(name)") }
+        remove(fileNames.map { "\(directory)/\($0)" })
     }
 
-    /// Flushes the directory. A new file name is durable only after that.
-    private static func flush(directory: String) throws {
-        let descriptor = open(directory, O_RDONLY | O_CLOEXEC)
-        guard descriptor >= 0 else { throw SystemError(code: errno, path: directory) }
-        defer { closeDescriptor(descriptor) }
-        guard fsync(descriptor) == 0 else { throw SystemError(code: errno, path: directory) }
+    private static func remove(_ paths: [String]) {
+        for path in paths { try? ThisComputer.current.remove(RealFile(path), as: .file) }
     }
 }

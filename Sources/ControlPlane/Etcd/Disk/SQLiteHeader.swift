@@ -1,8 +1,4 @@
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
+import UserFiles
 
 /// The header fields of a SQLite database that identify the program that wrote it.
 ///
@@ -23,11 +19,7 @@ struct SQLiteHeader {
 
     /// Nil if the file has no SQLite header. SQLite then reports the problem itself.
     init?(of path: String) {
-        let descriptor = open(path, O_RDONLY | O_CLOEXEC)
-        guard descriptor >= 0 else { return nil }
-        defer { closeDescriptor(descriptor) }
-        var bytes = [UInt8](repeating: 0, count: 72)
-        guard pread(descriptor, &bytes, bytes.count, 0) == bytes.count,
+        guard let bytes = try? ThisComputer.current.read(72, of: RealFile(path)), bytes.count == 72,
             bytes.starts(with: Self.magic)
         else { return nil }
         func number(at offset: Int) -> UInt32 {

@@ -1,15 +1,7 @@
 import CSQLite
 import Encoding
 import SQLite
-
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
-
-/// Calls `close`, whose name is shadowed by methods in this module.
-func closeDescriptor(_ descriptor: Int32) { close(descriptor) }
+import UserFiles
 
 /// FNV-1a over the bytes of a row's value.
 func checksum(of bytes: [UInt8]) -> Int64 {
@@ -20,17 +12,15 @@ func checksum(of bytes: [UInt8]) -> Int64 {
 
 // MARK: - Saying what is wrong
 
-/// A failed system call.
-struct SystemError: Error {
-    var code: Int32
-    var path: String
+extension FileProblem {
+    /// The description with a capital letter, as C's `strerror` writes it.
+    var reason: String { description.prefix(1).uppercased() + description.dropFirst() }
 }
 
 func describe(_ error: any Error, in directory: String) -> EtcdError {
     switch error {
     case let error as EtcdError: return error
-    case let error as SystemError:
-        return .disk("etcd: cannot use \(error.path): \(String(cString: strerror(error.code)))")
+    case let error as FileProblem: return .disk("etcd: cannot use \(directory): \(error.reason)")
     case let error as SQLiteError:
         return .disk(sentence(for: error, in: directory))
     default: return .disk("etcd: cannot use the data in \(directory): \(error)")
@@ -61,23 +51,15 @@ private func sentence(for error: SQLiteError, in directory: String) -> String {
 }
 
 /// Unit: bytes; nil if there is no such file.
-func sizeOfFile(_ path: String) -> Int? {
-    var information = stat()
-    return stat(path, &information) == 0 ? Int(information.st_size) : nil
-}
+func sizeOfFile(_ path: String) -> Int? { RealFile(path).status?.size }
 
 /// Makes the directory and those above it, as `mkdir -p`.
 func makeDirectories(_ directory: String) throws(EtcdError) {
-    var path = directory.hasPrefix("/") ? "/" : ""
-    for part in directory.split(separator: "/") {
-        path += part + "/"
-        if mkdir(path, 0o700) != 0, errno != EEXIST {
-            throw .disk("etcd: cannot create \(path): \(String(cString: strerror(errno)))")
-        }
+    do { if !directory.isEmpty { try PrivateFolder(directory).make() } } catch {
+        throw .disk("etcd: cannot create \(directory): \(error.reason)")
     }
-    var information = stat()
     let name = directory.isEmpty ? "an empty path" : directory
-    guard stat(directory, &information) == 0, information.st_mode & S_IFMT == S_IFDIR else {
+    guard RealFile(directory).isFolder else {
         throw .disk("etcd: \(name) is not a directory")
     }
 }

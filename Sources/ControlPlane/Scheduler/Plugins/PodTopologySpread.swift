@@ -1,10 +1,5 @@
 import API
-
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
+import CStandard
 
 /// Spreads matching pods over topology domains: zones, nodes, or the values of any node label.
 ///

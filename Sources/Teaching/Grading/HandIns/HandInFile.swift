@@ -1,6 +1,7 @@
 import Encoding
 import Foundation
 import Labs
+import Linux
 import Platform
 import Session
 import Simulation
@@ -82,7 +83,7 @@ package struct HandInFile: Sendable, Hashable {
         -> [HandInFile]
     {
         let bytes = try HandInText.bytes(
-            at: Array((LabFolder.real(path) ?? path).utf8CString), limit: budget)
+            at: Array((RealFile(path).realPath ?? path).utf8CString), limit: budget)
         guard ZipArchive.isZip(bytes) else { throw .unreadable }
         let name = URL(fileURLWithPath: path).deletingPathExtension().lastPathComponent
         return withoutTopFolder(try unpack(bytes, as: "", budget: &budget), archive: name)

@@ -1,10 +1,11 @@
 import Encoding
 import Foundation
 import Labs
+package import Linux
 import Session
 import Transcript
 import Tutor
-package import UserFiles
+import UserFiles
 
 /// Reads the text of a hand-in, and finds the proofs in it.
 package enum HandInText {
@@ -34,7 +35,7 @@ package enum HandInText {
         var status = stat()
         guard fstat(descriptor, &status) == 0 else { throw .unreadable }
         guard status.st_mode & S_IFMT == S_IFREG else { throw .notRegular }
-        do { return try InputFile.read(descriptor: descriptor, limit: limit) } catch {
+        do { return try LinuxComputer.read(descriptor: descriptor, limit: limit) } catch {
             throw error == .tooBig ? .large(bytes: Int(status.st_size)) : .unreadable
         }
     }

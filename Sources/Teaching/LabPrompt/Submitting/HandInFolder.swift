@@ -83,7 +83,7 @@ package enum HandInFolder {
                 throw LabError(error.description)
             }
         case .current:
-            if FilePlace.isStream(name) { return nil }
+            if RealFile(name).isStream { return nil }
             do { return try FilePlace(path: name) } catch {
                 throw LabError(texts.cannotWrite(name, error))
             }

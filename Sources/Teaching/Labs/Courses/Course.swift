@@ -2,7 +2,7 @@ import Digests
 import Session
 import API
 import Encoding
-import Foundation
+import UserFiles
 
 /// A folder with labs that a teacher has written.
 ///
@@ -51,7 +51,7 @@ package struct Course: Sendable {
     package init(path: String, formats: (any StoredFormats)? = nil) throws(LabError) {
         folder = LabFolder(confinedTo: path, formats: formats)
         var head: Value = [
-            "name": .string(Self.slug(URL(fileURLWithPath: folder.path).lastPathComponent))
+            "name": .string(Self.slug(RealFile(folder.path).name))
         ]
         if folder.has(Self.headFile) {
             let file = folder.path(of: Self.headFile)
@@ -86,8 +86,8 @@ package struct Course: Sendable {
 
     /// Returns the nearest folder at or above `path` that has a `course.yaml`.
     package static func root(around path: String) -> String? {
-        LabLibrary.parents(of: LabFolder.real(path) ?? path).first {
-            FileManager.default.fileExists(atPath: $0 + "/" + headFile)
+        LabLibrary.parents(of: RealFile(path).realPath ?? path).first {
+            RealFile($0 + "/" + headFile).exists
         }
     }
 
@@ -178,7 +178,7 @@ package struct Course: Sendable {
     /// that two scenarios in folders with the same name do not share the learner's progress.
     private var looseSlug: String {
         let title = (try? ScenarioList.json("index.json", in: folder))?.text("title") ?? ""
-        return Self.slug(URL(fileURLWithPath: folder.path).lastPathComponent) + "-"
+        return Self.slug(RealFile(folder.path).name) + "-"
             + Digest.sha256.hex(Array(title.utf8)).prefix(4)
     }
 }

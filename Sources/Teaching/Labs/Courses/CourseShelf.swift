@@ -1,4 +1,4 @@
-import Foundation
+import FoundationEssentials
 package import UserFiles
 
 /// The courses that a user has added with `course add`. Each course is a copy in `courses/`, inside
@@ -38,7 +38,7 @@ package struct CourseShelf: Sendable {
         formats: any StoredFormats, validate: (Course) throws(LabError) -> Void,
         approve: (_ old: Course, _ new: Course) throws(LabError) -> Void
     ) throws(LabError) -> Added {
-        let work = folder.folder(".new-\(getpid())")
+        let work = folder.folder(".new-\(ProcessInfo.processInfo.processIdentifier)")
         defer { work.removeWhole() }
         let draft = work.folder(name)
         func saving(_ body: () throws(FileProblem) -> Void) throws(LabError) {

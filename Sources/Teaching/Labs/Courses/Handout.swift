@@ -11,7 +11,7 @@ package struct Handout {
     static let withheld = "# withheld"
 
     /// - Throws: If a lab's solution cannot be taken out.
-    package init(of course: Course, _ source: CourseSource) throws(LabError) {
+    package init(of course: Course, _ source: [(path: String, bytes: [UInt8])]) throws(LabError) {
         let entries = course.contents.entries
         if let entry = entries.first(where: { $0.kind == .moment }) {
             throw LabError("\(entry.path) has a learner's session; move it out of the course")
@@ -26,8 +26,8 @@ package struct Handout {
         }
         let transcripts = entries.filter { $0.kind == .recorded }.map { $0.path + ".txt" }
         // Leave out backup files such as `lab.md.bak`, because they contain the solutions.
-        let originals = Set(StrayFiles.withoutCopies(source.files.map(\.0)))
-        for (path, bytes) in source.files where originals.contains(path) {
+        let originals = Set(StrayFiles.withoutCopies(source.map(\.0)))
+        for (path, bytes) in source where originals.contains(path) {
             let isOfLab = entries.contains { entry in
                 let name = String(path.trimmingPrefix(entry.path + "/"))
                 return entry.path.isEmpty

@@ -1,5 +1,4 @@
 import Encoding
-import Foundation
 import UserFiles
 
 /// A folder from which labs are read. File names are relative to the folder, and may contain `..`.
@@ -20,7 +19,7 @@ package struct LabFolder: Sendable {
 
     /// Opens a course's folder. No file outside that folder can be read.
     package init(confinedTo path: String, formats: (any StoredFormats)? = nil) {
-        self.path = Self.real(path) ?? path
+        self.path = RealFile(path).realPath ?? path
         self.formats = formats
         isConfined = true
     }
@@ -32,25 +31,16 @@ package struct LabFolder: Sendable {
         formats = nil
     }
 
-    /// `path` without links and `..`; nil if there is no such file.
-    package static func real(_ path: String) -> String? {
-        guard let resolved = realpath(path, nil) else { return nil }
-        defer { free(resolved) }
-        return String(cString: resolved)
-    }
-
     /// The path of the file `name`, for use in messages.
     package func path(of name: String) -> String { name.isEmpty ? path : path + "/" + name }
 
-    package func has(_ name: String) -> Bool {
-        FileManager.default.fileExists(atPath: path(of: name))
-    }
+    package func has(_ name: String) -> Bool { RealFile(path(of: name)).exists }
 
     /// Resolves the links and `..` in `name`.
     ///
     /// - Throws: If the file is missing or outside this folder.
     func resolve(_ name: String) throws(LabError) -> String {
-        guard let real = Self.real(path(of: name)) else {
+        guard let real = RealFile(path(of: name)).realPath else {
             throw LabError("\(path(of: name)) cannot be read")
         }
         guard real == path || real.hasPrefix(path + "/") else {
@@ -62,14 +52,11 @@ package struct LabFolder: Sendable {
     }
 
     package func bytes(_ name: String) throws(LabError) -> [UInt8] {
-        let file = path(of: isConfined ? try resolve(name) : name)
-        var status = stat()
+        let file = RealFile(path(of: isConfined ? try resolve(name) : name))
         do throws(FileProblem) {
             // Reject anything but a regular file, because opening a pipe would block.
-            guard stat(file, &status) == 0, status.st_mode & S_IFMT == S_IFREG else {
-                throw .notAFile
-            }
-            return try InputFile.read(file, limit: Self.mostBytes)
+            guard file.status?.kind == .file else { throw .notAFile }
+            return try file.read(limit: Self.mostBytes)
         } catch {
             let reason =
                 error == .tooBig ? "is larger than \(Self.mostBytes >> 20) MiB" : "cannot be read"

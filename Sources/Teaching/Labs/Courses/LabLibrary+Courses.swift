@@ -1,7 +1,7 @@
 import Session
 import Encoding
-import Foundation
 import Phrases
+import UserFiles
 
 /// Finds and reads the labs of teachers' courses.
 extension LabLibrary {
@@ -14,7 +14,7 @@ extension LabLibrary {
     package var courses: (all: [Course], problems: [LabError]) {
         var all = looseScenario.map { [Course(looseScenario: $0)] } ?? []
         var problems = [LabError]()
-        for path in coursePaths where FileManager.default.fileExists(atPath: path) {
+        for path in coursePaths where RealFile(path).exists {
             do {
                 let course = try course(at: path)
                 if !all.contains(where: { $0.name == course.name }) { all.append(course) }
@@ -24,7 +24,7 @@ extension LabLibrary {
     }
 
     private func course(at path: String) throws(LabError) -> Course {
-        let isAdded = addedCoursePaths.contains { LabFolder.real($0) == LabFolder.real(path) }
+        let isAdded = addedCoursePaths.contains { RealFile($0).realPath == RealFile(path).realPath }
         return try Course(path: path, formats: isAdded ? formats : nil)
     }
 
@@ -121,15 +121,15 @@ extension LabLibrary {
         library: LabLibrary, names: [String], problems: [LabError]
     ) {
         var library = self
-        let real = LabFolder.real(path) ?? path
+        let real = RealFile(path).realPath ?? path
         let course: Course
         if let root = Course.root(around: real)
-            ?? coursePaths.compactMap(LabFolder.real).first(where: {
+            ?? coursePaths.compactMap({ RealFile($0).realPath }).first(where: {
                 (real + "/").hasPrefix($0 + "/")
             })
         {
             course = try self.course(at: root)
-        } else if FileManager.default.fileExists(atPath: real + "/index.json") {
+        } else if RealFile(real + "/index.json").exists {
             course = Course(looseScenario: real)
         } else {
             course = try self.course(at: real)
@@ -139,7 +139,7 @@ extension LabLibrary {
         } else {
             library.coursePaths.insert(course.folder.path, at: 0)
         }
-        if !coursePaths.compactMap(LabFolder.real).contains(course.folder.path) {
+        if !coursePaths.compactMap({ RealFile($0).realPath }).contains(course.folder.path) {
             library.namedFolder = path
         }
         let (entries, problems) = course.contents

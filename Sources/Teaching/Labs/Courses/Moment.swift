@@ -1,7 +1,8 @@
 import Transcript
 import Encoding
-import Foundation
+import FoundationEssentials
 import Session
+import UserFiles
 
 /// An exercise that starts from a point that a teacher has saved from a learner's session.
 ///
@@ -58,7 +59,7 @@ package struct Moment: Codable, Sendable {
             // The step must come from a lab outside this folder. Otherwise a damaged file that
             // refers to itself would cause endless recursion.
             var library = library
-            library.coursePaths.removeAll { LabFolder.real($0) == folder.path }
+            library.coursePaths.removeAll { RealFile($0).realPath == folder.path }
             let source = try library.lab(name)
             guard let index = source.steps.firstIndex(where: { $0.name == stepName }) else {
                 throw LabError("\(lab.file): the lab \(name) has no step \(stepName) any more")

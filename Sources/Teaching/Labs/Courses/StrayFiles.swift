@@ -2,7 +2,7 @@
 ///
 /// Kubarium ignores these files. Otherwise they would be copied to the learner's home folder, and
 /// the lab's version would differ between installations.
-enum StrayFiles {
+package enum StrayFiles {
     /// Python's compiled modules, and the folder data of macOS and Windows.
     private static let names: Set<Substring> = [
         "__pycache__", "__MACOSX", ".DS_Store", "Thumbs.db", "desktop.ini",
@@ -19,7 +19,7 @@ enum StrayFiles {
     private static let copySuffixes = [".bak", ".orig", ".rej", ".save"]
 
     /// Whether `path` is such a file, or lies in such a folder.
-    static func includes(_ path: String) -> Bool {
+    package static func includes(_ path: String) -> Bool {
         path.split(separator: "/").contains { name in
             names.contains(name) || prefixes.contains(where: name.hasPrefix)
                 || suffixes.contains(where: name.hasSuffix)

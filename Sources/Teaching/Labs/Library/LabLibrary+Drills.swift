@@ -1,6 +1,5 @@
 import Encoding
 package import Drills
-import Foundation
 import Phrases
 import UserFiles
 
@@ -25,15 +24,16 @@ extension LabLibrary {
         }
         let application = shared("drills/application.txt")
         let folders = [String(application.dropLast("/application.txt".count)), shared("drills")]
-        if let ownFaults, (try? FileManager.default.contentsOfDirectory(atPath: ownFaults)) == nil {
+        if let ownFaults, RealFile(ownFaults).names == nil {
             throw LabError("KUBARIUM_FAULTS names no folder that can be read: \(ownFaults)")
         }
         var problems: [DrillError] = []
         var seen: Set<String> = []
         func files(below folder: String) -> [DrillFile] {
-            guard seen.insert(URL(fileURLWithPath: folder).resolvingSymlinksInPath().path).inserted
-            else { return [] }
-            let paths = (try? FileManager.default.subpathsOfDirectory(atPath: folder)) ?? []
+            guard let real = SafeFolder(path: folder), seen.insert(real.path).inserted else {
+                return []
+            }
+            let paths = real.entries(limit: .max) { _ in true }.map(\.name)
             return paths.filter { $0.lowercased().hasSuffix(".txt") && !("/" + $0).contains("/.") }
                 .sorted()
                 .compactMap { path in
@@ -50,7 +50,7 @@ extension LabLibrary {
         // application. A teacher's application never uses the built-in files.
         func beside(_ name: String) throws(DrillError) -> DrillFile? {
             let path = "\(folders[0])/\(name).txt"
-            return FileManager.default.fileExists(atPath: path) ? try drillFile(path) : nil
+            return RealFile(path).exists ? try drillFile(path) : nil
         }
         return try explaining { () throws(DrillError) in
             var found = FaultCatalog.Files(shop: try drillFile(application))
@@ -68,7 +68,7 @@ extension LabLibrary {
 
     private func drillFile(_ path: String) throws(DrillError) -> DrillFile {
         let bytes: [UInt8]
-        do { bytes = try InputFile.read(path) } catch {
+        do { bytes = try RealFile(path).read() } catch {
             throw DrillError("\(path) cannot be read: \(error)")
         }
         let text: String

@@ -2,8 +2,8 @@ import Cluster
 import Drills
 package import Phrases
 import Encoding
-import Foundation
 import Transcript
+import UserFiles
 
 /// Finds and reads the labs on disk. A lab has its text in `labs/NN-name/`, and its transcript in
 /// `transcripts/NN-name.txt`.
@@ -46,7 +46,7 @@ package struct LabLibrary: Sendable {
         environment: [String: String] = [:]
     ) {
         self.init(
-            root: URL(fileURLWithPath: looseFile).deletingLastPathComponent().path,
+            root: RealFile(looseFile).parent.absolutePath,
             language: language, formats: formats)
         self.looseFile = looseFile
         versionLog = VersionLog(environment: environment)
@@ -64,15 +64,15 @@ package struct LabLibrary: Sendable {
         workingDirectory: String
     ) throws(LabError) -> LabLibrary {
         func has(_ name: String, _ place: String) -> Bool {
-            FileManager.default.fileExists(atPath: place + "/" + name)
+            RealFile(place + "/" + name).exists
         }
-        let real = URL(fileURLWithPath: executable).resolvingSymlinksInPath().path
+        let real = RealFile(executable).absolutePath
         // Look in the installation's `share` folder, and in the resources folder that SwiftPM
         // creates next to the executable if Kubarium is built as a dependency.
-        let folder = URL(fileURLWithPath: real).deletingLastPathComponent()
+        let folder = RealFile(real).parent
         let installed =
             parents(of: real) + [
-                folder.deletingLastPathComponent().path + "/share/kubarium",
+                folder.parent.path + "/share/kubarium",
                 folder.path + "/kubarium_Commands.resources",
             ]
         let chosen = environment["KUBARIUM_HOME"].flatMap { $0.isEmpty ? nil : [$0] }
@@ -100,7 +100,7 @@ package struct LabLibrary: Sendable {
     /// `home`.
     package func shared(_ name: String) -> String {
         let own = "\(root)/labs/\(name)"
-        return FileManager.default.fileExists(atPath: own) ? own : "\(home)/labs/\(name)"
+        return RealFile(own).exists ? own : "\(home)/labs/\(name)"
     }
 
     static func parents(of path: String) -> [String] {
@@ -116,8 +116,9 @@ package struct LabLibrary: Sendable {
 
     /// The folders of all labs, in the order of their numbers.
     package var names: [String] {
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: root + "/labs")) ?? []
-        return names.filter { $0.first?.isNumber == true && !StrayFiles.includes($0) }.sorted()
+        (RealFile(root + "/labs").names ?? []).filter {
+            $0.first?.isNumber == true && !StrayFiles.includes($0)
+        }
     }
 
     /// Returns the command-line argument that selects `lab`.
@@ -125,7 +126,8 @@ package struct LabLibrary: Sendable {
         guard let namedFolder, let place = lab.course, place.name == courses.all.first?.name else {
             return lab.label
         }
-        return Self.quoted(LabFolder.real(namedFolder) == place.folder ? namedFolder : place.folder)
+        return Self.quoted(
+            RealFile(namedFolder).realPath == place.folder ? namedFolder : place.folder)
     }
 
     static func number(_ name: String) -> Int? { Int(name.prefix { $0.isNumber }) }
@@ -190,7 +192,7 @@ package struct LabLibrary: Sendable {
     private func lab(looseAt path: String) throws(LabError) -> Lab {
         let folder = LabFolder(trusted: root)
         let name = Self.name(ofFile: path)
-        let file = URL(fileURLWithPath: path).lastPathComponent
+        let file = RealFile(path).name
         var lab: Lab
         if folder.isLesson(file) {
             lab = try self.lab(lessonAt: file, in: folder)
@@ -222,20 +224,18 @@ package struct LabLibrary: Sendable {
     /// Interprets the argument `word` as a path, and returns the path of the lab's Markdown file or
     /// transcript. Returns nil if `word` is a number or names no file.
     package static func looseFile(for word: String) -> String? {
-        var isFolder: ObjCBool = false
-        guard Int(word) == nil,
-            FileManager.default.fileExists(atPath: word, isDirectory: &isFolder),
-            !isFolder.boolValue
-        else { return nil }
+        guard Int(word) == nil, RealFile(word).exists, !RealFile(word).isFolder else { return nil }
         guard word.hasSuffix(recordedEnding) else { return word }
         let stem = String(word.dropLast(recordedEnding.count))
-        return [stem, stem + ".txt"].first(where: FileManager.default.fileExists) ?? word
+        return [stem, stem + ".txt"].first { RealFile($0).exists } ?? word
     }
 
     /// Returns the name of the lab in the file at `path`, which is the file's name without its
     /// extension.
     package static func name(ofFile path: String) -> String {
-        URL(fileURLWithPath: path).deletingPathExtension().lastPathComponent
+        let file = RealFile(path)
+        return String(
+            file.name.dropLast(file.nameExtension.isEmpty ? 0 : file.nameExtension.count + 1))
     }
 
     /// Reads a lab that consists of two files in one folder, such as the transcript `hello.txt` and

@@ -1,5 +1,6 @@
+import API
 import Encoding
-import Foundation
+import UserFiles
 
 /// The images that a lab's Markdown refers to, encoded for the web page.
 package struct Pictures: Sendable {
@@ -23,9 +24,9 @@ package struct Pictures: Sendable {
         let nodes = MarkdownNode(parsing: TextFile.lines(markdown)).descendants
         for address in nodes.compactMap(Self.address)
         where urls[address] == nil && !address.contains(":") {
-            let name = head + (address.removingPercentEncoding ?? address)
+            let name = head + (URLQuery.decode(address) ?? address)
             do throws(LabError) {
-                guard let type = Self.types[URL(fileURLWithPath: name).pathExtension.lowercased()]
+                guard let type = Self.types[RealFile(name).nameExtension.lowercased()]
                 else {
                     throw LabError(
                         "\(folder.path(of: name)): a picture is PNG, JPEG, GIF, WebP or SVG")

@@ -1,6 +1,6 @@
 import API
+import CStandard
 import Encoding
-import Foundation
 import Session
 
 /// The files that are copied to a Killercoda scenario's hosts: the files listed in

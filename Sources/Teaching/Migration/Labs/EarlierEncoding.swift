@@ -1,5 +1,5 @@
 import Encoding
-import Foundation
+import FoundationEssentials
 
 /// Reads a text file in the encoding that releases up to 5 would have chosen for it.
 ///

@@ -1,4 +1,4 @@
-import Foundation
+import FoundationEssentials
 import Session
 
 /// The file `progress.json`, which is the same on every machine:

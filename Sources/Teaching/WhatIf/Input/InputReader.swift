@@ -1,6 +1,7 @@
 import API
 import Encoding
 import Foundation
+import Linux
 import Machine
 import Scenes
 import Session
@@ -194,8 +195,8 @@ struct InputReader {
             let limit = Defaults.bytes - bytes
             contents =
                 path == "-"
-                ? try InputFile.read(descriptor: STDIN_FILENO, limit: limit)
-                : try InputFile.read(path, limit: limit)
+                ? try LinuxComputer.read(descriptor: STDIN_FILENO, limit: limit)
+                : try RealFile(path).read(limit: limit)
         } catch {
             if error != .tooBig { throw InputError("\(path) does not exist, or cannot be read") }
         }

@@ -1,11 +1,6 @@
 import API
+import CStandard
 import Encoding
-
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
 
 /// Reads the objects in the files that `-f` names.
 ///

@@ -35,7 +35,7 @@ package struct EtcdCredentials: Sendable {
 
     private static func read(_ path: String) throws(EtcdGRPCError) -> [UInt8]? {
         if path.isEmpty { return nil }
-        do { return try InputFile.read(path) } catch {
+        do { return try RealFile(path).read() } catch {
             // As Go prints it.
             throw EtcdGRPCError("open \(path): \(error)")
         }

@@ -2,6 +2,7 @@ import API
 import APIServer
 import Cluster
 import Encoding
+import Foundation
 import NIOCore
 import Simulation
 import Synchronization
@@ -27,6 +28,8 @@ final class BridgeCalls: ClientBridge {
     // MARK: - On the session's thread
 
     func nextInput() -> ClientInput? { inputs.withLock { $0.popFirst() } }
+
+    func pause(for duration: Duration) { usleep(UInt32(duration.nanoseconds / 1000)) }
 
     func send(_ output: CallOutput, to call: Int) {
         order { [calls] in calls.value.open[call]?.take(output) }

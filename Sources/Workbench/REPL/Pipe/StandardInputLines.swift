@@ -38,9 +38,9 @@ final class StandardInputLines: Sequence, IteratorProtocol {
                 return line
             }
             line += unread
-            guard line.count <= InputFile.mostBytes else {
+            guard line.count <= RealFile.mostBytes else {
                 error =
-                    "standard input: line \(lineNumber + 1) is longer than \(InputFile.mostBytes >> 20) MiB; give one command on each line"
+                    "standard input: line \(lineNumber + 1) is longer than \(RealFile.mostBytes >> 20) MiB; give one command on each line"
                 return nil
             }
             unread = read()[...]

@@ -1,6 +1,5 @@
 import CSQLite
 import Encoding
-import Foundation
 import SQLite
 import UserFiles
 
@@ -50,7 +49,7 @@ final class DiskFile: Sendable {
     init(directory: String) throws(ClusterError) {
         path = "\(directory)/\(Self.name)"
         do {
-            if !FileManager.default.fileExists(atPath: path) {
+            if !RealFile(path).exists {
                 // The file is created atomically, so an empty file always means damage.
                 try PrivateFolder(directory).write(try Self.emptyDatabase(), to: Self.name)
             }

@@ -2,10 +2,10 @@ import API
 import Client
 import Cluster
 import Encoding
-import Forking
 import FoundationEssentials
 import Phrases
 import Simulation
+import UserFiles
 
 /// Plays orders of one puzzle on a whole cluster.
 ///
@@ -73,7 +73,7 @@ final class ClusterPlayer: OrderPlayer {
     private let program: ControllerProgram?
     private let boot: () throws -> Search.Stage
     /// Nil unless this process is a forked copy.
-    private let lineToParent = Locked<ParentLine?>(nil)
+    private let askParent = Locked<ProcessCopy.Ask?>(nil)
     /// A puzzle that has begun, and in which no choice has been made.
     private var unplayed: RunningPuzzle?
 
@@ -99,7 +99,7 @@ final class ClusterPlayer: OrderPlayer {
     func startPosition() throws(PuzzleError) -> Position { try begin().position() }
 
     func playNext(of graph: OrderGraph, limit: Int) throws(PuzzleError) -> [Plan.Outcome] {
-        let limit = ForkPool.canFork ? min(limit, Defaults.ordersInCopy) : 1
+        let limit = ThisComputer.current.canCopyProcess ? min(limit, Defaults.ordersInCopy) : 1
         return try fromStart { (running: RunningPuzzle) throws(PuzzleError) -> [Plan.Outcome] in
             var graph = graph
             var walked: [Puzzle.Choice] = []
@@ -158,9 +158,9 @@ final class ClusterPlayer: OrderPlayer {
 
     private func askedThroughParent(_ original: ControllerProgram) -> ControllerProgram {
         var program = original
-        program.ask = { [lineToParent] input in
-            guard let line = lineToParent.withLock({ $0 }) else { return original.ask(input) }
-            return line.ask(input.bytes).flatMap { Self.decoded($0) } ?? ProgramAnswer(.missing)
+        program.ask = { [askParent] input in
+            guard let ask = askParent.withLock({ $0 }) else { return original.ask(input) }
+            return ask(input.bytes).flatMap { Self.decoded($0) } ?? ProgramAnswer(.missing)
         }
         return program
     }
@@ -169,7 +169,7 @@ final class ClusterPlayer: OrderPlayer {
         throws(PuzzleError) -> Answer
     {
         let running = try begin()
-        defer { if !ForkPool.canFork { shutDown() } }
+        defer { if !ThisComputer.current.canCopyProcess { shutDown() } }
         return try inCopy { () throws(PuzzleError) -> Answer in try body(running) }
     }
 
@@ -177,19 +177,18 @@ final class ClusterPlayer: OrderPlayer {
     private func inCopy<Answer: Codable>(_ body: () throws(PuzzleError) -> Answer)
         throws(PuzzleError) -> Answer
     {
-        guard ForkPool.canFork else { return try body() }
-        let line = ParentLine()
-        let pool = ForkPool(limits: ForkPool.Limits(seconds: Defaults.secondsPerOrder), width: 1)
-        let ending = pool.run(line: line) { bytes in
-            let input = ProgramInput(document: (try? JSONParser.parse(bytes)) ?? .null)
-            return Self.encoded(program.map(askedThroughParent)?.ask(input))
-        } work: {
-            lineToParent.withLock { $0 = line }
+        guard ThisComputer.current.canCopyProcess else { return try body() }
+        let copy = ThisComputer.current.startCopy(seconds: Defaults.secondsPerOrder) { ask in
+            askParent.withLock { $0 = ask }
             do throws(PuzzleError) { return Self.encoded(Reply.answer(try body())) } catch {
                 return Self.encoded(Reply<Answer>.failure(error))
             }
         }
-        guard case .bytes(let bytes) = ending, let reply: Reply<Answer> = Self.decoded(bytes) else {
+        let result = copy?.finish(within: nil) { bytes in
+            let input = ProgramInput(document: (try? JSONParser.parse(bytes)) ?? .null)
+            return Self.encoded(program.map(askedThroughParent)?.ask(input))
+        }
+        guard let result, let reply: Reply<Answer> = Self.decoded(result) else {
             throw PuzzleError(
                 Phrase(
                     "one order has crashed, or has needed too much time or memory",

@@ -1,17 +1,17 @@
 import API
 import Cluster
 import Encoding
-import Forking
-import Foundation
+import FoundationEssentials
 import Machine
 import Phrases
 import Simulation
+import UserFiles
 
 /// Runs a *test*: a condition that is checked on a copy of the cluster, where commands may be typed
 /// and time may pass without the learner noticing.
 extension LearnerSession {
     /// Much higher than a test needs, so that a slow machine gives the same outcome.
-    private static let testLimits = ForkPool.Limits(seconds: 120)
+    private static let testSeconds = 120
     fileprivate static let testTerminal = "test"
     /// How long a test waits for a state. The kubelet's longest back-off is five minutes.
     private static let testTimeout = Duration.seconds(330)
@@ -24,21 +24,16 @@ extension LearnerSession {
 
     /// Runs `test` in a forked copy of the process. Returns nil if this process cannot be copied.
     package func runInFork(test: StateCondition) -> ConditionOutcome? {
-        guard ForkPool.canFork, !cluster.keepsDisks else { return nil }
-        var outcome = ConditionOutcome.differs(
-            "The test has needed too much time or memory.", "测试耗用了过多的时间或内存。")
-        ForkPool(limits: Self.testLimits, width: 1).run(1) { _ in
-            // A replay would not repeat Ctrl-C, so Ctrl-C must not change the outcome.
-            signal(SIGINT, SIG_IGN)
+        guard ThisComputer.current.canCopyProcess, !cluster.keepsDisks else { return nil }
+        let result = ThisComputer.current.startCopy(seconds: Self.testSeconds) { _ in
             disconnect()
             guard case .differs(let reason) = runHere(test: test) else { return [] }
             return (try? Array(JSONEncoder().encode(reason))) ?? [0]
-        } finished: { _, answer in
-            guard case .bytes(let bytes) = answer else { return }
-            let reason = try? JSONDecoder().decode(Phrase.self, from: Data(bytes))
-            outcome = bytes.isEmpty ? .holds : reason.map { .differs($0) } ?? outcome
-        }
-        return outcome
+        }?.finish()
+        if result == [] { return .holds }
+        let reason = try? JSONDecoder().decode(Phrase.self, from: Data(result ?? []))
+        return .differs(
+            reason ?? Phrase("The test has needed too much time or memory.", "测试耗用了过多的时间或内存。"))
     }
 
     /// Disconnects a forked copy from the learner's screen, files and programs.

@@ -1,37 +1,18 @@
 import Client
 import Cluster
 import Digests
-import Foundation
+import FoundationEssentials
 import Machine
 package import Phrases
-package import Races
+import Races
 import Simulation
-
-/// Runs the programs of the learner's own computer that `--allow-program` names.
-///
-/// A program's `name` is its path below the workspace folder.
-package protocol ProgramSource {
-    /// Returns a text that changes when the program is edited.
-    ///
-    /// - Returns: An empty text if the file is missing; nil if the program is not allowed.
-    func version(of name: String) -> String?
-
-    /// Runs the program once. Returns nil if the program is not allowed.
-    func run(_ name: String, input: [UInt8]) -> ProgramAnswer?
-
-    /// Whether the program's process is waiting for a further input.
-    func isAlive(_ name: String) -> Bool
-
-    /// Ends the programs that have stayed alive after a run, so that their next run starts them again.
-    func endRuns()
-}
 
 /// The programs that a learner has put in the place of built-in components.
 ///
 /// | file | runs | its answers on the session's cluster |
 /// | --- | --- | --- |
 /// | `NAME.sh` | in a `ScriptSandbox` | are computed again in a replay |
-/// | any other | on the learner's computer, through a ``ProgramSource`` | are entries of the session |
+/// | any other | on the learner's computer, through ``ComputerPrograms`` | are entries of the session |
 ///
 /// For a hunt, the session records only the result.
 ///
@@ -53,7 +34,7 @@ package final class LearnerPrograms: Sendable {
     }
 
     private struct State {
-        var source: (any ProgramSource)?
+        var source: ComputerPrograms?
         var isLive = false
         /// The command that starts this session again.
         var restartCommand = "kubarium"
@@ -80,7 +61,7 @@ package final class LearnerPrograms: Sendable {
     }
 
     /// Marks the session as live, and sets the runner for real programs (nil if none is allowed).
-    package func use(_ source: (any ProgramSource)?) {
+    package func use(_ source: ComputerPrograms?) {
         state.value.source = source
         state.value.isLive = true
     }

@@ -18,7 +18,7 @@ package final class ClientDispatcher {
         let path: String
     }
 
-    private let bridge: any ClientBridge
+    let bridge: any ClientBridge
     private weak var session: LearnerSession?
     private var lastCall = 0
     /// When a client has last sent something, or had a call open.

@@ -1,6 +1,6 @@
 import APIServer
 import Cluster
-import Foundation
+import FoundationEssentials
 import Simulation
 
 /// Calls the webhooks on the learner's computer for a session's API server, and records their replies for a replay.

@@ -167,7 +167,7 @@ extension Mirror {
         switch problem {
         case .tooBig: "a mirrored file has at most \(Defaults.workspaceFileBytes >> 20) MiB"
         case .linkInTheWay, .notAFile: "only regular files are mirrored, no links"
-        case .ownFolder, .notKept, .system: problem.description
+        default: problem.description
         }
     }
 

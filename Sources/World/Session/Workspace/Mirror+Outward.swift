@@ -1,6 +1,5 @@
 import Digests
 import Encoding
-import Foundation
 package import Machine
 import UserFiles
 
@@ -101,7 +100,7 @@ extension Mirror {
                 notes.append(stays + "it was changed there")
             }
         } catch {
-            let isFull = error == .system(ENOTEMPTY)
+            let isFull = error == .notEmpty
             notes.append(stays + (isFull ? "it holds other files" : error.description))
         }
         // If the file was not removed, `takeIn` copies it to the session as a new file.
@@ -197,7 +196,7 @@ extension Mirror {
             let present = workspace.presence($0)
             return present == .absent || present.contents == contents
         }
-        guard let other else { throw .system(EEXIST) }
+        guard let other else { throw .exists }
         try keeper.write(contents, to: workspace.folder.place(other))
         notes.append(
             "\(name) was changed in the session and in the workspace \(workspace.folder.path), "

@@ -1,4 +1,3 @@
-import Foundation
 package import UserFiles
 
 /// A folder of the learner's own machine that sessions show in the master's home (`Mirror`).
@@ -23,18 +22,14 @@ package struct Workspace: Sendable {
     /// - Throws: If `path` is not a readable folder, or is one of `ownFolders`.
     package init(path: String, trash: Trash = .standard, ownFolders: [String] = []) throws(Failure)
     {
-        var isFolder: ObjCBool = false
-        guard FileManager.default.fileExists(atPath: path, isDirectory: &isFolder) else {
+        guard RealFile(path).exists else {
             throw Failure(description: "the workspace \(path) does not exist")
-        }
-        guard isFolder.boolValue, FileManager.default.isReadableFile(atPath: path) else {
-            throw Failure(description: "the workspace \(path) is not a folder that can be read")
         }
         let own = ownFolders + trash.paths
         guard let folder = SafeFolder(path: path, ownFolders: own) else {
-            throw Failure(description: "the workspace \(path) cannot be opened")
+            throw Failure(description: "the workspace \(path) is not a folder that can be read")
         }
-        guard !own.map(FilePlace.absolute).contains(folder.path) else {
+        guard !own.map({ RealFile($0).absolutePath }).contains(folder.path) else {
             throw Failure(
                 description:
                     "Kubarium keeps its own data in \(path), so it cannot be the workspace; "
@@ -69,14 +64,14 @@ package struct Workspace: Sendable {
             let file = try folder.place(name).read(limit: Defaults.workspaceFileBytes)
             return file.map { .file($0.contents, isExecutable: $0.mode & 0o100 != 0) } ?? .absent
         } catch {
-            if error.isAbsence || error == .system(ENOTDIR) { return .absent }
+            if error == .absent || error == .notAFolder { return .absent }
             return folder.isFolder(name) ? .folder : .other(error)
         }
     }
 
     /// The version of a regular file; nil if there is no such file, or it has changed very recently.
     func settledVersion(of name: String) -> FileVersion? {
-        (try? folder.place(name))?.version.flatMap { $0.isSettled ? $0 : nil }
+        (try? folder.place(name))?.status.flatMap { $0.isSettled ? $0.version : nil }
     }
 
     // MARK: - Single files
@@ -132,7 +127,9 @@ package struct Workspace: Sendable {
         else { return nil }
         // Break a hard link first, or the editor would also change the other file.
         var keeper = FileKeeper(cause: "edit \(name)", trash: trash)
-        guard place.hasOneName || (try? keeper.write(contents, to: place)) != nil else {
+        guard
+            place.status?.hasOtherNames == false || (try? keeper.write(contents, to: place)) != nil
+        else {
             return nil
         }
         return place.path

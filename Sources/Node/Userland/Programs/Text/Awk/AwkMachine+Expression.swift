@@ -1,10 +1,5 @@
+import CStandard
 import Patterns
-
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
 
 /// Evaluation of expressions.
 extension AwkMachine {

@@ -1,13 +1,8 @@
+import CStandard
 import Encoding
 import Machine
 import Patterns
 import Simulation
-
-#if canImport(Glibc)
-    import Glibc
-#else
-    import Darwin
-#endif
 
 /// Calls of user-defined and built-in functions.
 extension AwkMachine {

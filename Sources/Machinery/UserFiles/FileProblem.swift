@@ -1,5 +1,3 @@
-import Foundation
-
 /// Why a file cannot be read or changed. The description is a clause without the file's name.
 package enum FileProblem: Error, Hashable, Sendable, CustomStringConvertible {
     case linkInTheWay
@@ -9,8 +7,13 @@ package enum FileProblem: Error, Hashable, Sendable, CustomStringConvertible {
     case ownFolder
     /// The trash cannot take the file's present content, for this reason.
     indirect case notKept(FileProblem)
-    /// With the system's `errno`.
-    case system(Int32)
+    case absent, exists, notAFolder, notEmpty, noSpace
+    /// Another process has the file's lock.
+    case locked
+    /// The user or the file system may not make this change. The value is the computer's reason.
+    case denied(String = "permission denied")
+    /// Any other failure, in the computer's words.
+    case other(String)
 
     package var description: String {
         switch self {
@@ -22,13 +25,13 @@ package enum FileProblem: Error, Hashable, Sendable, CustomStringConvertible {
         case .notKept(let problem):
             "the trash cannot take its content (\(problem)); "
                 + "set KUBARIUM_STATE to a folder that you can write to"
-        case .system(let code): String(cString: strerror(code)).lowercased()
+        case .absent: "no such file or directory"
+        case .exists: "file exists"
+        case .notAFolder: "not a directory"
+        case .notEmpty: "directory not empty"
+        case .noSpace: "no space left on device"
+        case .locked: "another process uses it"
+        case .denied(let reason), .other(let reason): reason
         }
     }
-
-    /// Whether there is no such file.
-    package var isAbsence: Bool { self == .system(ENOENT) }
-
-    /// Why the last system call failed.
-    static var last: FileProblem { errno == ELOOP ? .linkInTheWay : .system(errno) }
 }

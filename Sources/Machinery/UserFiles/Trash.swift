@@ -1,4 +1,4 @@
-import Foundation
+import FoundationEssentials
 
 /// The earlier contents of the files that `FileKeeper` has removed or replaced.
 ///
@@ -69,7 +69,7 @@ package struct Trash: Sendable {
             guard !taken.insert(entry.number).inserted, let bytes = try? entry.folder.read(name),
                 let number = try? entry.folder.add(bytes, from: last + 1, name: { String($0) })
             else { return entry }
-            try? entry.folder.place(name).unlink()
+            try? entry.folder.place(name).remove()
             last = number
             return Self.entry(number, in: entry.folder) ?? entry
         }.sorted { $0.number < $1.number }
@@ -77,7 +77,7 @@ package struct Trash: Sendable {
 
     /// The content that `entry` stands for.
     package func contents(of entry: Entry) throws(FileProblem) -> [UInt8] {
-        guard let bytes = try entry.folder.read(String(entry.number)) else { throw .system(ENOENT) }
+        guard let bytes = try entry.folder.read(String(entry.number)) else { throw .absent }
         return bytes.suffix(entry.size)
     }
 
@@ -96,7 +96,7 @@ package struct Trash: Sendable {
         }
         return Entry(
             number: number, path: texts[1], mode: mode, cause: texts[3],
-            size: status.st_size - parts[4].startIndex, folder: folder)
+            size: status.size - parts[4].startIndex, folder: folder)
     }
 
     /// The entries that one command adds. A batch lists the trash only once, to save time.
@@ -127,12 +127,12 @@ package struct Trash: Sendable {
                     first = first ?? error
                 }
             }
-            throw first ?? .system(ENOENT)
+            throw first ?? .absent
         }
 
         private mutating func add(_ bytes: [UInt8], to folder: PrivateFolder) throws(FileProblem) {
             try folder.make()
-            guard folder.isOwn else { throw .system(EACCES) }
+            guard folder.isOwn else { throw .denied() }
             var stock = stocks.removeValue(forKey: folder) ?? Stock(folder)
             defer { stocks[folder] = stock }
             guard stock.own.bytes + bytes.count <= limits.bytes, stock.own.count < limits.entries
@@ -151,7 +151,10 @@ package struct Trash: Sendable {
         private var olderBytes: Int
 
         init(_ folder: PrivateFolder) {
-            older = Trash.numbers(in: folder).map { ($0, folder.size(of: String($0)) ?? 0) }[...]
+            older =
+                Trash.numbers(in: folder).map {
+                    ($0, RealFile("\(folder.path)/\($0)").status?.size ?? 0)
+                }[...]
             olderBytes = older.reduce(0) { $0 + $1.bytes }
         }
 
@@ -159,7 +162,7 @@ package struct Trash: Sendable {
             while olderBytes + own.bytes > limits.bytes || older.count + own.count > limits.entries,
                 let oldest = older.popFirst()
             {
-                try? folder.place(String(oldest.number)).unlink()
+                try? folder.place(String(oldest.number)).remove()
                 olderBytes -= oldest.bytes
             }
         }

@@ -1,5 +1,3 @@
-import Foundation
-
 /// A folder of Kubarium's own files. Only its owner has access, because typed input may contain
 /// secrets. A write is whole or absent after a crash.
 ///
@@ -16,23 +14,23 @@ package struct PrivateFolder: Hashable, Sendable {
     package func folder(_ name: String) -> PrivateFolder { PrivateFolder("\(path)/\(name)") }
 
     /// The names in it, sorted, without drafts; none if the folder is missing.
-    package var names: [String] {
-        ((try? FileManager.default.contentsOfDirectory(atPath: path)) ?? [])
-            .filter { !$0.hasPrefix(FilePlace.draftPrefix) }.sorted()
-    }
+    package var names: [String] { RealFile(path).names ?? [] }
 
     /// A file's content; nil if there is no such file.
     package func read(_ name: String) throws(FileProblem) -> [UInt8]? {
-        do { return try place(name).read()?.contents } catch {
-            if error.isAbsence { return nil }
-            throw error
-        }
+        do { return try place(name).read()?.contents } catch .absent { return nil }
     }
 
     /// Makes a file, or replaces it without keeping its content: for state that only grows.
     package func write(_ bytes: [UInt8], to name: String) throws(FileProblem) {
         try make()
-        try place(name).overwrite(bytes, mode: 0o600)
+        try place(name).write(bytes, as: .replacing, mode: 0o600)
+    }
+
+    /// Adds to the end of a file, which is made if it is missing. A crash may leave a part of `bytes`.
+    package func append(_ bytes: [UInt8], to name: String) throws(FileProblem) {
+        try make()
+        try place(name).write(bytes, as: .atEnd, mode: 0o600)
     }
 
     /// Creates the file `name(n)` for the lowest free number `n`, starting at `first`. Returns `n`.
@@ -46,26 +44,17 @@ package struct PrivateFolder: Hashable, Sendable {
         var number = first
         while true {
             do {
-                try place(name(number)).create(bytes, mode: 0o600)
+                try place(name(number)).write(bytes, as: .new, mode: 0o600)
                 return number
-            } catch {
-                guard error == .system(EEXIST) else { throw error }
-                number += 1
-            }
+            } catch .exists { number += 1 }
         }
     }
 
     /// Runs `body` while holding the folder's lock. If locking fails, runs `body` without the lock.
     package func whileLocked<Result>(_ body: () -> Result) -> Result {
         try? make()
-        let handle = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
-        guard handle >= 0 else { return body() }
-        // A process that was forked meanwhile shares the lock, so closing would not release it.
-        defer {
-            flock(handle, LOCK_UN)
-            close(handle)
-        }
-        while flock(handle, LOCK_EX) != 0, errno == EINTR {}
+        let unlock = try? ThisComputer.current.lock(path, waits: true)
+        defer { unlock?() }
         return body()
     }
 
@@ -75,9 +64,9 @@ package struct PrivateFolder: Hashable, Sendable {
     /// be a folder that has other uses.
     package func protect(names own: Set<String>) {
         let present = names
-        if own.isSuperset(of: present) { Self.protect(path, S_IFDIR, 0o700) }
+        if own.isSuperset(of: present) { Self.protect(path, .folder, 0o700) }
         for name in present where own.contains(name) {
-            Self.protect("\(path)/\(name)", S_IFREG, 0o600)
+            Self.protect("\(path)/\(name)", .file, 0o600)
         }
     }
 
@@ -88,35 +77,48 @@ package struct PrivateFolder: Hashable, Sendable {
     ///
     /// - Throws: If the folder cannot be opened.
     package func place(_ name: String) throws(FileProblem) -> FilePlace {
-        let folder = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
-        guard folder >= 0 else { throw .last }
-        return FilePlace(folder: folder, name: name, path: "\(path)/\(name)")
+        FilePlace(name, in: try OpenFolder(RealFile(path)))
     }
 
     /// Whether the folder exists and belongs to this user. Any user can create a name in `/tmp`.
-    package var isOwn: Bool {
-        var status = stat()
-        return lstat(path, &status) == 0 && status.st_uid == geteuid()
-    }
-
-    func size(of name: String) -> Int? {
-        var status = stat()
-        return lstat("\(path)/\(name)", &status) == 0 ? status.st_size : nil
-    }
+    package var isOwn: Bool { RealFile(path, followsLink: false).status?.isOwn == true }
 
     /// Creates the folder and any missing parent folders.
     package func make() throws(FileProblem) {
-        if mkdir(path, 0o700) == 0 || errno == EEXIST { return }
-        guard errno == ENOENT, !path.isEmpty else { throw .last }
-        try PrivateFolder(URL(fileURLWithPath: path).deletingLastPathComponent().path).make()
-        guard mkdir(path, 0o700) == 0 || errno == EEXIST else { throw .last }
+        let folder = RealFile(path)
+        if !path.isEmpty, folder.parent.path != path, !folder.parent.exists {
+            try PrivateFolder(folder.parent.path).make()
+        }
+        do { try ThisComputer.current.make(folder: folder, mode: 0o700) } catch .exists {}
     }
 
-    private static func protect(_ path: String, _ kind: mode_t, _ mode: mode_t) {
-        var status = stat()
-        guard lstat(path, &status) == 0, status.st_mode & S_IFMT == kind,
-            status.st_uid == geteuid(), status.st_mode & 0o077 != 0
+    private static func protect(_ path: String, _ kind: RealFile.Status.Kind, _ mode: UInt32) {
+        guard let status = RealFile(path, followsLink: false).status, status.kind == kind,
+            status.isOwn, status.mode & 0o077 != 0
         else { return }
-        chmod(path, mode)
+        ThisComputer.current.setMode(of: path, to: mode)
+    }
+
+    // MARK: - A folder that Kubarium replaces as a whole
+
+    /// Makes the folder with `files`, whose paths stay inside it. Of two with one path, the last counts.
+    package func fill(with files: [(path: String, bytes: [UInt8])]) throws(FileProblem) {
+        try make()
+        let folder = try SafeFolder(opening: path)
+        for file in files {
+            try folder.place(file.path, creating: true).write(
+                file.bytes, as: .replacing, mode: 0o600)
+        }
+    }
+
+    /// Gives the folder the place of `other`, which must not be there.
+    package func move(to other: PrivateFolder) throws(FileProblem) {
+        try ThisComputer.current.move(path, to: other.path)
+    }
+
+    /// Removes the folder with all that is in it; returns whether it is gone.
+    @discardableResult
+    package func removeWhole() -> Bool {
+        (try? ThisComputer.current.remove(RealFile(path), as: .tree)) != nil
     }
 }

@@ -1,5 +1,6 @@
 import Encoding
-import Foundation
+package import Labs
+import Linux
 import Session
 import UserFiles
 
@@ -17,11 +18,14 @@ package struct CourseSource {
     package static let mostBytes = 256 << 20
 
     package init(path: String) throws(LabError) {
-        var isFolder: ObjCBool = false
-        guard FileManager.default.fileExists(atPath: path, isDirectory: &isFolder) else {
+        guard RealFile(path).exists else {
             throw LabError("there is no folder or file \(path)")
         }
-        if isFolder.boolValue { try read(LabFolder(confinedTo: path)) } else { try unpack(path) }
+        if RealFile(path).isFolder {
+            try read(LabFolder(confinedTo: path))
+        } else {
+            try unpack(path)
+        }
         for record in files.filter({ ClassFiles.isRecord($0.bytes) }).map(\.path) {
             files.removeAll { ClassFiles.includes($0.path, record: record) }
             omissions.append("\(record) and the learners' work beside it belong to a class")

@@ -1,5 +1,3 @@
-import Foundation
-
 /// The only code that removes or replaces a user's file. Make one for each command.
 ///
 /// **Invariants**
@@ -29,13 +27,14 @@ package struct FileKeeper {
     package mutating func write(
         _ bytes: [UInt8], to place: FilePlace, mode: UInt32? = nil, superseding own: [UInt8]? = nil
     ) throws(FileProblem) {
-        guard let old = try present(at: place) else { return try place.create(bytes, mode: mode) }
+        guard let old = try present(at: place) else {
+            return try place.write(bytes, as: .new, mode: mode)
+        }
         if old.contents != bytes, old.contents != own { try keep(old, from: place.path) }
-        do { try place.overwrite(bytes, mode: mode) } catch {
+        do { try place.write(bytes, as: .replacing, mode: mode) } catch {
             // The folder takes no new files, or the file is mounted into a container.
-            let isFixed = [EACCES, EPERM, EROFS, EBUSY].contains { error == .system($0) }
-            guard isFixed, place.isNamedByUser else { throw error }
-            try place.overwriteInPlace(bytes, mode: mode)
+            guard case .denied = error, place.isNamedByUser else { throw error }
+            try place.write(bytes, as: .inPlace, mode: mode)
         }
     }
 
@@ -43,7 +42,9 @@ package struct FileKeeper {
     package static func write(
         _ bytes: [UInt8], toPath path: String, mode: UInt32? = nil, cause: String
     ) throws(FileProblem) {
-        if FilePlace.isStream(path) { return try FilePlace.send(bytes, toStream: path) }
+        if RealFile(path).isStream {
+            return try ThisComputer.current.write(bytes, to: RealFile(path), as: .atEnd, mode: nil)
+        }
         var keeper = FileKeeper(cause: cause)
         try keeper.write(bytes, to: FilePlace(path: path), mode: mode)
     }
@@ -54,7 +55,7 @@ package struct FileKeeper {
     ) throws(FileProblem) {
         guard let old = try present(at: place) else { return }
         if old.contents != own { try keep(old, from: place.path) }
-        try place.unlink()
+        try place.remove()
     }
 
     /// Puts the files of `folder` into the trash before it is replaced by `successor`, or removed. A file that
@@ -64,11 +65,11 @@ package struct FileKeeper {
     )
         throws(FileProblem)
     {
-        guard let old = SafeFolder(path: folder.path) else { throw .last }
+        let old = try SafeFolder(opening: folder.path)
         let new = successor.flatMap { SafeFolder(path: $0.path) }
         for entry in old.entries(limit: .max, enters: { _ in true }) where !entry.isFolder {
             let place = try old.place(entry.name)
-            guard place.version != nil, let file = try present(at: place) else { continue }
+            guard place.status != nil, let file = try present(at: place) else { continue }
             if (try? new?.place(entry.name).read())?.contents == file.contents { continue }
             try keep(file, from: place.path)
         }
@@ -78,7 +79,7 @@ package struct FileKeeper {
     ///
     /// - Throws: Unless it is empty.
     package func removeEmptyFolder(_ place: FilePlace) throws(FileProblem) {
-        try place.unlink(isFolder: true)
+        try place.remove(as: .emptyFolder)
     }
 
     /// Saves `contents` in the trash as a version of `path`, before the caller discards the content.
@@ -89,7 +90,8 @@ package struct FileKeeper {
     /// The same for a file of a simulated machine. It is restored into the folder that Kubarium was started in.
     package mutating func keep(_ contents: [UInt8], ofSimulated path: String) throws(FileProblem) {
         try keep(
-            contents, from: FilePlace.absolute(String(path.split(separator: "/").last ?? "file")))
+            contents, from: RealFile(String(path.split(separator: "/").last ?? "file")).absolutePath
+        )
     }
 
     private mutating func keep(_ file: FilePlace.File, from path: String) throws(FileProblem) {

@@ -1,5 +1,3 @@
-import Foundation
-
 /// The folder in which a learner's progress, attempts, history and trash lie between runs.
 package enum StateFolder {
     /// `$KUBARIUM_STATE`, `$XDG_STATE_HOME/kubarium`, or `~/.local/state/kubarium`; nil without any.
@@ -15,6 +13,6 @@ package enum StateFolder {
 
     /// Returns this user's temporary folder, the fallback if the state folder cannot be written.
     package static func temporary(_ purpose: String) -> String {
-        FileManager.default.temporaryDirectory.path + "/kubarium-\(purpose)-\(geteuid())"
+        ThisComputer.current.temporaryFolder(for: purpose)
     }
 }

@@ -1,13 +1,11 @@
-import Foundation
-
 /// A folder on the learner's machine, accessed so that no path can escape from it.
 ///
 /// A path is resolved one component at a time, starting at the open folder. `..` and symbolic links
 /// are rejected, even if a link is created during the operation.
-package final class SafeFolder: Sendable {
+package struct SafeFolder: Sendable {
     /// Absolute, without links.
-    package let path: String
-    private let descriptor: Int32
+    package var path: String { root.path }
+    private let root: OpenFolder
     /// The folders below it that cannot be reached, each with a slash at its end.
     private let excluded: [String]
 
@@ -17,36 +15,33 @@ package final class SafeFolder: Sendable {
     /// Opens the folder `path`, or returns nil if it is not readable. Kubarium's `ownFolders`
     /// cannot be accessed through this folder, even if they are created later.
     package init?(path: String, ownFolders: [String] = []) {
-        guard let real = FilePlace.realPath(path) else { return nil }
-        self.path = real
-        let head = real == "/" ? real : real + "/"
-        excluded = ownFolders.map(FilePlace.absolute).filter { $0.hasPrefix(head) }.map {
-            $0.dropFirst(head.count) + "/"
-        }
-        descriptor = open(real, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
-        if descriptor < 0 { return nil }
+        try? self.init(opening: path, ownFolders: ownFolders)
     }
 
-    deinit { close(descriptor) }
+    init(opening path: String, ownFolders: [String] = []) throws(FileProblem) {
+        let real = try ThisComputer.current.realPath(of: path)
+        let head = real == "/" ? real : real + "/"
+        excluded = ownFolders.map { RealFile($0).absolutePath }.filter { $0.hasPrefix(head) }.map {
+            $0.dropFirst(head.count) + "/"
+        }
+        root = try OpenFolder(RealFile(real))
+    }
 
     /// Returns the place of `name`, such as `sub/dow.yaml`. `creating` creates missing parent folders.
     package func place(_ name: String, creating: Bool = false) throws(FileProblem) -> FilePlace {
         let parts = name.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
         guard let leaf = parts.last, Self.isInside(name) else { throw .linkInTheWay }
         if isExcluded(name) { throw .ownFolder }
-        var folder = fcntl(descriptor, F_DUPFD_CLOEXEC, 0)
-        guard folder >= 0 else { throw .last }
+        var folder = root
         for part in parts.dropLast() {
-            if creating { mkdirat(folder, part, 0o777) }
-            let next = openat(folder, part, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)
-            let problem = FileProblem.last
-            // The system reports a link in the place of a folder as "not a directory".
-            let isLink = next < 0 && Self.kind(of: part, in: folder) == S_IFLNK
-            close(folder)
-            guard next >= 0 else { throw isLink ? .linkInTheWay : problem }
-            folder = next
+            let next = RealFile(part, in: folder)
+            if creating { try? ThisComputer.current.make(folder: next, mode: 0o777) }
+            do { folder = try OpenFolder(next) } catch {
+                // Linux reports a link in the place of a folder as "not a directory".
+                throw next.status?.kind == .link ? .linkInTheWay : error
+            }
         }
-        return FilePlace(folder: folder, name: leaf, path: "\(path)/\(name)")
+        return FilePlace(leaf, in: folder)
     }
 
     private func isExcluded(_ name: String) -> Bool {
@@ -60,7 +55,7 @@ package final class SafeFolder: Sendable {
 
     /// Whether `name` is a folder, and not a link to one.
     package func isFolder(_ name: String) -> Bool {
-        (try? place(name))?.status.map { $0.st_mode & S_IFMT == S_IFDIR } ?? false
+        (try? place(name))?.file.isFolder ?? false
     }
 
     /// A name below the folder.
@@ -75,37 +70,35 @@ package final class SafeFolder: Sendable {
     /// accepts.
     package func entries(limit: Int, enters: (String) -> Bool) -> [Entry] {
         var found: [Entry] = []
-        func collect(_ name: String, in parent: Int32, _ head: String, depth: Int) {
-            let folder = openat(parent, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)
-            guard folder >= 0 else { return }
-            guard let stream = fdopendir(folder) else { return _ = close(folder) }
-            defer { closedir(stream) }
-            for (name, isText) in Self.names(in: stream) where found.count < limit {
+        func collect(_ file: RealFile, _ head: String, depth: Int) {
+            guard let folder = try? OpenFolder(file) else { return }
+            for (name, isText) in Self.names(in: folder) where found.count < limit {
                 guard isText else {
                     found.append(Entry(name: head + name, isFolder: false, hasTextName: false))
                     continue
                 }
-                guard let kind = Self.kind(of: name, in: folder) else { continue }
-                found.append(Entry(name: head + name, isFolder: kind == S_IFDIR))
-                if kind == S_IFDIR, depth < Self.depthMax, !isExcluded(head + name),
+                let inner = RealFile(name, in: folder)
+                guard let kind = inner.status?.kind else { continue }
+                found.append(Entry(name: head + name, isFolder: kind == .folder))
+                if kind == .folder, depth < Self.depthMax, !isExcluded(head + name),
                     enters(head + name)
                 {
-                    collect(name, in: folder, head + name + "/", depth: depth + 1)
+                    collect(inner, head + name + "/", depth: depth + 1)
                 }
             }
         }
-        collect(".", in: descriptor, "", depth: 0)
+        collect(RealFile(".", in: root), "", depth: 0)
         return found
     }
 
-    private static func names(in stream: OpaquePointer) -> [(name: String, isText: Bool)] {
-        var names: [(name: String, isText: Bool)] = []
-        while let entry = readdir(stream) {
-            let bytes = withUnsafeBytes(of: &entry.pointee.d_name) { Array($0.prefix { $0 != 0 }) }
-            let text = String(validating: bytes, as: UTF8.self)
-            names.append((text ?? String(decoding: bytes, as: UTF8.self), text != nil))
+    private static func names(in folder: OpenFolder) -> [(name: String, isText: Bool)] {
+        let names = ((try? ThisComputer.current.names(in: RealFile(".", in: folder))) ?? []).map {
+            (
+                name: String(decoding: $0, as: UTF8.self),
+                isText: String(validating: $0, as: UTF8.self) != nil
+            )
         }
-        return names.filter { isPlain($0.name) && !$0.name.hasPrefix(FilePlace.draftPrefix) }
+        return names.filter { isPlain($0.name) && !$0.name.hasPrefix(RealFile.draftPrefix) }
             .sorted { $0.name < $1.name }
     }
 
@@ -117,11 +110,5 @@ package final class SafeFolder: Sendable {
 
     private static func isPlain(_ part: String) -> Bool {
         !part.isEmpty && part != "." && part != ".." && !part.utf8.contains(0)
-    }
-
-    private static func kind(of name: String, in folder: Int32) -> mode_t? {
-        var status = stat()
-        return fstatat(folder, name, &status, AT_SYMLINK_NOFOLLOW) == 0
-            ? status.st_mode & S_IFMT : nil
     }
 }

@@ -1,0 +1,105 @@
+import Simulation
+
+/// All that a session needs from the computer on which it runs: files, copies of its own process,
+/// and the learner's programs.
+///
+/// The program installs one implementation when it starts (`ThisComputer`). The requirements that
+/// change a file keep nothing, so other modules use `FileKeeper` and `PrivateFolder` instead.
+package protocol Computer: Sendable {
+    // MARK: - Files
+
+    /// Returns nil if nothing is there.
+    func status(of file: RealFile) -> RealFile.Status?
+
+    /// Returns `path` from the root, without links and `..`.
+    func realPath(of path: String) throws(FileProblem) -> String
+
+    /// Opens a folder. The handle goes on meaning that folder, whatever happens to its path.
+    func open(folder: RealFile) throws(FileProblem) -> any Sendable
+
+    /// Returns the names in a folder as bytes, because a name need not be UTF-8. Order: any.
+    func names(in folder: RealFile) throws(FileProblem) -> [[UInt8]]
+
+    /// Returns the first `count` bytes, or fewer if the file ends earlier.
+    ///
+    /// Unless `file` follows links, it must be a regular file, so that nothing waits for a pipe.
+    func read(_ count: Int, of file: RealFile) throws(FileProblem) -> [UInt8]
+
+    /// Without a `mode`, a file keeps its own, and a new one gets the user's default.
+    func write(_ bytes: [UInt8], to file: RealFile, as writing: RealFile.Writing, mode: UInt32?)
+        throws(FileProblem)
+
+    /// Makes one folder inside an existing one.
+    func make(folder: RealFile, mode: UInt32) throws(FileProblem)
+
+    func remove(_ file: RealFile, as removal: RealFile.Removal) throws(FileProblem)
+
+    /// Renames a file or a folder. The new name survives a power cut.
+    func move(_ path: String, to newPath: String) throws(FileProblem)
+
+    /// Sets the permission bits, if the file has any.
+    func setMode(of path: String, to mode: UInt32)
+
+    /// Locks a file or a folder against other processes, until the returned function is called or dropped.
+    ///
+    /// - Throws: `.locked` if another process has the lock, unless `waits`.
+    func lock(_ path: String, waits: Bool) throws(FileProblem) -> @Sendable () -> Void
+
+    /// Returns the path of this user's temporary folder for `purpose`. The folder may be missing.
+    func temporaryFolder(for purpose: String) -> String
+
+    // MARK: - Processes
+
+    /// Whether `startCopy` can work now. If not, a caller does the work itself, or goes without it.
+    var canCopyProcess: Bool { get }
+
+    /// Starts `work` in a copy of this process, with `seconds` of processor time. Returns nil if that fails.
+    ///
+    /// `work` gets a function that sends a question to the original process, and returns its own result.
+    /// Ctrl-C does not end the copy.
+    func startCopy(seconds: Int, work: (_ ask: @escaping ProcessCopy.Ask) -> [UInt8])
+        -> (any ProcessCopy)?
+
+    /// Starts the program `words` in `folder`. Returns nil if this computer runs no programs.
+    func startProgram(_ words: [String], in folder: String) -> (any RunningProgram)?
+
+    // MARK: - Text
+
+    /// Returns `text` in Unicode's form NFD, whose tables neither Swift nor FoundationEssentials offers.
+    func decomposed(_ text: String) -> String
+}
+
+/// The computer on which this process runs.
+package enum ThisComputer {
+    /// Takes the place of the installed computer in one task, such as a test.
+    @TaskLocal package static var substitute: (any Computer)?
+    private static let installed = Locked<(any Computer)?>(nil)
+
+    /// Order: before the process uses any file.
+    package static func install(_ computer: any Computer) { installed.withLock { $0 = computer } }
+
+    package static var current: any Computer {
+        guard let computer = substitute ?? installed.withLock({ $0 }) else {
+            preconditionFailure("the program has not called ThisComputer.install")
+        }
+        return computer
+    }
+}
+
+/// A running copy of this process. It ends with the original process at the latest.
+package protocol ProcessCopy {
+    /// Sends a question from the copy to the original process, and waits for the answer.
+    typealias Ask = @Sendable ([UInt8]) -> [UInt8]?
+
+    /// Answers the copy's questions until it ends, or until `patience` has passed. Call it once.
+    ///
+    /// - Returns: The copy's result; nil if it has crashed, or has needed too much time or memory.
+    func finish(within patience: Duration?, answering answer: ([UInt8]) -> [UInt8]) -> [UInt8]?
+}
+
+extension ProcessCopy {
+    /// Waits for the result of a copy that asks no questions.
+    package func finish(within patience: Duration? = nil) -> [UInt8]? {
+        finish(within: patience) { _ in [] }
+    }
+}

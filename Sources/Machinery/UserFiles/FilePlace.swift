@@ -1,0 +1,54 @@
+/// A name in an open folder. Whatever happens to the path meanwhile, it stays in that folder.
+///
+/// Only regular files are read; a pipe or a device is never waited for.
+package struct FilePlace: Sendable {
+    let file: RealFile
+    /// Whether the user named this very file, so that it may be written in place if need be.
+    private(set) var isNamedByUser = false
+
+    /// A regular file's content and permission bits.
+    package struct File: Hashable, Sendable {
+        package var contents: [UInt8]
+        package var mode: UInt32
+    }
+
+    init(_ name: String, in folder: OpenFolder) { file = RealFile(name, in: folder) }
+
+    /// The place of a path that the user has named; links are followed.
+    ///
+    /// - Throws: If its folder cannot be opened.
+    package init(path: String) throws(FileProblem) {
+        let target = RealFile(RealFile(path).realPath ?? path)
+        let parent = try ThisComputer.current.realPath(of: target.parent.path)
+        self.init(target.name.isEmpty ? "." : target.name, in: try OpenFolder(RealFile(parent)))
+        isNamedByUser = true
+    }
+
+    /// The absolute path, for messages and the trash.
+    package var path: String { file.path }
+
+    /// Nil unless a regular file is there.
+    package var status: RealFile.Status? { file.status.flatMap { $0.kind == .file ? $0 : nil } }
+
+    /// The file; nil if there is none.
+    ///
+    /// - Throws: `.tooBig` if it has more than `limit` bytes.
+    package func read(limit: Int = .max) throws(FileProblem) -> File? {
+        do {
+            return File(contents: try file.read(limit: limit), mode: status?.mode ?? 0o600)
+        } catch .absent { return nil }
+    }
+
+    /// The first `count` bytes of the file; nil if there is none.
+    package func head(_ count: Int) throws(FileProblem) -> [UInt8]? {
+        do { return try ThisComputer.current.read(count, of: file) } catch .absent { return nil }
+    }
+
+    func write(_ bytes: [UInt8], as writing: RealFile.Writing, mode: UInt32?) throws(FileProblem) {
+        try ThisComputer.current.write(bytes, to: file, as: writing, mode: mode)
+    }
+
+    func remove(as removal: RealFile.Removal = .file) throws(FileProblem) {
+        try ThisComputer.current.remove(file, as: removal)
+    }
+}

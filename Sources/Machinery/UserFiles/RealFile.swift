@@ -1,0 +1,143 @@
+/// Names a file or a folder of the `Computer`, which need not exist.
+package struct RealFile: Sendable {
+    /// What the computer says about a file without reading it.
+    package struct Status: Sendable {
+        package enum Kind: Sendable { case file, folder, link, other }
+
+        package var kind: Kind
+        /// The permission bits.
+        package var mode: UInt32
+        /// Unit: bytes.
+        package var size: Int
+        /// Whether it belongs to this user.
+        package var isOwn = true
+        /// Whether it has another name somewhere, as a hard link.
+        package var hasOtherNames = false
+        /// A file with the same version has the same content, if it `isSettled` before it is read.
+        package var version: FileVersion
+        /// Whether a write from now on changes the version. A clock for files may tick coarsely.
+        package var isSettled = true
+
+        package init(_ kind: Kind, mode: UInt32, size: Int, version: FileVersion) {
+            self.kind = kind
+            self.mode = mode
+            self.size = size
+            self.version = version
+        }
+    }
+
+    /// How bytes are written. After a crash, a `new` or `replacing` write is whole or absent.
+    package enum Writing: Sendable {
+        /// Makes the file. Throws `.exists` if the name is taken, even by a link.
+        case new
+        /// Takes the place of whatever file is there, and keeps its owner. A hard link keeps the old content.
+        case replacing
+        /// Replaces the content of an existing file, for a folder that takes no new file.
+        case inPlace
+        /// Overwrites the first bytes of an existing file, without waiting for the disk.
+        case atStart
+        /// Adds to a file, a pipe or a device, without waiting for the disk. With a mode, a missing file is made.
+        case atEnd
+    }
+
+    /// What may be removed. A link is removed as a `file`, and is never followed.
+    package enum Removal: Sendable { case file, emptyFolder, tree }
+
+    /// How the names begin under which a computer prepares a `new` or `replacing` write.
+    package static let draftPrefix = ".kubarium-"
+    /// The limit for a file that a person or a tool has written as text. Unit: bytes.
+    package static let mostBytes = 16 << 20
+
+    package let path: String
+    /// The handle of the open folder that holds the file, and the file's name there. If it is set, `path` may be outdated.
+    package private(set) var place: (folder: any Sendable, name: String)?
+    /// Whether a link at the end of the path stands for its target.
+    package let followsLink: Bool
+
+    package init(_ path: String, followsLink: Bool = true) {
+        self.path = path
+        self.followsLink = followsLink
+    }
+
+    init(_ name: String, in folder: OpenFolder) {
+        path = (folder.path == "/" ? "" : folder.path) + "/" + name
+        place = (folder.handle, name)
+        followsLink = false
+    }
+
+    /// The file `name` in the same folder. It follows no link.
+    package func sibling(_ name: String) -> RealFile {
+        var sibling = RealFile(parent.path + "/" + name, followsLink: false)
+        sibling.place = place.map { ($0.folder, name) }
+        return sibling
+    }
+
+    /// Nil if nothing is there.
+    package var status: Status? { ThisComputer.current.status(of: self) }
+    package var exists: Bool { status != nil }
+    package var isFolder: Bool { status?.kind == .folder }
+
+    /// The sorted names in the folder, without drafts; nil if it cannot be read.
+    package var names: [String]? {
+        (try? ThisComputer.current.names(in: self))?.map { String(decoding: $0, as: UTF8.self) }
+            .filter { !$0.hasPrefix(Self.draftPrefix) }.sorted()
+    }
+
+    /// Reads the file. An endless input such as `/dev/zero` is read only up to the limit.
+    ///
+    /// - Throws: `.tooBig` if it has more than `limit` bytes.
+    package func read(limit: Int = mostBytes) throws(FileProblem) -> [UInt8] {
+        if let status, status.kind == .file, status.size > limit { throw .tooBig }
+        let bytes = try ThisComputer.current.read(min(limit, .max - 1) + 1, of: self)
+        guard bytes.count <= limit else { throw .tooBig }
+        return bytes
+    }
+
+    // MARK: - Paths
+
+    /// The last part of the path.
+    package var name: String { String(path.split(separator: "/").last ?? "") }
+
+    /// What follows the last dot of the name, such as `py`. The dot of `.env` does not count.
+    package var nameExtension: String {
+        name.dropFirst().lastIndex(of: ".").map { String(name[$0...].dropFirst()) } ?? ""
+    }
+
+    /// The path from the root, without links and `..`; nil if it leads nowhere.
+    package var realPath: String? { try? ThisComputer.current.realPath(of: path) }
+
+    /// The folder that holds the file, from the root. Links and `..` stay in its path.
+    package var parent: RealFile {
+        let whole = path.hasPrefix("/") ? path : (RealFile(".").realPath ?? ".") + "/" + path
+        let rest = whole.split(separator: "/").dropLast().joined(separator: "/")
+        return RealFile(whole.hasPrefix("/") ? "/" + rest : rest)
+    }
+
+    /// The path from the root, without links as far as it exists.
+    package var absolutePath: String {
+        if let realPath { return realPath }
+        let head = parent.path == path ? path : parent.absolutePath
+        if name == ".." { return RealFile(head).parent.path }
+        return name == "." || name.isEmpty ? head : (head == "/" ? "" : head) + "/" + name
+    }
+
+    /// Whether it is a device, a pipe or an open descriptor: those cannot be replaced.
+    package var isStream: Bool {
+        ["/dev/stdout", "/dev/stderr"].contains(path) || path.hasPrefix("/dev/fd/")
+            || status?.kind == .other
+    }
+}
+
+/// Numbers that change when a file is written, such as its size and its times.
+package typealias FileVersion = [Int64]
+
+/// An open folder. Whatever happens to its path meanwhile, the files named in it stay in it.
+struct OpenFolder: Sendable {
+    let path: String
+    let handle: any Sendable
+
+    init(_ folder: RealFile) throws(FileProblem) {
+        path = folder.path
+        handle = try ThisComputer.current.open(folder: folder)
+    }
+}
