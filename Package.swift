@@ -506,9 +506,11 @@ let workbench: [Target] = [
         "Workbench/Commands",
         imports: [
             "API", "Authoring", "Cluster", "Digests", "Downloads", "Drills", "Encoding", "Evidence",
-            "Grading", "HostTerminal", "Interaction", "Judging", "LabPrompt", "Labs", "Linux", "Migration",
+            "Grading", "HostTerminal", "Interaction", "Judging", "LabPrompt", "Labs", "Linux",
+            "Migration",
             "PageBridge", "PageData", "Phrases", "Platform", "PodNetwork", "Practice", "REPL",
-            "Races", "SavedWork", "Scenes", "Session", "Simulation", "Transcript", "Tutor", "UserFiles",
+            "Races", "SavedWork", "Scenes", "Session", "Simulation", "Transcript", "Tutor",
+            "UserFiles",
             "Userland", "WhatIf", argumentParser,
         ],
         resources: [.copy("../../../labs"), .copy("../../../transcripts"), .copy("../../../page")]),

@@ -13,7 +13,7 @@ export type Figure =
   | { type: "text"; text: string; tone: string }
   | { type: "lanes"; lanes: string[]; messages: Passage[] };
 
-/** `Shape.swift` and `Drawing.swift` explain the members of the next five. */
+/** `Shape.swift` and `Scene.swift` explain the members of the next five. */
 export type State =
   | "plain"
   | "faint"

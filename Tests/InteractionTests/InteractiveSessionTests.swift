@@ -61,7 +61,9 @@ struct InteractiveSessionTests {
 
         page.run("kubectl create configmap three")
         #expect(page.latest["task"]["step"] == 3)
-        #expect(verdict(ofProof: page.labSession.proof.rendered, in: lab, learner.workbench).points == 6)
+        #expect(
+            verdict(ofProof: page.labSession.proof.rendered, in: lab, learner.workbench).points == 6
+        )
     }
 
     @Test("the cluster stands still while an editor is open, and a replay gives the same cluster")

@@ -34,7 +34,9 @@ final class TestPage: Frontend {
     }
 
     /// What the terminal in front expects, as `page/messages.d.ts` names it.
-    var expects: String { latest.list("terminals").first { $0["isFront"] == true }["expects"].string ?? "" }
+    var expects: String {
+        latest.list("terminals").first { $0["isFront"] == true }["expects"].string ?? ""
+    }
 
     /// Returns the output since the last call.
     func takeScreen() -> String { exchange(&screen, with: "") }

@@ -6,7 +6,7 @@ import Testing
 /// so that it can be compiled for a platform without processes and files.
 @Suite("The core's imports", .contained)
 struct CoreTests {
-    private static let roots = ["LabPrompt", "Migration", "PageData"]
+    private static let roots = ["Interaction", "Migration"]
 
     /// What the core may import from outside the package's Swift modules.
     private static let libraries: Set = [

@@ -1,4 +1,3 @@
-import Foundation
 import UserFiles
 
 /// The lines typed at the prompt, kept between runs: arrow up and Ctrl-R find them.
@@ -10,7 +9,6 @@ package struct HistoryFile: Sendable {
     static let lineLimit = 2000
 
     private let folder: PrivateFolder
-    private var path: String { folder.path + "/history" }
 
     /// The file of a state folder.
     package init(folder: String) { self.folder = PrivateFolder(folder) }
@@ -22,7 +20,7 @@ package struct HistoryFile: Sendable {
 
     /// The lines of earlier runs, oldest first. Shortens the file if it has grown too long.
     func load() -> [String] {
-        guard let data = FileManager.default.contents(atPath: path) else { return [] }
+        guard let data = try? folder.read("history") else { return [] }
         let all = String(decoding: data, as: UTF8.self).split(separator: "\n").map(String.init)
         let lines = Array(all.suffix(Self.lineLimit))
         if all.count > Self.lineLimit * 2 {
@@ -32,12 +30,5 @@ package struct HistoryFile: Sendable {
     }
 
     /// Appends a line to the file. A failure is ignored.
-    func append(_ line: String) {
-        try? folder.make()
-        let descriptor = open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC | O_NOFOLLOW, 0o600)
-        guard descriptor >= 0 else { return }
-        let bytes = Array((line + "\n").utf8)
-        _ = write(descriptor, bytes, bytes.count)
-        close(descriptor)
-    }
+    func append(_ line: String) { try? folder.append(Array((line + "\n").utf8), to: "history") }
 }

@@ -73,10 +73,12 @@ extension InteractiveSession {
         isPromptDue = true
         guard terminal === front else { return typeAtSide(input, at: terminal) }
         let isGivingBack =
-            input == .line("resume") || input == .endOfFile && terminal.prompt?.contains("@") == true
+            input == .line("resume")
+            || input == .endOfFile && terminal.prompt?.contains("@") == true
         if settings.isLent, isGivingBack { return exitCode = 0 }
         if holdsBack(input) { return }
-        if case .line(let line) = input, !host.isReadAloud, terminal.shell?.endsInPager(line) == true
+        if case .line(let line) = input, !host.isReadAloud,
+            terminal.shell?.endsInPager(line) == true
         {
             host.beginPaging()
         }

@@ -35,7 +35,8 @@ extension InteractiveSession {
                 ])
         case .history where host.isSeat:
             page?.reply(.history, ["lines": Value(texts: history), "isWhole": true])
-        case .typedAhead(let isEmptyLine) where host.isSeat: noteTypedAhead(isEmptyLine: isEmptyLine)
+        case .typedAhead(let isEmptyLine) where host.isSeat:
+            noteTypedAhead(isEmptyLine: isEmptyLine)
         case .resize(let size) where host.isSeat: host.resize(size)
         default: waitingRequests.append(request)
         }
@@ -108,7 +109,8 @@ extension InteractiveSession {
     /// the learner and returns nil.
     func openTerminal(_ name: String) -> SessionTerminal? {
         let open = session.openTerminals.filter { !$0.hasEnded }
-        guard open.count < Defaults.pageTerminals || open.contains(where: { $0.name == name }) else {
+        guard open.count < Defaults.pageTerminals || open.contains(where: { $0.name == name })
+        else {
             page?.tell(Phrase("Close a terminal first.", "请先关闭一个终端。")[texts.language])
             return nil
         }
@@ -134,7 +136,9 @@ extension InteractiveSession {
                 isBeforePrompt: isAtNewPrompt)
         }
         if isAtNewPrompt { page.note(labSession, status: front.lastStatus) }
-        let terminals = session.openTerminals.filter { !$0.hasEnded && Tool(rawValue: $0.name) == nil }
+        let terminals = session.openTerminals.filter {
+            !$0.hasEnded && Tool(rawValue: $0.name) == nil
+        }
         page.send(.terminals, .array(terminals.map(value)))
     }
 

@@ -44,7 +44,8 @@ extension InteractiveSession {
                 "tool": .string(name), "command": .string(ended.command?.input.first ?? ""),
                 "output": .string(
                     String(
-                        ended.result.output.joined(separator: "\n").prefix(PageData.Defaults.pageTextBytes))),
+                        ended.result.output.joined(separator: "\n").prefix(
+                            PageData.Defaults.pageTextBytes))),
                 "isGood": .bool(ended.result.exitCode == 0),
                 "problems": .array(
                     problems.map { ["line": Value(count: $0.line), "text": .string($0.text)] }),

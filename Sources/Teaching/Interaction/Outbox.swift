@@ -44,7 +44,9 @@ struct Outbox {
                 + bytes[start...].prefix(Defaults.outputBytes)
             // In UTF-8, a character's first byte begins with as many ones as the character has bytes.
             let end =
-                piece.indices.suffix(3).first { $0 + (~piece[$0]).leadingZeroBitCount > piece.count }
+                piece.indices.suffix(3).first {
+                    $0 + (~piece[$0]).leadingZeroBitCount > piece.count
+                }
                 ?? piece.count
             partialCharacters[terminal] = Array(piece[end...])
             return .page(.output(String(decoding: piece[..<end], as: UTF8.self), at: terminal))

@@ -100,7 +100,8 @@ package enum PageRequest {
         case .ahead: self = .typedAhead(isEmptyLine: value == true)
         case .complete:
             self = .complete(
-                before: value["before"].string ?? "", after: value["after"].string ?? "", terminal: terminal)
+                before: value["before"].string ?? "", after: value["after"].string ?? "",
+                terminal: terminal)
         case .history: self = .history
         case .size: self = .resize(ScreenSize(ofPage: value))
         case .front: self = .front(terminal)

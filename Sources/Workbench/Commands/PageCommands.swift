@@ -19,8 +19,10 @@ struct SeatCommand: ParsableCommand {
     func run() throws {
         let found = try lab.map(language.lab)
         try MainActor.assumeIsolated {
-            try SessionRunner(session, kept, language, .seat(isAlone: alone), library: found?.library)
-                .run(lab: found?.lab)
+            try SessionRunner(
+                session, kept, language, .seat(isAlone: alone), library: found?.library
+            )
+            .run(lab: found?.lab)
         }
     }
 }
@@ -35,7 +37,9 @@ struct DeckCommand: ParsableCommand {
     func run() throws {
         let (library, found) = try language.lab(lab)
         let workbench = LabWorkbench(library: library, texts: language.texts)
-        let deck = try MainActor.assumeIsolated { try Deck(found, workbench, showsAll: false).value }
+        let deck = try MainActor.assumeIsolated {
+            try Deck(found, workbench, showsAll: false).value
+        }
         print(JSONWriter.text(deck))
     }
 }

@@ -28,7 +28,7 @@ package final class ProgressBar: Sendable {
         isShown =
             write != nil
             || isatty(STDERR_FILENO) == 1 && variables["TERM"] != "dumb"
-            && variables["KUBARIUM_SCREEN_READER"] == nil
+                && variables["KUBARIUM_SCREEN_READER"] == nil
     }
 
     /// Shows that `done` of `total` are done. The bar appears one second after the first call, and

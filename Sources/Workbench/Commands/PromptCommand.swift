@@ -144,7 +144,8 @@ struct RunCommand: ParsableCommand {
             attempt.map { .attempt($0) } ?? (continues ? .unfinished : .ask)
         func run(_ lab: Lab, on real: RealCluster?) throws {
             try MainActor.assumeIsolated { [bridge, downloads, programs] in
-                var runner = SessionRunner(options, kept, language, .terminal(screen), library: library)
+                var runner = SessionRunner(
+                    options, kept, language, .terminal(screen), library: library)
                 runner.bridge = bridge
                 runner.real = real
                 runner.downloads = downloads

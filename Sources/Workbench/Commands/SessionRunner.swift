@@ -231,7 +231,8 @@ struct SessionRunner {
             texts.isBesideLesson = isSeat
             var workbench = LabWorkbench(library: library, texts: texts)
             if !host.isReadAloud {
-                let write: (@Sendable (String) -> Void)? = if isSeat { { SeatFrontend.write($0) } } else { nil }
+                let write: (@Sendable (String) -> Void)? =
+                    if isSeat { { SeatFrontend.write($0) } } else { nil }
                 let start = ProgressBar("start", write: write)
                 let replay = ProgressBar("replay", write: write)
                 workbench.onBoot = { start.show($0, of: $1) }

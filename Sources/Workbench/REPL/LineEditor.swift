@@ -141,7 +141,9 @@ final class LineEditor {
     /// without a prompt, when the row may begin with a program's question.
     func showAbove(_ bytes: [UInt8], hasMessage: Bool) {
         guard let last = bytes.last else { return }
-        guard let prompt, hasMessage || !isPlain && !prompt.isEmpty else { return Screen.show(bytes) }
+        guard let prompt, hasMessage || !isPlain && !prompt.isEmpty else {
+            return Screen.show(bytes)
+        }
         creadline_clear_line()
         Screen.show(last == UInt8(ascii: "\n") ? bytes : bytes + "\n".utf8)
         creadline_show_line_again()

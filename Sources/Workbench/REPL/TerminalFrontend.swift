@@ -59,7 +59,8 @@ package final class TerminalFrontend: @preconcurrency Frontend {
                     // The process that has ended may have left the terminal in readline's mode.
                     keyboard.restore()
                     send(event)
-                } else if let input = editor.read(prompt: prompt, isSecret: isSecret, onIdle: tick) {
+                } else if let input = editor.read(prompt: prompt, isSecret: isSecret, onIdle: tick)
+                {
                     // A closed terminal reads like Ctrl-D, which the learner has not typed.
                     send(input == .endOfFile && keyboard.isClosed ? .closed : .input(input))
                 }

@@ -12,13 +12,13 @@ package struct Inspection {
     private var yaml = ""
     private var logs = ""
     private var conclusion: Conclusion?
-    /// What has led to the object, as `why` tells it.
+    /// The writes that have led to the object, as `why` prints them.
     private var story: Phrase = ""
     private var actions: [(label: Phrase, command: String)] = []
-    /// The scenes that show the thing from nearby, with the words behind `draw`.
+    /// The scenes that show the thing in detail, each with its arguments of `draw`.
     private var zooms: [(kind: SceneName.Kind, words: String)] = []
 
-    /// Unit: characters.
+    /// The most characters of YAML or logs.
     private static let longest = 40_000
 
     /// `id` is a shape's `thing`: `pod/web -n shop`, `etcd/etcd1`, `component/etcd`, `kubelet/NODE`. Nil
@@ -84,7 +84,7 @@ package struct Inspection {
         let move = (master.holdsTerminal ? "" : "ssh \(master.plan.name) ") + "mv"
         conclusion = examiner.stopped(component)
         logs = reader.log(of: component.rawValue, on: master)
-        // The first name is this action's own, so that it replaces no copy that the learner has made.
+        // "Stop it" uses the first path, so that it never overwrites a copy that the learner has made.
         let kept =
             ["/etc/kubernetes/\(file).stopped"]
             + ["/etc/kubernetes", "/root", "/tmp"].map { "\($0)/\(file)" }
@@ -154,7 +154,7 @@ package struct Inspection {
         ]
     }
 
-    /// For the page.
+    /// The inspection as the page gets it.
     package func value(in language: Language) -> Value {
         [
             "title": .string(title), "yaml": .string(yaml),

@@ -2,9 +2,9 @@ import Diagnosis
 import Encoding
 package import Phrases
 
-/// Which scene to draw, and of what: the words behind `draw`, or a step's `scene:`.
+/// A scene and its object, parsed from the arguments of `draw` or from a step's `scene:`.
 package struct SceneName: Hashable, Sendable, CustomStringConvertible {
-    /// The scenes that there are.
+    /// All scenes.
     package enum Kind: String, CaseIterable, Sendable {
         case pod, request, loop, owners, versions, raft, packet, scheduler, nodes
         case cluster, access, service, overview
@@ -104,14 +104,14 @@ package struct SceneName: Hashable, Sendable, CustomStringConvertible {
 
     /// What the page shows unless a lab or the learner names another scene.
     package static let cluster = SceneName(.cluster)
-    /// The same during a race: the board.
+    /// What the page shows by default during a race: the board.
     package static let loop = SceneName(.loop)
 
     package let kind: Kind
-    /// Nil where the scene chooses, or needs, no object.
+    /// Nil if the scene needs no object, or chooses one itself.
     let object: ObjectName?
     let namespace: String?
-    /// Two, or none.
+    /// Either two writers or none.
     let writers: [Writer]
     package let description: String
 

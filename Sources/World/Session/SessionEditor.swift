@@ -51,7 +51,9 @@ package final class SessionEditor: Sendable {
     }
 
     /// Edits a file and returns the result; nil if no editor is available.
-    func edit(_ request: EditRequest, at terminal: SessionTerminal, isShown: Bool) async -> EditResult? {
+    func edit(_ request: EditRequest, at terminal: SessionTerminal, isShown: Bool) async
+        -> EditResult?
+    {
         let start = log.entries.count
         let prepared = terminal.takeEditorText()
         opened.value.append(

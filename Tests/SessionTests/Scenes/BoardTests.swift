@@ -50,7 +50,7 @@ struct BoardTests {
         #expect(try shapes("cell", console).map { $0.text("label") } == ["default/web"])
     }
 
-    @Test("a cache is marked where it lacks an object, and where it has one that is deleted")
+    @Test("the board marks objects that a cache lacks, and deleted objects that it still has")
     func missingAndDeleted() throws {
         let console = try console()
         console.type("race deployment")
@@ -67,7 +67,9 @@ struct BoardTests {
         #expect(cache.first?.text("note").hasPrefix("uid ") == true)
     }
 
-    @Test("the board shows a forgotten pod only if it has a namesake, or its node is lost")
+    @Test(
+        "the board shows a force-deleted pod only if a new pod has its name, or its node is not ready"
+    )
     func forgottenPod() throws {
         let console = try console()
         let create =

@@ -43,7 +43,9 @@ struct FollowingMapTests {
         }
     }
 
-    @Test("a connection moves to the pod that has answered it", arguments: ["cluster", "overview"])
+    @Test(
+        "the film of a connection ends at the pod that has answered it",
+        arguments: ["cluster", "overview"])
     func connection(scene: String) throws {
         let console = try site()
         let answers = console.type("for i in 1 2 3; do curl -s 10.96.0.50; done")
@@ -59,7 +61,7 @@ struct FollowingMapTests {
         )
     }
 
-    @Test("traffic flows while it is answered, and is red while it fails")
+    @Test("the wire of traffic is green while requests succeed, and red while they fail")
     func traffic() throws {
         let console = try site()
         func flows() throws -> Set<String> {
@@ -79,7 +81,7 @@ struct FollowingMapTests {
         #expect(tag["state"] == nil && tag.text("label").hasSuffix(" failed earlier"))
     }
 
-    @Test("the zoom of a pod shows the pod that a command has used last")
+    @Test("without a name, pod and access show the pod that a command has used last")
     func lastPod() throws {
         let console = try console()
         for (line, pod) in [
@@ -117,7 +119,7 @@ struct FollowingMapTests {
             ])
     }
 
-    @Test("a crashed member keeps its place and its log, and catching up commits nothing")
+    @Test("a crashed member keeps its place and its log, and is later shown catching up")
     func crash() throws {
         let console = try console(etcdMembers: 3)
         console.type(
@@ -140,7 +142,9 @@ struct FollowingMapTests {
         #expect(try Picture("raft", console)["answer"]?.text("label") == "may be stale")
     }
 
-    @Test("a log shows values and no routine entry, and says that it has earlier ones")
+    @Test(
+        "a log shows the last four values without routine entries, and marks that there are earlier ones"
+    )
     func logs() throws {
         let console = try console(etcdMembers: 3)
         console.type("unset ETCDCTL_ENDPOINTS")

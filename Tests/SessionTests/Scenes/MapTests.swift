@@ -24,7 +24,7 @@ struct MapTests {
         try #require(Inspection(id, in: ClusterReader(console.session.cluster))).value(in: .english)
     }
 
-    @Test("a Deployment's film passes each component in turn, and the pods move with it")
+    @Test("the film of a new Deployment visits each component in order, and shows the pod's states")
     func deployment() throws {
         let console = try console()
         console.type("kubectl create deploy web --image=nginx")
@@ -55,7 +55,7 @@ struct MapTests {
     }
 
     @Test(
-        "through random changes, each hop is a recorded write, in order, and the film ends at what kubectl lists",
+        "after random changes, the film has the recorded writes in order, and ends with the pods that kubectl lists",
         arguments: 1...UInt64(2))
     func record(seed: UInt64) throws {
         let console = try console(seed: seed)
@@ -122,7 +122,7 @@ struct MapTests {
     }
 
     @Test(
-        "a quota stops a controller's write at admission, and a disruption budget is not blamed on etcd"
+        "a write that exceeds a quota stops at admission, and a refused eviction stops before etcd"
     )
     func refusals() throws {
         let console = try console()
@@ -151,7 +151,7 @@ struct MapTests {
     }
 
     @Test(
-        "the map tells namespaces apart, and shows a pod without a real node and an endpoint without a pod"
+        "the map distinguishes namespaces, and shows a pod on an unknown node and an endpoint without a pod"
     )
     func oddities() throws {
         let console = try console()
@@ -171,7 +171,9 @@ struct MapTests {
                 == "1 endpoint, 1 without a pod")
     }
 
-    @Test("service lists each name that was tried, and keeps 127.0.0.1 on its machine")
+    @Test(
+        "service lists each DNS name that was tried, and draws 127.0.0.1 inside the client's machine"
+    )
     func lookupsAndLoopback() throws {
         let console = try console()
         console.type("kubectl run a --image=nginx; sleep 20")
@@ -246,7 +248,7 @@ struct MapTests {
         #expect(picture.shapes.contains { $0.text("label").hasPrefix("2 pods of web-") })
     }
 
-    @Test("versions shows the copies of two writers, and a verdict only until its copy changes")
+    @Test("versions shows the files of two writers, and a write's result until its file changes")
     func copies() throws {
         let console = try console()
         let scene = "versions cm/c Ann=a.yaml Ben=b.yaml"
@@ -269,7 +271,7 @@ struct MapTests {
         #expect(try Picture(scene, console)["copy 1 k"]?.text("label") == "k: 11")
     }
 
-    @Test("overview sends a deletion to its pod, and a Service without endpoints has no colour")
+    @Test("in overview, a deletion moves to the pod, and a Service without endpoints has no colour")
     func deletion() throws {
         let console = try console()
         console.type("kubectl run p --image=nginx --port=80 --expose; sleep 20")
@@ -307,7 +309,7 @@ struct MapTests {
             ])
     }
 
-    @Test("each component's action stops it, its work piles up, and the next action starts it")
+    @Test("the offered commands stop and start each component, and its work waits meanwhile")
     func stopping() throws {
         let console = try console()
         console.type("kubectl create deploy web --image=nginx; sleep 20")
@@ -438,7 +440,7 @@ struct MapTests {
     }
 
     @Test(
-        "service counts what the pods have answered, and only in userspace mode does the path pass kube-proxy"
+        "service counts each pod's connections, which pass kube-proxy only in userspace mode"
     )
     func service() throws {
         let console = try console()
@@ -467,7 +469,7 @@ struct MapTests {
     }
 
     @Test(
-        "raft shows messages die at the cut, an election, and the lost entry overwritten after healing",
+        "raft shows lost messages, an election, and an entry that is overwritten after the partition heals",
         arguments: 1...UInt64(3))
     func raft(seed: UInt64) throws {
         let console = try console(etcdMembers: 5, seed: seed)
@@ -509,7 +511,7 @@ struct MapTests {
     }
 
     @Test(
-        "the film of an election says once for each term who stands, and why none wins",
+        "the film of an election names the candidates once per term, and explains a split vote",
         arguments: 1...UInt64(3))
     func election(seed: UInt64) throws {
         let console = try console(etcdMembers: 5, seed: seed)
@@ -523,7 +525,7 @@ struct MapTests {
             "\(captions)")
     }
 
-    @Test("making every drawing changes nothing that a later command shows")
+    @Test("making the page's scenes does not change the output of later commands")
     func harmless() throws {
         let screens = try [false, true].map { looks in
             let console = try console(etcdMembers: 3)

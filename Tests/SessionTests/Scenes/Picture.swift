@@ -16,7 +16,7 @@ struct Picture {
     let frames: [[Value]]
     let height: Int?
 
-    /// Checks what holds for every drawing.
+    /// Also checks that all ids are unique, and that all shapes lie inside the frame.
     init(_ words: String, _ console: SessionConsole) throws {
         let maker = SceneMaker(
             ClusterReader(console.session.cluster), board: console.session.control.board,

@@ -52,7 +52,7 @@ struct SceneTests {
             + ["figures", "boxes", "links", "gauges", "messages"].flatMap(value.list).flatMap(texts)
     }
 
-    private func told(_ words: String, _ console: SessionConsole) -> [String] {
+    private func sentences(_ words: String, _ console: SessionConsole) -> [String] {
         console.type("draw \(words) --sentences")
     }
 
@@ -60,20 +60,20 @@ struct SceneTests {
     func ownersOfContext() throws {
         let console = try console()
         console.type("kubectl config set-context --current --namespace kube-system")
-        #expect(told("owners", console).joined().contains("coredns"))
-        #expect(!told("owners -n default", console).joined().contains("coredns"))
+        #expect(sentences("owners", console).joined().contains("coredns"))
+        #expect(!sentences("owners -n default", console).joined().contains("coredns"))
     }
 
-    @Test("cluster lists no later answer under a command that has failed")
+    @Test("cluster does not list a later request's answer under a failed command")
     func failedCommand() throws {
         let console = try console()
         console.type("kubectl create namespace default")
         console.type("kubectl get nodes")
-        let text = told("cluster", console).joined()
+        let text = sentences("cluster", console).joined()
         #expect(text.contains("409") && !text.contains("with 200"))
     }
 
-    @Test("pod shows what the process has, not what the object says")
+    @Test("pod shows the values in the running container, also if the object has changed since")
     func pod() throws {
         let console = try console()
         let field = #"fieldRef: {fieldPath: "metadata.labels['"'"'t'"'"']"}"#
@@ -87,7 +87,7 @@ struct SceneTests {
                 "pod p containers: [\(container)], volumes: [{name: v, downwardAPI: {items: [{path: t, \(field)}]}}]"
             ))
         console.type("sleep 20; kubectl label pod p t=new; sleep 120")
-        let lines = told("pod p", console)
+        let lines = sentences("pod p", console)
         #expect(
             lines.contains(#"Problem: metadata.labels['t']: T=, but the field is "new" by now."#))
         #expect(
@@ -104,7 +104,7 @@ struct SceneTests {
     }
 
     @Test(
-        "pod follows each way of calling the API server, also through an ambassador on another port"
+        "pod shows whether a call used ca.crt and the token, and an ambassador on any port"
     )
     func wayOut() throws {
         let console = try console()
@@ -121,13 +121,13 @@ struct SceneTests {
             console.type(
                 "kubectl exec p -- sh -c 'cd /var/run/secrets/kubernetes.io/serviceaccount; curl -s \(options) https://kubernetes/version'"
             )
-            let found = told("pod p", console).compactMap {
+            let found = sentences("pod p", console).compactMap {
                 $0.firstMatch(of: /^Problem: (ca\.crt|token):/).map { String($0.1) }
             }
             #expect(found == problems, "\(options)")
         }
         console.type("kubectl exec q -c m -- curl -s localhost:9000/api/v1/pods")
-        let lines = told("pod q", console)
+        let lines = sentences("pod q", console)
         #expect(
             lines.contains {
                 $0.hasPrefix(
@@ -153,12 +153,12 @@ struct SceneTests {
         for (station, line) in refusals.sorted(by: <) {
             console.type(line)
             #expect(
-                told("request", console).compactMap {
+                sentences("request", console).compactMap {
                     $0.firstMatch(of: /^Problem: ([a-z]+):/).map { String($0.1) }
                 } == [station])
         }
         console.type("kubectl create deploy web --image=nginx; sleep 20")
-        let lines = told("request", console)
+        let lines = sentences("request", console)
         let pod = console.type("kubectl get pods -o jsonpath='{..metadata.name} {..nodeName}'")
             .joined().parts(between: " ")
         #expect(
@@ -166,11 +166,11 @@ struct SceneTests {
                 lines.contains), "\(lines)")
     }
 
-    @Test("request ends with the quota that has refused it, which runs after validation")
+    @Test("request lists admission after validation if a quota has refused the write")
     func quota() throws {
         let console = try console()
         console.type("kubectl create quota q --hard=pods=0; sleep 2; kubectl run p --image=nginx")
-        let stations = told("request", console).compactMap {
+        let stations = sentences("request", console).compactMap {
             $0.firstMatch(of: /^(OK|Problem): (admission|validation):/).map { String($0.0) }
         }
         #expect(stations == ["OK: validation:", "Problem: admission:"])
@@ -182,13 +182,13 @@ struct SceneTests {
         console.type(
             "kubectl create quota q --hard=pods=1; sleep 1; kubectl create deploy web --image=nginx --replicas=2; sleep 20"
         )
-        let failing = told("loop $(kubectl get rs -o name)", console).joined()
+        let failing = sentences("loop $(kubectl get rs -o name)", console).joined()
         #expect(failing.contains("Failures in a row") && failing.contains("exceeded quota: q"))
-        #expect(told("loop", console).joined() == failing)
+        #expect(sentences("loop", console).joined() == failing)
         console.type(
             "mv /etc/kubernetes/manifests/kube-controller-manager.yaml ~; sleep 30; kubectl scale deploy web --replicas=5"
         )
-        let stopped = told("loop", console).joined()
+        let stopped = sentences("loop", console).joined()
         #expect(
             stopped.contains("spec wants 5 pods, its status reports 1 ready")
                 && stopped.contains("kube-controller-manager is stopped"))
@@ -201,13 +201,13 @@ struct SceneTests {
     func queue() throws {
         let console = try console()
         console.type("for n in web db; do kubectl create deploy $n --image=nginx; done; sleep 20")
-        #expect(told("loop deploy/web", console).contains("no key is waiting."))
+        #expect(sentences("loop deploy/web", console).contains("no key is waiting."))
         console.type("clock pace step")
         console.type("kubectl scale deploy web --replicas=5")
         console.type("for n in 2 3; do kubectl scale deploy db --replicas=$n; done")
         console.type("kubectl get deploy")
-        let held = told("loop deploy/web", console)
-        #expect(held.contains("a worker has taken default/web."), "\(held)")
+        let held = sentences("loop deploy/web", console)
+        #expect(held.contains("the worker has taken default/web."), "\(held)")
         #expect(held.contains("waiting: default/db."), "\(held)")
         #expect(try Picture("loop deploy/web", console)["key"]?.text("label") == "default/db")
     }
@@ -218,18 +218,18 @@ struct SceneTests {
         let spec = #"{"spec":{"nodeName":"server5-node1"}}"#
         console.type("kubectl run db --image=nginx --overrides='\(spec)'; sleep 10")
         let line = "Problem: db still runs here, unknown to the API."
-        #expect(!told("nodes", console).contains(line))
+        #expect(!sentences("nodes", console).contains(line))
         console.type("partition server5-node1; kubectl delete pod db --force; sleep 5")
-        #expect(told("nodes", console).contains(line))
-        #expect(told("cluster", console).contains(line))
+        #expect(sentences("nodes", console).contains(line))
+        #expect(sentences("cluster", console).contains(line))
         let map = try Picture("cluster", console)
         #expect(Picture.pods(in: map.shapes) == ["forgotten on server5-node1: pod/db untrue"])
         console.type("heal; sleep 120")
-        #expect(!told("nodes", console).contains(line))
+        #expect(!sentences("nodes", console).contains(line))
     }
 
     @Test(
-        "owners has the pods and endpoints that kubectl lists, through random changes",
+        "after random changes, owners has the pods and endpoints that kubectl lists",
         arguments: 1...UInt64(2))
     func owners(seed: UInt64) throws {
         let console = try console(seed: seed)
@@ -244,7 +244,7 @@ struct SceneTests {
         ]
         for move in moves.shuffled(using: &random) {
             console.type("kubectl \(move); sleep 40")
-            let lines = told("owners", console)
+            let lines = sentences("owners", console)
             let drawn = lines.compactMap {
                 $0.firstMatch(of: /^(OK|Problem): (web-[-a-z0-9]+|client)/).map {
                     "\($0.2) \($0.1 == "OK")"
@@ -269,12 +269,12 @@ struct SceneTests {
         console.type(
             "kubectl create deploy \(String(repeating: "long-name-", count: 4))x --image=nginx --replicas=30; sleep 20"
         )
-        #expect(told("owners", console).contains("and 22 more."))
-        #expect(!told("owners deploy/web", console).joined().contains("long-name"))
+        #expect(sentences("owners", console).contains("and 22 more."))
+        #expect(!sentences("owners deploy/web", console).joined().contains("long-name"))
         Self.drawEverything(console)
     }
 
-    @Test("versions shows the stale write that bounces, also where one terminal plays both writers")
+    @Test("versions shows a conflict, also if both writes come from one terminal")
     func versions() throws {
         let console = try console()
         let version = {
@@ -285,7 +285,7 @@ struct SceneTests {
         console.type(#"kubectl patch cm c -p '{"data":{"k":"2"}}'"#)
         console.type("kubectl replace -f old.yaml")
         let new = version()
-        let lines = told("versions", console)
+        let lines = sentences("versions", console)
         #expect(
             lines.contains {
                 $0.hasPrefix("first terminal writes patch")
@@ -299,11 +299,11 @@ struct SceneTests {
             })
         console.type("for i in 1 2 3 4 5 6 7 8; do kubectl get cm c; done")
         console.type(#"kubectl patch cm c -p '{"data":{"k":"3"}}'"#)
-        #expect(told("versions", console).contains { $0.hasSuffix("k: 3.") })
+        #expect(sentences("versions", console).contains { $0.hasSuffix("k: 3.") })
         Self.drawEverything(console)
     }
 
-    @Test("versions names each file, marks a lost update, and moves no earlier write")
+    @Test("versions names each file, marks a lost update, and keeps earlier writes in their lanes")
     func lostUpdate() throws {
         let console = try console()
         console.type("kubectl create cm c --from-literal=k=1; kubectl get cm c -o yaml > old.yaml")
@@ -325,7 +325,7 @@ struct SceneTests {
             before.suffix(2) == [
                 "true write bob.yaml: no version", "true loss alice.yaml: no version",
             ])
-        #expect(told("versions cm/c", console).contains { $0.hasSuffix("k: 1. Lost: k: 2.") })
+        #expect(sentences("versions cm/c", console).contains { $0.hasSuffix("k: 1. Lost: k: 2.") })
         console.type("kubectl replace -f old.yaml")
         #expect(try Array(messages().dropLast()) == before)
         console.type(
@@ -339,7 +339,7 @@ struct SceneTests {
         #expect(try messages().last?.hasPrefix("true write patch, based on v") == true)
     }
 
-    @Test("raft gives a quorum to exactly the members at which a write succeeds")
+    @Test("raft shows a quorum for exactly the members at which a write succeeds")
     func raft() throws {
         let console = try console(etcdMembers: 5)
         console.type("unset ETCDCTL_ENDPOINTS")
@@ -357,10 +357,12 @@ struct SceneTests {
             let sides = scene.list("figures").flatMap { $0.list("boxes") }.filter {
                 $0.text("tone") == "good"
             }
-            #expect(sides.flatMap { $0.text("id").parts(between: ",") } == writing, "\(fault)")
+            let members = sides.flatMap { $0.list("figures") }.compactMap { $0["id"].string }
+            #expect(members == writing.map { "etcd/" + $0 }, "\(fault)")
             if let last = writing.last {
                 let row =
-                    told("raft", console).first { $0.contains("entry: k\(index) = \(last);") } ?? ""
+                    sentences("raft", console).first { $0.contains("entry: k\(index) = \(last);") }
+                    ?? ""
                 #expect(
                     row.matches(of: /(etcd\d): yes/).map { String($0.1) } == writing, "\(fault)")
             }
@@ -372,12 +374,14 @@ struct SceneTests {
     func raftLoss() throws {
         let console = try console(etcdMembers: 5)
         console.type("unset ETCDCTL_ENDPOINTS")
-        let leader = try #require(told("raft", console).joined().firstMatch(of: /(etcd\d): LEADER/))
-            .1
+        let leader = try #require(
+            sentences("raft", console).joined().firstMatch(of: /(etcd\d): LEADER/)
+        )
+        .1
         console.type(
             "partition \(leader); etcdctl --endpoints=https://\(leader):2379 put colour red; sleep 5; heal; sleep 5"
         )
-        let row = told("raft", console).first { $0.contains("colour = red") } ?? ""
+        let row = sentences("raft", console).first { $0.contains("colour = red") } ?? ""
         #expect(row.contains("\(leader): lost") && !row.contains("yes"), "\(row)")
     }
 
@@ -425,7 +429,7 @@ struct SceneTests {
                 "\(k) get cm kube-proxy -o yaml | sed 's/mode: .*/mode: \(mode)/' | \(k) replace -f -; \(k) delete pods -l k8s-app=kube-proxy; sleep 20"
             )
             let answer = console.type("kubectl exec client -- wget -qO- web").joined()
-            let lines = told("packet", console)
+            let lines = sentences("packet", console)
             #expect(
                 lines.contains { $0.hasPrefix("OK: pod/\(answer) on ") }
                     && lines.joined().contains(sign), "\(lines)")
@@ -434,7 +438,7 @@ struct SceneTests {
         }
         console.type("iptables -I OUTPUT -d 192.168.2.205 -j REJECT; curl 192.168.2.205")
         #expect(
-            told("packet", console).suffix(2) == [
+            sentences("packet", console).suffix(2) == [
                 "Problem: it ends at server4-master:",
                 "A packet rule in the chain OUTPUT on server4-master rejects it.",
             ])
@@ -450,12 +454,12 @@ struct SceneTests {
         let chosen = console.type("kubectl get pod b -o jsonpath={.spec.nodeName}").joined()
         let taken = console.type("kubectl describe node \(full) | awk '$1 == \"cpu\" {print $2}'")
             .joined()
-        let lines = told("scheduler", console)
+        let lines = sentences("scheduler", console)
         #expect(lines.drop { $0 != "Problem: \(full):" }.dropFirst().first == "cpu: \(taken) of 4.")
         #expect(lines.contains("Problem: Insufficient cpu.") && lines.contains("OK: \(chosen):"))
     }
 
-    @Test("drawing changes nothing that a later command shows")
+    @Test("draw and why do not change the output of later commands")
     func harmless() throws {
         let screens = try [
             "true",
@@ -471,7 +475,7 @@ struct SceneTests {
         #expect(screens[0] == screens[1])
     }
 
-    @Test("a user's text stays text in a picture, and a mistake gets advice")
+    @Test("SVG escapes a user's text, and wrong arguments get a helpful error")
     func output() throws {
         let console = try console()
         console.type(

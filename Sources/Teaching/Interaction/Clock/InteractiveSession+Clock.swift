@@ -64,7 +64,8 @@ extension InteractiveSession {
         defer { host.mayOpenEditor = false }
 
         if exchange(&command.hasNewInput, with: false), pacer.speed == 0 {
-            simulation.advance(to: simulation.now.advanced(by: Defaults.pausedCommand), until: isDone)
+            simulation.advance(
+                to: simulation.now.advanced(by: Defaults.pausedCommand), until: isDone)
         } else if let end = command.offer.skipsUntil {
             pacer.wake()
             hurry(to: end) { [offer = command.offer] in isDone() || offer.hasNewOutput }
@@ -86,7 +87,9 @@ extension InteractiveSession {
             hurry(to: simulation.now.advanced(by: Defaults.instantStride), until: isDone)
         }
         // Finish the instant here, because the command may start an editor in it.
-        if !isDone() { simulation.advance(to: simulation.now) { isDone() || simulation.isTimeHeld } }
+        if !isDone() {
+            simulation.advance(to: simulation.now) { isDone() || simulation.isTimeHeld }
+        }
     }
 
     /// Forgets the command in front, and removes its status line.

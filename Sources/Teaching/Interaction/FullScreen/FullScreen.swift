@@ -21,7 +21,8 @@ struct FullScreen {
         let picture = picture(size)
         let rows = (0..<size.rows).map { row in
             let shown = row < picture.rows.count ? picture.rows[row] : ""
-            return (picture.marked.contains(row) ? "\u{1b}[7m\(shown)\u{1b}[0m" : shown) + "\u{1b}[K"
+            return (picture.marked.contains(row) ? "\u{1b}[7m\(shown)\u{1b}[0m" : shown)
+                + "\u{1b}[K"
         }
         let cursor = picture.cursor.map { "\u{1b}[\($0.row + 1);\($0.column + 1)H\u{1b}[?25h" }
         return "\u{1b}[?25l\u{1b}[H" + rows.joined(separator: "\r\n") + (cursor ?? "")

@@ -15,7 +15,9 @@ extension InteractiveHost {
     }
 
     func finishOwnEditor(_ result: InteractiveSession.OwnEditorResult) {
-        guard let (request, finish) = ownEditor.take(), let texts = labSession?.texts else { return }
+        guard let (request, finish) = ownEditor.take(), let texts = labSession?.texts else {
+            return
+        }
         switch result {
         case .saved(let contents): finish(contents)
         case .useBuiltIn where !canDraw:
@@ -36,7 +38,8 @@ extension InteractiveHost {
     func showPagedOutput(mayOpenPager: Bool) -> Bool {
         guard let bytes = pagedOutput.take(), let texts = labSession?.texts else { return false }
         let text = String(decoding: bytes, as: UTF8.self).withoutTerminalCodes
-        guard mayOpenPager, canDraw, let pager = FullScreen.pager(for: text, size: size, texts) else {
+        guard mayOpenPager, canDraw, let pager = FullScreen.pager(for: text, size: size, texts)
+        else {
             show(.output(bytes))
             return false
         }
@@ -62,7 +65,9 @@ extension InteractiveHost {
 
     func closeFullScreen() {
         guard let program = fullScreen.take() else { return }
-        draw(FullScreen.closingCodes + String(decoding: exchange(&coveredOutput, with: []), as: UTF8.self))
+        draw(
+            FullScreen.closingCodes
+                + String(decoding: exchange(&coveredOutput, with: []), as: UTF8.self))
         program.finish()
     }
 }

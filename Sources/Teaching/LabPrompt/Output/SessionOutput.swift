@@ -87,7 +87,11 @@ package final class SessionOutput {
     /// Returns the function that opens the host's editor. After a save, a terminal does not print
     /// the whole file, but a one-line summary of the changes.
     func editor() -> SessionEditor.Edit {
-        { [confinedHost, echo, texts, simulation = session.simulation, unowned editor = session.editor] request in
+        {
+            [
+                confinedHost, echo, texts, simulation = session.simulation,
+                unowned editor = session.editor
+            ] request in
             let saved = await simulation.standStill { confinedHost.value.edit(request, then: $0) }
             if confinedHost.value.isTerminal, let saved, editor.openedFiles.last?.isShown == true {
                 echo.note(

@@ -6,7 +6,7 @@ import Phrases
 import PodNetwork
 import Simulation
 
-/// The zoom `access`: how a program in a pod reaches the API server, by itself or through an ambassador.
+/// The scene `access`: how a program in a pod reaches the API server, by itself or through an ambassador.
 struct AccessMap {
     private let maker: SceneMaker
     private let pod: Item
@@ -16,7 +16,7 @@ struct AccessMap {
     private let isCallOutdated: Bool
     /// The last connection to the pod's address, if no program listened there and nothing has been changed since.
     private let refusal: (exchange: Exchange, dialled: PodNetwork.Endpoint)?
-    /// Nil if the pod has none, or if the call bypassed it. `socket` is nil while the ambassador is not running.
+    /// Nil if the pod has no ambassador, or if the call bypassed it. `socket` is nil while the ambassador is not running.
     private let ambassador: (name: String, socket: PodNetwork.Endpoint?)?
     /// The names of the containers that are not running.
     private let stopped: [String]
@@ -102,7 +102,7 @@ struct AccessMap {
                 ? [] : [Path(caller.left.moved(y: 24), Self.application.right.moved(y: 24))])
     }
 
-    /// What has come of the server's certificate.
+    /// The result of checking the server's certificate.
     private var trust: (state: Shape.State, label: Phrase) {
         if call == nil { return (.plain, Phrase("genuine?", "可信吗？")) }
         if call?.distrust != nil { return (.bad, Phrase("refused", "已拒绝")) }
@@ -125,49 +125,88 @@ struct AccessMap {
         let isStopped = name.isEmpty ? stopped == others : stopped.contains(name)
         let notRunning = Phrase("not running", "未运行")
         let socket: Phrase = ambassador?.socket.map { Phrase("\($0)") } ?? ""
-        var shapes = [
-            Shape(
-                .frame, pod.argument,
-                ambassador == nil ? Rect(own.x - 12, 8, own.width + 24, 374) : Rect(8, 8, 538, 374),
-                "pod \(mark.label)", thing: pod.argument, names: [pod.name]),
-            Shape(
-                .band, "caller's container", own, Phrase("container \(name)", "容器 \(name)"),
-                state: isStopped ? .off : .plain, names: [name]),
-            Shape(
-                .card, "caller", caller, ambassador == nil ? application : "kubectl proxy",
-                note: isStopped ? notRunning : socket, state: isStopped ? .off : .plain),
-        ]
-        if ambassador != nil {
-            let first = others.first ?? ""
+        let frame = Shape(
+            .frame, pod.argument,
+            ambassador == nil ? Rect(own.x - 12, 8, own.width + 24, 374) : Rect(8, 8, 538, 374),
+            "pod \(mark.label)", thing: pod.argument, names: [pod.name])
+        func band(_ id: String, _ box: Rect, of name: String, isStopped: Bool) -> Shape {
+            let band = Shape(
+                .band, id, box, Phrase("container \(name)", "容器 \(name)"),
+                state: isStopped ? .off : .plain, names: [name])
+            return name.isEmpty
+                ? band.written(as: .group(limit: .max))
+                : maker.container(band, named: name, in: pod)
+        }
+        let command = call.map { [Shape.line(maker.typed($0.command))] } ?? []
+        let first = ambassador == nil ? name : others.first ?? ""
+        var inside = pod.containers.map { $0.text("name") }.filter { $0 != first && $0 != name }.map
+        {
+            band("", .zero, of: $0, isStopped: false)
+        }
+        if let ambassador {
             let state: Shape.State = stopped.contains(first) ? .off : .plain
-            shapes += [
-                Shape(
-                    .band, "application's container", Rect(20, 38, 148, 332),
-                    Phrase("container \(first)", "容器 \(first)"), state: state, names: [first]),
-                Shape(
-                    .card, "application", Self.application, application,
-                    note: state == .off ? notRunning : Phrase("sends no token", "不发送令牌"),
-                    state: state),
-                Shape(wire: "inwards", inwards, isStopped ? .off : state),
+            let card = Shape(
+                .card, "application", Self.application, application,
+                note: state == .off ? notRunning : Phrase("sends no token", "不发送令牌"), state: state)
+            let address = ambassador.socket.map { "\($0)" } ?? "localhost"
+            let way = Phrase(
+                "plain HTTP to \(address), without token or certificate: the containers of a pod share one network, and with it localhost",
+                "用普通 HTTP 连接 \(address)，不需要令牌和证书：同一 Pod 的容器共用一个网络，也共用 localhost")
+            inside += [
+                band(
+                    "application's container", Rect(20, 38, 148, 332), of: first,
+                    isStopped: state == .off
+                )
+                .holding([state == .off ? .pageOnly([card]) : card] + command),
+                Shape(wire: "inwards", inwards, isStopped ? .off : state).written(as: .arrow, way),
                 Shape(.tag, "plain", Rect(170, 102, 86, 16), Phrase("plain HTTP", "普通 HTTP")),
-                Shape(
-                    .tag, "localhost", Rect(170, 118, 86, 16), "localhost", names: ["localhost"]),
+                Shape(.tag, "localhost", Rect(170, 118, 86, 16), "localhost", names: ["localhost"]),
             ]
         }
-        return shapes + credentials(stage) + server(stage)
+        let card = Shape(
+            .card, "caller", caller, ambassador == nil ? application : "kubectl proxy",
+            note: isStopped ? notRunning : socket, state: isStopped ? .off : .plain)
+        inside.append(
+            band("caller's container", own, of: name, isStopped: isStopped)
+                .holding(
+                    [.pageOnly([card])] + credentials(stage) + (ambassador == nil ? command : [])))
+        let address = "\(maker.cluster.topology.kubernetesService):443"
+        let way =
+            Phrase(
+                "HTTPS to the Service kubernetes, \(address)",
+                "用 HTTPS 连接 Service kubernetes（\(address)）")
+            + (ambassador == nil
+                ? ""
+                : Phrase("; the proxy checks the certificate and adds the token", "；代理负责验证证书并加上令牌"))
+        let isDistrusted = stage >= .checked && trust.state == .bad
+        return [
+            frame.written(SceneMaker.heading(of: pod)).holding(inside),
+            Shape(
+                wire: "request's way", toServer,
+                isDistrusted ? .off : stage >= .sent && hasToken ? .good : .plain
+            )
+            .written(as: .arrow, way, tone: isDistrusted ? .bad : .plain),
+            server(stage),
+        ]
     }
 
     private func credentials(_ stage: Stage) -> [Shape] {
         let trust = stage >= .checked ? trust : (.plain, Phrase("genuine?", "可信吗？"))
         let isSent = stage >= .sent && request != nil
-        func paper(_ name: String, _ box: Rect, isUsed: Bool?, _ way: Path) -> [Shape] {
+        func paper(_ name: String, _ box: Rect, isUsed: Bool?, _ way: Path, _ effect: Phrase)
+            -> [Shape]
+        {
             let state: Shape.State =
                 !hasAccount ? .off : isUsed.map { $0 ? .good : .faint } ?? .plain
             let note =
                 !hasAccount
                 ? Phrase("missing", "不存在") : isUsed == false ? Phrase("not used", "未使用") : ""
+            let paper = Shape(
+                .paper, name, box, Phrase(name), note: note, state: state, names: [name])
             return [
-                Shape(.paper, name, box, Phrase(name), note: note, state: state, names: [name])
+                paper.written(
+                    as: .link, Phrase(name), value: hasAccount ? effect : note,
+                    tone: isUsed == false ? .bad : nil)
             ]
                 + (hasAccount && isUsed != false ? [Shape(wire: "from \(name)", way, state)] : [])
         }
@@ -179,30 +218,46 @@ struct AccessMap {
                 : hasToken
                     ? Phrase("HTTPS with token", "HTTPS，带令牌")
                     : Phrase("HTTPS, no token", "HTTPS，无令牌")
-        return paper(
-            "token", Self.token, isUsed: isSent && !isTokenRefused ? hasToken : nil, fromToken)
-            + paper(
+        let account =
+            "system:serviceaccount:\(pod.namespace):\(pod.spec.text("serviceAccountName"))"
+        let isTokenUsed = isSent && !isTokenRefused ? hasToken : nil
+        let identity =
+            isTokenUsed == false
+            ? Phrase("not sent, so the server does not know this pod", "没有发送，所以服务器不认识这个 Pod")
+            : Phrase("says who asks: \(account)", "表明身份：\(account)")
+        let proof =
+            switch trust.state {
+            case .bad:
+                Phrase("not used, so the server's certificate was refused", "没有使用，因此服务器的证书被拒绝")
+            case .busy: Phrase("not used: anybody could have played the server", "没有使用：任何人都可能冒充服务器")
+            default: Phrase("checks the server's certificate", "验证服务器的证书")
+            }
+        let paths =
+            Phrase("goes into paths: ", "用在请求路径中：") + "/api/v1/namespaces/\(pod.namespace)/..."
+        let files =
+            paper(
                 "ca.crt", Self.authority,
-                isUsed: trust.state == .plain ? nil : trust.state == .good,
-                fromAuthority)
-            + [
+                isUsed: trust.state == .plain ? nil : trust.state == .good, fromAuthority, proof)
+            + paper("token", Self.token, isUsed: isTokenUsed, fromToken, identity)
+        return [.line(Phrase("Files in \(Feed.accountPath):", "\(Feed.accountPath) 中的文件："), .faint)]
+            + files
+            + (hasAccount ? [.link("namespace", paths)] : []) + [
                 Shape(
                     .diamond, "check", check, trust.label,
-                    state: trust.state == .plain ? .faint : trust.state),
+                    state: trust.state == .plain ? .faint : trust.state
+                ).written(as: .hidden),
                 Shape(wire: "certificate's way", fromServer, trust.state),
                 Shape(
                     wire: "trust", Path(check.top, caller.bottom),
                     trust.state == .bad ? .off : trust.state,
                     head: trust.state == .bad ? .none : .arrow),
-                Shape(
-                    wire: "request's way", toServer,
-                    trust.state == .bad ? .off : isSent && hasToken ? .good : .plain),
+
                 Shape(
                     .tag, "channel", Rect(550, 116, 164, 18), channel),
             ]
     }
 
-    private func server(_ stage: Stage) -> [Shape] {
+    private func server(_ stage: Stage) -> Shape {
         var who = Shape(.card, "who", gate(0), ClusterMap.gates[0])
         var allowed = Shape(.card, "allowed", gate(1), ClusterMap.gates[1])
         if let effect = request?.effect, stage >= .sent {
@@ -232,10 +287,8 @@ struct AccessMap {
                             Phrase("answer \(status)", "响应 \(status)"), state: state)
                     ]
             } ?? []
-        let box = Rect(716, 8, 236, 374)
         let parts = [
-            Examiner.Component.apiServer.shape(
-                .frame, box, isRunning: maker.cluster.apiServer != nil), who, allowed,
+            who, allowed,
             Shape(
                 .paper, "certificate", certificate, Phrase("certificate", "证书"),
                 note: Phrase("of the server", "属于服务器")),
@@ -243,15 +296,28 @@ struct AccessMap {
                 wire: "between the gates", Path(gate(0).bottom, gate(1).top),
                 allowed.state == .plain ? .plain : .good),
         ]
-        return parts + reply
+        let silence =
+            call?.distrust.map { Phrase("has got no request: \($0)", "没有收到请求：\($0)") }
+            ?? Phrase("has got no request from this pod yet", "还没有收到这个 Pod 的请求")
+        let verdicts = request.map {
+            [SceneMaker.line(of: $0)] + SceneMaker.stations(of: $0).prefix(2)
+        }
+        return Examiner.Component.apiServer.shape(
+            .frame, Rect(716, 8, 236, 374), isRunning: maker.cluster.apiServer != nil
+        )
+        .written(tone: request?.effect.status ?? 0 >= 400 ? .bad : nil)
+        .holding([.pageOnly(parts + reply)] + (verdicts ?? [.line(silence, .faint)]))
     }
 
     /// The picture of a connection that the pod has refused.
-    private func drawing(ofRefused exchange: Exchange, to dialled: PodNetwork.Endpoint) -> Drawing {
+    private func scene(ofRefused exchange: Exchange, to dialled: PodNetwork.Endpoint) -> Scene {
         let client = Rect(570, 14, 130, 30)
         let way = Path(client.bottom, Point(client.centre.x, 70), Point(554, 70))
         let rest = shapes(.begun)
-        let before = rest + [Shape(.terminal, "client", client, Phrase(exchange.program))]
+        let before =
+            rest + [
+                Shape(.terminal, "client", client, Phrase(exchange.program)).written(as: .hidden)
+            ]
         let verdict = [
             Shape(wire: "refused way", way, .bad, head: .cross),
             Shape(
@@ -264,14 +330,15 @@ struct AccessMap {
         let hop = Hop(
             key: "refused", caption: caption, shapes: before + verdict,
             flights: [Flight([way], state: .bad, head: .cross).marked(at: nil)], lit: ["client"])
-        return Drawing(
-            shapes: before + verdict, caption: caption,
+        return Scene(
+            kind: .access, title: SceneMaker.title(of: pod),
+            shapes: before + verdict + [.line(caption, .bad)], caption: caption,
             film: Film("access \(exchange.run)", maker.typed(exchange.command), [hop]), atRest: rest
         )
     }
 
-    func drawing() -> Drawing {
-        if let refusal { return drawing(ofRefused: refusal.exchange, to: refusal.dialled) }
+    var scene: Scene {
+        if let refusal { return scene(ofRefused: refusal.exchange, to: refusal.dialled) }
         let caption =
             if !stopped.isEmpty {
                 Phrase(
@@ -294,10 +361,11 @@ struct AccessMap {
                     "ca.crt proves who the server is, and the token proves who the client is.",
                     "ca.crt 用来确认服务器的身份，令牌用来证明客户端的身份。")
             }
-        if isCallOutdated { return Drawing(shapes: shapes(.begun), caption: caption) }
-        return Drawing(
-            shapes: shapes(.over), caption: caption, film: call.flatMap(film),
-            atRest: call == nil ? nil : shapes(.begun))
+        let current = isCallOutdated ? nil : call
+        return Scene(
+            kind: .access, title: SceneMaker.title(of: pod),
+            shapes: shapes(isCallOutdated ? .begun : .over), caption: caption,
+            film: current.flatMap(film), atRest: current == nil ? nil : shapes(.begun))
     }
 
     private func film(of call: Exchange) -> Film? {
@@ -397,7 +465,7 @@ struct AccessMap {
 }
 
 extension Exchange {
-    /// Whether it has written an object. `kubectl exec` and `kubectl auth can-i` write none.
+    /// Whether it has written an object. `kubectl exec` and `kubectl auth can-i` do not count.
     fileprivate var changesObjects: Bool {
         requests.contains { request in
             let resource = request.effect.resource

@@ -2,7 +2,7 @@ import Diagnosis
 import Phrases
 import Races
 
-/// The zoom `loop` during a race. A click on an event or a button types the command of its move.
+/// The scene `loop` during a race. A click on an event or a button types the command of its move.
 ///
 /// ```
 ///   [ rule                                                            ]
@@ -34,10 +34,17 @@ struct BoardMap {
     private static let buttonPitch = 32
     /// The most keys that are shown of one queue.
     private static let keysMax = 2
+    /// The most keys that the terminal lists for all actors together.
+    private static let listedKeys = 10
     /// The room for the words "cache" and "queue".
     private static let labelWidth = 56
 
+    /// The most rows that are shown below "On the machines".
+    private static let machinesMax = 3
+    private static let eventsHeading = Phrase("events on their way", "途中的事件")
+
     private let reading: BoardReading
+
     private let palette: Palette
     private let server: Rect
     private let actorHeight: Int
@@ -53,7 +60,7 @@ struct BoardMap {
                 Self.height(besideCacheOf: $0) + Self.lowRow,
                 Self.wirePitch * ($0.watches.count + 1))
         }
-        actorHeight = max((Drawing.height - Self.margin - top - gaps) / count, needs.max() ?? 0)
+        actorHeight = max((Scene.height - Self.margin - top - gaps) / count, needs.max() ?? 0)
         // The API server leaves room for the machines, as far as its buttons and all wires allow.
         let whole = actorHeight * count + gaps
         let wires = Self.wirePitch * ((reading.actors.last?.watches.count ?? 0) + 1)
@@ -64,24 +71,46 @@ struct BoardMap {
         server = Rect(Self.margin, top, Self.serverWidth, height)
     }
 
-    func drawing() -> Drawing {
+    var scene: Scene {
         let story = reading.board.story
         let caption =
             story.last.map {
                 Phrase("Move \(story.count): ", "第 \(story.count) 步：") + Self.brief($0)
             }
             ?? Phrase("An actor moves only when it is told to.", "只有得到指令，参与者才会行动。")
-        var shapes = rule() + truth()
-        for (index, actor) in reading.actors.enumerated() {
+        let actors = reading.actors.enumerated().map { index, actor in
             let box = Rect(
-                Drawing.width - Self.margin - Self.actorWidth,
+                Scene.width - Self.margin - Self.actorWidth,
                 server.y + index * (actorHeight + Self.gap), Self.actorWidth, actorHeight)
-            shapes += belief(of: actor, in: box) + wires(of: actor, to: box, isFirst: index == 0)
+            let parts = belief(of: actor, in: box) + wires(of: actor, to: box, isFirst: index == 0)
+            return Shape.box(actor.belief.name, Phrase(actor.belief.title), .plain, parts)
         }
-        return Drawing(shapes: shapes, caption: caption)
+        let safeguards = Self.safeguards(of: reading.board.actors).map { [Shape.line($0.text)] }
+        let watchers = Shape(Words(.watchers, Self.eventsHeading), parts: [truth()] + actors)
+        return Scene(
+            kind: .loop, title: title,
+            shapes: rule() + (safeguards ?? []) + [watchers] + machines() + moves, caption: caption)
     }
 
-    /// A sentence that fits the two lines of the caption. The terminal has the whole sentence.
+    private var title: Phrase {
+        reading.board.rule.map { Phrase("Rule: ", "规则：") + $0.text } ?? Phrase("The race", "竞态")
+    }
+
+    /// The commands of all moves and interventions. On the page, they are buttons and events.
+    private var moves: [Shape] {
+        let commands =
+            reading.actors.flatMap(\.moves).map(\.description)
+            + reading.board.interventions.map(\.command)
+        guard !commands.isEmpty else {
+            return [.line(Phrase("No move is possible now.", "现在无步可走。"))]
+        }
+        return [
+            .line(Phrase("Possible moves:", "可走的步：")),
+            Shape(Words(.indented), parts: commands.map { Shape(Words(.item, Phrase($0))) }),
+        ]
+    }
+
+    /// Shortens a sentence to the two lines of the caption. `step` prints the whole sentence.
     private static func brief(_ sentence: Phrase) -> Phrase {
         func brief(_ text: String) -> String {
             TextWidth.shortened(ObjectWords.shortened(text), to: 210)
@@ -93,16 +122,22 @@ struct BoardMap {
 
     private func rule() -> [Shape] {
         guard let rule = reading.board.rule else { return [] }
+        let word =
+            rule.isBroken
+            ? Phrase("broken", "已打破")
+            : rule.isJudged
+                ? Phrase("not broken", "未打破") : Phrase("judged when all work is done", "待工作全部完成后判定")
+        let verdict = word + " · " + rule.finding
         return [
             Shape(
-                .band, "rule", Rect(Self.margin, Self.margin, Drawing.width - 2 * Self.margin, 28),
-                rule.title, note: rule.verdict,
-                state: rule.isBroken ? .bad : rule.isJudged ? .good : .plain)
+                .band, "rule", Rect(Self.margin, Self.margin, Scene.width - 2 * Self.margin, 28),
+                title, note: verdict, state: rule.isBroken ? .bad : rule.isJudged ? .good : .plain
+            ).written(as: .line, verdict)
         ]
     }
 
-    /// The API server with the buttons of the interventions, and below it the machines.
-    private func truth() -> [Shape] {
+    /// The API server with the buttons of the interventions.
+    private func truth() -> Shape {
         let interventions = reading.board.interventions
         let buttonsHeight = Self.buttonPitch * interventions.count
         let buttons = interventions.enumerated().map { index, intervention in
@@ -113,52 +148,61 @@ struct BoardMap {
                 intervention.text, command: intervention.command)
         }
         let title = Phrase("API server: what is true", "API 服务器：实际情况")
-        let shapes =
-            frame("truth", title, reading.truth, in: server, sparing: buttonsHeight) + buttons
-        guard !reading.machines.isEmpty else { return shapes }
+        return frame("truth", title, reading.truth, in: server, sparing: buttonsHeight)
+            .written(SceneMaker.apiServer).holding(buttons)
+    }
+
+    private func machines() -> [Shape] {
+        guard !reading.machines.isEmpty else { return [] }
         let box = Rect(
             server.x, server.maxY + Self.gap, server.width, Self.machinesRoom(reading) - Self.gap)
-        return shapes + frame("machines", BoardReading.machinesHeading, reading.machines, in: box)
+        return [
+            frame(
+                "machines", Phrase("On the machines", "机器上的情况"), reading.machines,
+                limit: Self.machinesMax, in: box)
+        ]
     }
 
     /// The height of the machines' frame, including the gap above it.
     private static func machinesRoom(_ reading: BoardReading) -> Int {
-        let count = min(reading.machines.count, BoardReading.machineRowsMax)
+        let count = min(reading.machines.count, machinesMax)
         return count == 0 ? 0 : gap + headingHeight + highRow * count + 2
     }
 
     /// A frame that lists `content`, and keeps the height `spared` free at its bottom.
     private func frame(
-        _ id: String, _ title: Phrase, _ content: [Row], in box: Rect, sparing spared: Int = 0
-    ) -> [Shape] {
+        _ id: String, _ title: Phrase, _ content: [Row], limit: Int = .max, in box: Rect,
+        sparing spared: Int = 0
+    ) -> Shape {
         let list = Rect(
             box.x + 10, box.y + Self.headingHeight, box.width - 20,
             box.height - Self.headingHeight - spared)
-        return [Shape(.frame, id, box, title)] + rows(content, of: id, in: list)
+        let rows = rows(content, of: id, in: list, limit: limit)
+        return Shape(.frame, id, box, title).holding([rows])
     }
 
-    /// Lists as many of `rows` as fit into `room`, with two lines each if there is room for that.
-    private func rows(_ rows: [Row], of owner: String, in room: Rect) -> [Shape] {
+    /// Places as many of `rows` as fit into `room`, with two lines each if there is room for that.
+    /// If some do not fit, those that are out of date come first.
+    private func rows(_ rows: [Row], of owner: String, in room: Rect, limit: Int = .max) -> Shape {
         let pitch = rows.count * Self.highRow <= room.height ? Self.highRow : Self.lowRow
-        let fitting = rows.count * pitch <= room.height ? rows.count : (room.height - 15) / pitch
-        let shown = BoardReading.first(max(0, fitting), of: rows)
-        var shapes = shown.enumerated().flatMap { index, row in
-            self.shapes(
-                of: row, id: "\(owner) \(row.title) \(row.uid)",
-                in: Rect(room.x, room.y + pitch * index, room.width, pitch - 4))
+        let fitting =
+            rows.count * pitch <= room.height ? rows.count : max(0, (room.height - 15) / pitch)
+        let stale = rows.filter { $0.freshness != .current }
+        let ordered = fitting < rows.count ? stale + rows.filter { $0.freshness == .current } : rows
+        var shapes = ordered.enumerated().flatMap { index, row in
+            let box = Rect(room.x, room.y + pitch * index, room.width, pitch - 4)
+            let shapes = self.shapes(of: row, id: "\(owner) \(row.title) \(row.uid)", in: box)
+            return index < fitting ? shapes : shapes.unplaced
         }
-        let end = room.y + pitch * shown.count
-        if shown.count < rows.count {
-            let rest = rows.count - shown.count
-            let stale = rows.count { $0.freshness != .current } - shown.count
+        if fitting < rows.count {
+            let hidden = stale.count - fitting
             let text =
-                Phrase.more(rest)
-                + (stale > 0 ? Phrase(", \(stale) out of date", "，其中 \(stale) 个已过时") : "")
-            shapes.append(
-                Shape(
-                    .text, "\(owner) rest", Rect(room.x, end, room.width, 14), text, state: .faint))
+                Phrase.more(rows.count - fitting)
+                + (hidden > 0 ? Phrase(", \(hidden) out of date", "，其中 \(hidden) 个已过时") : "")
+            let box = Rect(room.x, room.y + pitch * fitting, room.width, 14)
+            shapes.append(.pageOnly([Shape(.text, "\(owner) rest", box, text, state: .faint)]))
         }
-        return shapes
+        return .first(limit, of: shapes)
     }
 
     /// A pod has its hexagon at the left, as on the other maps.
@@ -180,18 +224,34 @@ struct BoardMap {
             case .old: Phrase(row.version) + Phrase(", ", "，") + row.freshness.remark
             case .missing, .deleted, .forgotten: row.freshness.remark
             }
+        let remark = state == .plain ? "" : Phrase("({0})", "（{0}）", row.freshness.remark)
+        let blank = row.facts.isEmpty || remark.isEmpty ? "" : Phrase(" ", "")
+        card.ownWords = Words(
+            .entry, card.label, value: row.facts + blank + remark,
+            tone: state == .plain ? .plain : .bad)
         guard let pod = row.pod else { return [card] }
         let hexagon = Shape(
             .pod, id + " sign",
             Rect(around: Point(box.x + indent / 2 - 3, box.centre.y), indent - 2, indent - 4),
             state: row.freshness == .missing ? .open : pod.state, hue: palette.hue(of: pod))
-        return [card, hexagon]
+        return [card, .pageOnly([hexagon])]
     }
 
     // MARK: - What an actor believes
 
     private static func height(besideCacheOf actor: Actor) -> Int {
         headingHeight + lowRow + noteHeight * notes(of: actor).count + 2
+    }
+
+    /// Names the safeguards that `actors` lack, or else those that they have got back.
+    private static func safeguards(of actors: [Board.Belief]) -> (text: Phrase, isInPlace: Bool)? {
+        let removed = Set(actors.flatMap(\.removedSafeguards)).sorted().joined(separator: ", ")
+        let restored = Set(actors.flatMap(\.restoredSafeguards)).sorted().joined(separator: ", ")
+        if !removed.isEmpty {
+            return (Phrase("safeguard removed: \(removed)", "已去掉的保护措施：\(removed)"), false)
+        }
+        if restored.isEmpty { return nil }
+        return (Phrase("safeguard in place: \(restored)", "已恢复的保护措施：\(restored)"), true)
     }
 
     /// The notes and the removed safeguards, line by line.
@@ -204,7 +264,7 @@ struct BoardMap {
             }
         }
         return lines.map { ($0, .faint) }
-            + (BoardReading.safeguards(of: [actor.belief]).map {
+            + (safeguards(of: [actor.belief]).map {
                 [($0.text, $0.isInPlace ? .good : .bad)]
             } ?? [])
     }
@@ -216,19 +276,17 @@ struct BoardMap {
         let list = Rect(
             left + Self.labelWidth, top, box.width - 20 - Self.labelWidth,
             box.height - Self.height(besideCacheOf: actor))
-        func label(_ id: String, _ text: Phrase, y: Int) -> Shape {
+        func label(_ id: String, _ text: Phrase, y: Int, _ content: Phrase) -> Shape {
             Shape(
                 .text, "\(name) \(id)", Rect(left, y, Self.labelWidth - 4, 21), text,
-                names: [text.english, text.chinese])
+                names: [text.english, text.chinese]
+            ).written(text + Phrase(": ", "：") + content)
         }
         var shapes =
             [Shape(.frame, "actor \(name)", box, names: [name])] + heading(of: actor, in: box)
-        shapes +=
-            [label("cache", Phrase("cache", "缓存"), y: top)] + rows(actor.cache, of: name, in: list)
         if actor.cache.isEmpty { shapes.append(Self.empty("\(name) cache", x: list.x, y: top)) }
 
         let queueTop = list.maxY
-        shapes.append(label("queue", Phrase("queue", "队列"), y: queueTop))
         shapes += Self.keys(of: actor, in: Rect(list.x, queueTop, list.width, 21))
         for (index, note) in Self.notes(of: actor).enumerated() {
             let y = queueTop + Self.lowRow + Self.noteHeight * index
@@ -237,7 +295,20 @@ struct BoardMap {
                     .text, "\(name) note \(index)", Rect(left, y, box.width - 20, 15), note.text,
                     state: note.state))
         }
-        return shapes
+        let stale = actor.cache.count { $0.freshness != .current }
+        let empty = Phrase("empty", "空")
+        let cache =
+            actor.cache.isEmpty
+            ? empty
+            : stale == 0
+                ? Phrase("up to date", "最新") : Phrase("\(stale) out of date", "\(stale) 项已过时")
+        let keys = Phrase.first(
+            max(1, Self.listedKeys / reading.actors.count), of: actor.queue.map { Phrase($0) })
+        return [
+            .pageOnly(shapes), label("cache", Phrase("cache", "缓存"), y: top, cache),
+            Shape(Words(.indented), parts: [rows(actor.cache, of: name, in: list)]),
+            label("queue", Phrase("queue", "队列"), y: queueTop, keys.isEmpty ? empty : .list(keys)),
+        ] + actor.belief.notes.map { .line($0) }
     }
 
     /// The actor's name and its buttons. "Step" is always there, and is grey while it would do nothing.
@@ -307,14 +378,15 @@ struct BoardMap {
         }
         shapes += Self.write(of: actor, along: lane(count - 1))
         guard hasHeading else { return shapes }
-        return shapes + [
+        let headings = [
             Shape(
                 .text, "events", Rect(server.maxX + 8, box.y + 7, 150, 18),
-                BoardReading.eventsHeading, names: ["event", "events", "事件"]),
+                Self.eventsHeading, names: ["event", "events", "事件"]),
             Shape(
                 .advice, "advice", Rect(box.x - 138, box.y + 7, 130, 18),
                 Phrase("click to deliver", "点击即可送达")),
         ]
+        return shapes + [.pageOnly(headings)]
     }
 
     /// The oldest event is nearest to the actor, and only it can be delivered. A second one is spelled
@@ -328,7 +400,9 @@ struct BoardMap {
         let isPair =
             count == 2
             && watch.events.allSatisfy { event in
-                Language.allCases.allSatisfy { TextWidth.columns(event.text[$0]) <= pairColumns }
+                Language.allCases.allSatisfy {
+                    TextWidth.columns(event.text[$0]) <= pairColumns
+                }
             }
         let width = isPair ? 137 : 230
         let first = Rect(lane.maxX - 14 - width, lane.y - 11, width, 22)
@@ -341,23 +415,28 @@ struct BoardMap {
             ).with { $0.command = index == 0 ? watch.move?.description ?? "" : "" }
         }
         let expiry = watch.expiry.map {
-            button(
+            Self.button(
                 $0.description, Rect(lane.maxX - 74, lane.y - 29, 60, 16), Phrase("Expire", "过期"),
                 command: $0.description)
         }
-        return events + [expiry].compactMap(\.self) + [
-            Shape(wire: "watch \(id)", Path(lane.left, lane.right)),
-            Shape(
-                .text, "watch \(id) label",
-                Rect(lane.x + 8, lane.y - (count > 0 ? 28 : 17), lane.width - 90, 14), label,
-                state: .faint),
+        let title = Shape(
+            .text, "watch \(id) label",
+            Rect(lane.x + 8, lane.y - (count > 0 ? 28 : 17), lane.width - 90, 14), label,
+            state: .faint)
+        let cargo = watch.events.map(\.text)
+        return [
+            .pageOnly(events + [expiry, title].compactMap(\.self)),
+            Shape(wire: "watch \(id)", Path(lane.left, lane.right))
+                .written(
+                    as: count == 0 ? .hidden : .wire(cargo: cargo, isBack: false), label),
         ]
     }
 
     private static func write(of actor: Actor, along lane: Rect) -> [Shape] {
         let name = actor.belief.name
         let write = actor.belief.nextWrite
-        let text = BoardReading.nextWrite + Phrase(": ", "：") + (write ?? Phrase("none", "无"))
+        let label = Phrase("next write", "下一次写入")
+        let text = label + Phrase(": ", "：") + (write ?? Phrase("none", "无"))
         let labels: [(action: Move.Action, text: Phrase)] = [
             (.loseAnswer, Phrase("Lose answer", "丢失响应")),
             (.loseRequest, Phrase("Lose request", "丢失请求")),
@@ -374,7 +453,8 @@ struct BoardMap {
         }
         return [
             Shape(
-                wire: "write \(name)", Path(lane.right, lane.left), write == nil ? .faint : .busy),
+                wire: "write \(name)", Path(lane.right, lane.left), write == nil ? .faint : .busy
+            ).written(as: write.map { .wire(cargo: [$0], isBack: true) } ?? .hidden, label),
             Shape(
                 .tag, "write \(name) label",
                 Rect(lane.x + 8, lane.y - (faults.isEmpty ? 18 : 26), lane.width - 16, 14), text,

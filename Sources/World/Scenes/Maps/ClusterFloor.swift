@@ -14,11 +14,11 @@ struct ClusterFloor {
         let kubelet: Rect
         let runtime: Rect
         let proxy: Rect
-        /// Where its pods lie, in rows of `columns`.
+        /// The area of its pods, in rows of `columns`.
         let pods: Rect
         let columns: Int
         let rows: Int
-        /// Whether there is room for few words only.
+        /// Whether the node is too small for long labels.
         let isSmall: Bool
 
         var capacity: Int { columns * rows }
@@ -81,7 +81,7 @@ struct ClusterFloor {
     /// From the user into the API server.
     static let entrance = Path(user.top, Point(user.top.x, server.maxY))
 
-    /// The same, along the gates up to the one that refuses, or past the last.
+    /// From the user along the gates to the gate `index`. Index 4 is behind the last gate.
     static func entrance(toGate index: Int) -> Path {
         let end = Point(index < 4 ? gate(index).centre.x : server.maxX - 4, gate(0).maxY + 4)
         return Path(user.top, Point(user.top.x, end.y), end)

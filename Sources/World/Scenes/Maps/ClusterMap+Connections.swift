@@ -7,12 +7,16 @@ import Simulation
 
 /// What travels between the user, the Services and the pods of the map `cluster`.
 extension ClusterMap {
-    /// Unit: connections of one command.
+    /// The most connections of one command that a film shows.
     private static let connectionsMax = 6
 
-    /// A bar for each Service, a stem to it from each pod that gets its traffic, and the requests of `traffic`.
+    /// A bar for each Service, a line to each of its ready pods, and the requests of `traffic`.
     func services(of census: Census, _ placed: [Placed]) -> [Shape] {
-        bars(in: census).enumerated().flatMap { index, service in
+        let shown = bars(in: census)
+        let others = Self.services(in: census).filter { other in
+            !shown.contains { $0.subject == other.subject }
+        }
+        return shown.enumerated().flatMap { index, service in
             let box = floor.bar(index)
             let backends = census.backends(of: service)
             let hue = backends.last.flatMap { palette.hue(of: $0) ?? palette.spareHue(index) }
@@ -27,7 +31,7 @@ extension ClusterMap {
                 + (flows.reading(of: service, in: census).map {
                     traffic($0, to: service, in: box, tails.map(\.points), hue: hue)
                 } ?? [])
-        }
+        } + others.map { bar(of: $0, in: .zero, census) }
     }
 
     /// The Services that have a bar: those that commands have used last.
@@ -39,16 +43,22 @@ extension ClusterMap {
 
     private func bar(of service: Item, in box: Rect, _ census: Census) -> Shape {
         let ready = census.endpoints(of: service).filter(\.isReadyEndpoint)
-        let dead = ready.count { $0["targetRef"] != nil } - census.backends(of: service).count
+        let pods = census.backends(of: service).map { Phrase($0.name) }
+        let dead = ready.count { $0["targetRef"] != nil } - pods.count
+        let alias = service.spec["externalName"].string.map { Phrase($0) }
         let reach = Phrase(
             ready.count == 1 ? "1 endpoint" : "\(ready.count) endpoints", "\(ready.count) 个端点")
         return Shape(
             .bar, service.argument, box,
             "Service \(service.namespace == "default" ? "" : service.namespace + "/")\(service.name) \(service.spec.text("clusterIP"))",
-            note: service.spec["externalName"].string.map { Phrase($0) } ?? reach
+            note: alias ?? reach
                 + (dead > 0 ? Phrase(", \(dead) without a pod", "，\(dead) 个没有 Pod") : ""),
             state: dead > 0 ? .busy : ready.isEmpty ? .open : .plain, thing: service.argument,
-            names: [service.name])
+            names: [service.name]
+        ).written(
+            as: .link, "\(service.title) \(service.spec.text("clusterIP"))",
+            value: pods.isEmpty
+                ? alias ?? Phrase("no ready pod", "没有就绪的 Pod") : .list(Phrase.first(3, of: pods)))
     }
 
     private func traffic(
@@ -105,9 +115,9 @@ extension ClusterMap {
             && exchange.connections.first.map { !$0.dialled.address.isLoopback } == true
     }
 
-    /// A hop for each connection of `exchanges`, and for each that a proxy has opened for one.
+    /// A hop for each connection of `exchanges`, including those that a proxy has opened.
     func hops(ofConnections exchanges: [Exchange]) -> [Hop] {
-        let placed = placedPods(of: present)
+        let placed = Array(placedPods(of: present).joined())
         return exchanges.prefix(Self.connectionsMax).flatMap { exchange in
             var journeys = exchange.connections[...]
             var hops: [Hop] = []

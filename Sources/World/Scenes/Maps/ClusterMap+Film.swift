@@ -20,7 +20,7 @@ extension ClusterMap {
         let begin = [plot.start, connections.last?.command, calls.last?.command].compactMap(\.self)
             .max()
         let steps = begin == plot.start ? plot.steps : []
-        // Of the requests that have written nothing, the film has the refusals and the latest other one.
+        // Of the requests that have written nothing, the film shows the refused ones and the latest read.
         let writers = Set(
             steps.filter { $0.actor == .user }.flatMap(\.entries).compactMap(\.command))
         let own = exchanges.filter { $0.command >= begin ?? 0 }
@@ -293,7 +293,7 @@ extension ClusterMap {
 
     /// From the kubelet through the runtime to the pod.
     private func start(_ step: Plot.Step, _ census: Census, lit kubelets: [String]) -> Hop {
-        let shapes = shapes(of: census)
+        let shapes = shapes(of: census).placed
         let ids = step.writes.map(\.subject.argument)
         let flights = perNode(step) { room, label in
             let from = room.kubelet.bottom
@@ -318,7 +318,7 @@ extension ClusterMap {
         Point(room.isWide ? room.box.centre.x : Floor.trunk + 130, Floor.bus)
     }
 
-    /// One flight for each node of the step. Where the nodes are narrow, the first names the objects of all.
+    /// One flight for each node of the step. If the nodes are narrow, only the first flight has a label.
     private func perNode(_ step: Plot.Step, _ flight: (Floor.Room, Phrase) -> Flight) -> [Flight] {
         let places = step.nodes.compactMap { node in room(of: node).map { (node: node, room: $0) } }
         return places.prefix(Floor.roomsMax).enumerated().map { index, place in

@@ -13,8 +13,8 @@ extension ClusterMap {
         guard step.actor == .user || step.kind == Pod.kind && step.deed != .starts else {
             return nil
         }
-        let old = shapes(of: before)
-        let new = shapes(of: after)
+        let old = shapes(of: before).placed
+        let new = shapes(of: after).placed
         let ids = step.writes.prefix(12).map(\.subject.argument)
         func box(_ id: String, in shapes: [Shape]) -> Rect? { shapes.first { $0.id == id }?.box }
         var flights: [Flight] = []
@@ -63,14 +63,4 @@ extension ClusterMap {
             shapes: shapes(of: after), lit: [service.argument], details: step.details)
     }
 
-    /// The map for a terminal and for a screen reader.
-    var overview: Scene {
-        let cards = band(of: present).filter { $0.form == .wish }.map {
-            Figure.text($0.label + ": " + $0.note)
-        }
-        let title = Phrase("What you asked for", "你要求的对象")
-        return Scene(
-            title: Phrase("Your objects and the nodes", "你的对象和各个节点"),
-            figures: (cards.isEmpty ? [] : [.box("wishes", title, .plain, cards)]) + nodeFigures)
-    }
 }

@@ -3,9 +3,9 @@ import Diagnosis
 import Phrases
 import Simulation
 
-/// The band of the map `cluster`: a card for each object that somebody has asked for.
+/// The top of the map `cluster`: a card for each object that a user has created.
 extension ClusterMap {
-    /// Order: as their cards stand.
+    /// Order: as their cards, from left to right.
     static let wishedKinds: [Item.Kind] = [
         .deployment, .statefulSet, .daemonSet, .replicaSet, .replicationController, .cronJob, .job,
         .service, .ingress, .configMap, .secret, .claim,
@@ -20,7 +20,7 @@ extension ClusterMap {
     }
 
     /// The frame, with as many cards as fit. Goals come first, and then what commands have written last.
-    func band(of census: Census) -> [Shape] {
+    func band(of census: Census) -> Shape {
         let frame = floor.wishes
         let pitch = 6
         let loose = census.pods.filter { $0.owner.isEmpty && !$0.isOfSystem }
@@ -51,11 +51,10 @@ extension ClusterMap {
         }
         let title = Phrase("What you asked for", "你要求的对象")
         let hidden = cards.count - shown.count
-        return [
-            Shape(
-                .frame, "wishes", frame,
-                hidden > 0 ? title + Phrase(" (\(hidden) not shown)", "（另有 \(hidden) 个）") : title)
-        ] + placed
+        return Shape(
+            .frame, "wishes", frame,
+            hidden > 0 ? title + Phrase(" (\(hidden) not shown)", "（另有 \(hidden) 个）") : title
+        ).holding(placed).written(as: placed.isEmpty ? .hidden : .box)
     }
 
     /// The page measures texts, so this is an estimate.

@@ -1,13 +1,12 @@
 import API
 import Cluster
 import Diagnosis
-import Etcd
 import Phrases
 import Scheduler
 import Simulation
 
-/// The map `cluster`: the components, the objects that somebody has asked for, the nodes, and the pods and
-/// Services on them. As `overview`, it has no components.
+/// The map `cluster`: the components, the objects that somebody has asked for, the nodes, and the
+/// pods and Services on them. `overview` leaves out the components, and `nodes` has only the nodes.
 struct ClusterMap {
     typealias Floor = ClusterFloor
 
@@ -26,17 +25,21 @@ struct ClusterMap {
         Phrase("who?", "你是谁？"), Phrase("allowed?", "允许吗？"), Phrase("admit", "准入"),
         Phrase("valid?", "合法吗？"),
     ]
-    /// These have a chip of their own; all others share the last chip.
-    private static let usualControllers = ["Deployment", "ReplicaSet", "EndpointSlice"]
+    /// The controllers that have a chip of their own. All others share the last chip.
+    static let usualControllers = ["Deployment", "ReplicaSet", "EndpointSlice"]
+
+    /// The most pods that the terminal lists for one node, and the most Services and hops.
+    static let listed = (pods: 16, services: 4, hops: 14)
 
     let maker: SceneMaker
+    private let kind: SceneName.Kind
     let plot: Plot
     let present: Census
-    /// Before the first step of the plot, and after each.
+    /// The objects before the first step of the plot, and after each step.
     let frames: [Census]
     /// The workers; and the control plane's nodes, if they run pods of the user.
     let nodes: [String]
-    /// These, and the nodes that the map leaves out.
+    /// The names of all nodes, including those that the map leaves out.
     private let known: Set<String>
     let components: Components
     let floor: Floor
@@ -49,11 +52,14 @@ struct ClusterMap {
     private var uses: [History.Subject: Int] = [:]
     /// The shapes that are the same in every frame.
     private var scenery: [Shape] = []
+    /// The shapes of the components, without the parts that differ from frame to frame.
+    private(set) var panels: [Examiner.Component: Shape] = [:]
 
     init(
-        _ maker: SceneMaker, plot: Plot, goals: [ObjectName] = [], flows: [Flow] = [],
-        isFolded: Bool = false
+        _ maker: SceneMaker, as kind: SceneName.Kind = .cluster, plot: Plot,
+        goals: [ObjectName] = [], flows: [Flow] = []
     ) {
+        self.kind = kind
         self.goals = Array(goals.filter { !$0.exists(in: maker.reader) }.prefix(2))
         self.flows = flows
         self.maker = maker
@@ -68,14 +74,24 @@ struct ClusterMap {
         known = Set(
             forgotten.map(\.node) + (all.prefix(2).flatMap { $0.items(.node) }.map(\.name))
                 + (maker.cluster.apiServer == nil ? maker.cluster.nodes.map(\.plan.name) : []))
-        let shown = known.filter { !planes.contains($0) || hosts.contains($0) }
-        nodes = (shown.isEmpty ? known : shown).sorted { ($0.count, $0) < ($1.count, $1) }
+        let shown = known.filter { kind == .nodes || !planes.contains($0) || hosts.contains($0) }
+        nodes = (shown.isEmpty ? known : shown).sorted {
+            kind == .nodes ? $0 < $1 : ($0.count, $0) < ($1.count, $1)
+        }
         components = Components(maker.reader, nodes: Array(nodes.prefix(Floor.roomsMax)))
         floor = Floor(
             nodes: nodes.count, services: all.map { Self.services(in: $0).count }.max() ?? 0,
-            isFolded: isFolded)
+            isFolded: kind != .cluster)
         palette = Palette(pods)
-        scenery = (isFolded ? [] : controlPlane(on: planes) + store() + loads()) + [hinge]
+        scenery = (floor.isFolded ? [] : controlPlane(on: planes) + loads()) + [hinge]
+        if !floor.isFolded {
+            panels = [
+                .apiServer: panel(of: .apiServer, in: Floor.server), .etcd: store(),
+                .controllerManager: panel(of: .controllerManager, in: Floor.manager).holding(
+                    backlog()),
+                .scheduler: panel(of: .scheduler, in: Floor.scheduler),
+            ]
+        }
         for entry in maker.reader.history.entries {
             if let command = entry.command, let write = entry.write {
                 uses[write.subject] = command
@@ -89,7 +105,7 @@ struct ClusterMap {
         for flow in flows { uses[flow.service] = maker.reader.history.nextID }
     }
 
-    /// Where room is short, the object with the higher rank is drawn.
+    /// If not all objects fit, those with the higher rank are drawn.
     func rank(_ subject: History.Subject) -> Int {
         uses[subject] ?? (subject.namespace == "default" ? -1 : -2)
     }
@@ -99,7 +115,7 @@ struct ClusterMap {
         ranks.indices.sorted { ranks[$0] > ranks[$1] }
     }
 
-    /// What folds and opens the control plane.
+    /// The link that folds or opens the control plane.
     private var hinge: Shape {
         let shape =
             floor.isFolded
@@ -120,8 +136,8 @@ struct ClusterMap {
         }
     }
 
-    /// The cluster's own pods are left out while they are well. Those without a node that exists have the key "".
-    func podsByNode(in census: Census) -> [String: [PodMark]] {
+    /// Leaves out the ready pods of kube-system. Pods that are on no existing node have the key "".
+    private func podsByNode(in census: Census) -> [String: [PodMark]] {
         let stored = census.pods.filter { !$0.isOfSystem || $0.stage != .ready }
         // In a frame before its deletion, the API server still has a forgotten pod.
         let unknown = forgotten.filter { pod in
@@ -132,7 +148,7 @@ struct ClusterMap {
         }
     }
 
-    /// The place of `node`. Where there are more nodes than places, the last place has the rest.
+    /// The place of `node`. If there are more nodes than places, the rest share the last place.
     func room(of node: String) -> Floor.Room? {
         nodes.firstIndex(of: node).map { floor.rooms[min($0, floor.rooms.count - 1)] }
     }
@@ -143,24 +159,37 @@ struct ClusterMap {
     }
 
     func shapes(of census: Census, _ moment: Moment = Moment()) -> [Shape] {
-        let byNode = podsByNode(in: census)
         let placed = placedPods(of: census)
-        let user = moment.client.map { Phrase($0) } ?? Phrase("$ you", "$ 你")
-        var shapes = scenery + [Shape(.terminal, "user", Floor.user, user)] + band(of: census)
-        if !floor.isFolded {
-            shapes += chips(at: moment)
-        } else if byNode[""] != nil {
-            shapes.append(
-                Shape(.band, "tray", Rect(8, 98, 112, 176), Phrase("no node yet", "还没有节点")))
-        }
+        let waiting = placed[0].map(\.shape)
         let items = Dictionary(census.items(.node).map { ($0.name, $0) }) { first, _ in first }
-        for (room, names) in tenants {
-            shapes +=
-                names.count > 1
-                ? [rest(names.count, in: room)]
-                : node(names[0], items[names[0]], in: room, byNode[names[0]] ?? [])
-        }
-        return shapes + placed.map(\.shape) + services(of: census, placed)
+        let nodes = Shape.columns(
+            zip(tenants, placed.dropFirst()).map { tenant, placed in
+                let (room, names) = tenant
+                let frame =
+                    names.count > 1
+                    ? rest(names.count, in: room)
+                    : node(names[0], items[names[0]], in: room, placed.flatMap(\.pods))
+                return frame.holding(
+                    [.first(Self.listed.pods, of: placed.map(\.shape))]
+                        + (kind == .nodes ? systemPods(on: names) : []))
+            })
+        let tray = Shape(.band, "tray", Rect(8, 98, 112, 176), Phrase("no node yet", "还没有节点"))
+        let unbound = waiting.isEmpty ? [] : [tray.holding([.first(Self.listed.pods, of: waiting)])]
+        if kind == .nodes { return [nodes] + unbound }
+
+        let user = Shape(
+            .terminal, "user", Floor.user,
+            moment.client.map { Phrase($0) } ?? Phrase("$ you", "$ 你"))
+        let watch = Phrase(
+            "each kubelet watches for the pods of its node", "每个 kubelet 通过监听得知本节点的 Pod")
+        let middle =
+            floor.isFolded
+            ? [nodes] + unbound
+            : [componentBoxes(at: moment, waiting: waiting), .arrow(watch), nodes]
+        // With the components, the terminal has no room for the cards.
+        let cards = floor.isFolded ? band(of: census) : .pageOnly([band(of: census)])
+        return [.pageOnly(scenery + [user]), cards] + middle
+            + [.first(Self.listed.services, of: services(of: census, Array(placed.joined())))]
     }
 
     /// Each room, with the nodes that it stands for.
@@ -170,133 +199,40 @@ struct ClusterMap {
         }
     }
 
-    func placedPods(of census: Census) -> [Placed] {
+    /// The pods without a node, and then the pods of each room.
+    func placedPods(of census: Census) -> [[Placed]] {
         let byNode = podsByNode(in: census)
-        var placed = palette.shapes(of: byNode[""] ?? [], at: "tray", capacity: Floor.waitingMax) {
-            index, _ in floor.waiting(index)
-        }
-        for (room, names) in tenants {
-            let pods = names.flatMap { byNode[$0] ?? [] }
-            for var one in palette.shapes(
-                of: pods, at: names[0], capacity: room.capacity, box: room.slot)
-            {
-                if names.count == 1, !components.hasPower(names[0]) { one.shape.state = .off }
-                if floor.isFolded, !room.isSmall, one.pods.count == 1, one.shape.note.isEmpty {
-                    one.shape.note = Phrase(one.pods[0].address)
+        let text: (PodMark) -> Phrase = kind == .nodes ? \.summary : \.plainSummary
+        let waiting = palette.shapes(
+            of: byNode[""] ?? [], at: "tray", capacity: Floor.waitingMax, text: text
+        ) { index, _ in floor.waiting(index) }
+        return [waiting]
+            + tenants.map { room, names in
+                let pods = names.flatMap { byNode[$0] ?? [] }
+                return palette.shapes(
+                    of: pods, at: names[0], capacity: room.capacity, text: text, box: room.slot
+                ).map { shape, pods in
+                    var shape = shape
+                    if names.count == 1, !components.hasPower(names[0]) { shape.state = .off }
+                    if floor.isFolded, !room.isSmall, pods.count == 1, shape.note.isEmpty {
+                        shape.note = Phrase(pods[0].address)
+                    }
+                    return (shape, pods)
                 }
-                placed.append(one)
             }
-        }
-        return placed
     }
 
-    // MARK: - The control plane
-
-    /// The gates and the controllers.
-    private func chips(at moment: Moment) -> [Shape] {
-        let isServing = components.runs(.apiServer)
-        let isManaged = components.runs(.controllerManager)
-        var shapes = Self.gates.enumerated().map { index, label in
-            let state = moment.gates.dropFirst(index).first ?? (isServing ? .plain : .off)
-            return Shape(.chip, "gate \(index)", Floor.gate(index), label, state: state)
+    /// Counts the ready pods in kube-system, which have no shapes.
+    private func systemPods(on nodes: [String]) -> [Shape] {
+        let count = maker.reader.items(.pod, in: "kube-system").count {
+            nodes.contains($0.spec.text("nodeName")) && Pod($0.value).isReady
         }
-        let other = moment.controller.flatMap {
-            Self.usualControllers.contains($0) ? nil : Phrase($0)
-        }
-        let controllers =
-            Self.usualControllers.map { Phrase($0) } + [other ?? Phrase("others", "其他")]
-        shapes += controllers.enumerated().map { index, label in
-            Shape(
-                .chip, "controller \(index)", Floor.controller(index), label,
-                state: isManaged ? .plain : .off)
-        }
-        if let revision = moment.revision {
-            shapes.append(
-                Shape(
-                    .tag, "revision", Rect(360, 182, 74, 14),
-                    Phrase("rev \(revision)", "修订 \(revision)")))
-        }
-        return shapes
-    }
-
-    private func controlPlane(on machines: [String]) -> [Shape] {
-        func part(_ component: Examiner.Component, _ box: Rect) -> Shape {
-            component.shape(.panel, box, isRunning: components.runs(component)).with {
-                $0.label = $0.label + components.place(of: component)
-            }
-        }
-        // Each further node of the control plane shows as an edge behind the first.
-        let frames = (0..<min(max(machines.count, 1), 3)).reversed().map { depth in
-            let box = Floor.controlPlane
-            return Shape(
-                .frame, "control plane \(depth)",
-                Rect(box.x + 2 * depth, box.y - 3 * depth, box.width, box.height))
-        }
-        let title = Phrase(
-            "control plane: {0}", "控制平面：{0}", Phrase(machines.joined(separator: ", ")))
-        var shapes =
-            frames + [
-                Shape(
-                    .text, "control plane", Rect(18, 12, 350, 18), title,
-                    thing: machines.first.map { "node/" + $0 } ?? "",
-                    names: machines + ["control plane", "控制平面"]),
-                part(.apiServer, Floor.server), part(.controllerManager, Floor.manager),
-                part(.scheduler, Floor.scheduler),
-                Shape(.band, "tray", Floor.tray),
-                Shape(wire: "entrance", Floor.entrance), Shape(wire: "store", Floor.toStore),
+        return count == 0
+            ? []
+            : [
+                .line(
+                    Phrase("ready in kube-system: \(count)", "kube-system 中就绪：\(count) 个"), .faint)
             ]
-        for (ofScheduler, isWrite) in [(false, false), (false, true), (true, false), (true, true)] {
-            let runs = components.runs(ofScheduler ? .scheduler : .controllerManager)
-            shapes.append(
-                Shape(
-                    wire: "way \(ofScheduler) \(isWrite)",
-                    Floor.way(ofScheduler: ofScheduler, isWrite: isWrite), runs ? .plain : .off))
-        }
-        if !components.runs(.controllerManager), case let work = components.controllerBacklog,
-            !work.isEmpty
-        {
-            shapes.append(
-                Self.pile(
-                    "controllers' work", work.count, at: Point(80, 160), thing: work[0].argument))
-        }
-        return shapes
-    }
-
-    static func pile(_ id: String, _ count: Int, at centre: Point, thing: String = "") -> Shape {
-        Shape(
-            .pile, id, Rect(around: centre, 26, 22), Phrase("waiting", "待处理"), state: .busy,
-            thing: thing
-        )
-        .with { $0.count = count }
-    }
-
-    private func store() -> [Shape] {
-        guard let sides = EtcdSides(maker.cluster),
-            let state = maker.cluster.etcdGroup?.presentState
-        else {
-            return [
-                Examiner.Component.etcd.shape(.store, Floor.etcd, isRunning: components.runs(.etcd))
-            ]
-        }
-        let centre = Point(396, 234)
-        return [
-            Shape(.tag, Examiner.Component.etcd.id, Rect(366, 274, 62, 14), "etcd", names: ["etcd"])
-        ]
-            + sides.voters.enumerated().map { index, name in
-                let place = RaftMap.place(
-                    index, of: sides.voters.count, in: Rect(around: centre, 48, 52))
-                let hasQuorum = sides.sides.contains {
-                    $0.contains(name) && $0.count >= sides.quorum
-                }
-                let role = state.members[name]?.standing.role
-                return Shape(
-                    .member, "etcd/\(name)", Rect(around: place, 22, 22),
-                    Phrase(name.filter(\.isNumber)),
-                    state: role == nil
-                        ? .off : !hasQuorum ? .bad : role == .leader ? .good : .plain,
-                    thing: "etcd/\(name)", names: [name]
-                ).with { $0.member = name }
-            }
     }
 
     // MARK: - The nodes
@@ -307,7 +243,7 @@ struct ClusterMap {
         let pods = maker.reader.lastKnown(.pod)
         return present.items(.node).compactMap { node in
             guard let box = room(of: node.name)?.title else { return nil }
-            let taken = SceneMaker.requests(of: pods, on: node.name)["cpu"] ?? .zero
+            let taken = SchedulerMap.requests(of: pods, on: node.name)["cpu"] ?? .zero
             let whole = ResourceAmounts(node.status["allocatable"])["cpu"] ?? .zero
             return Shape(
                 gauge: "load \(node.name)", Rect(box.maxX - 40, box.y + 5, 38, 8),
@@ -321,41 +257,50 @@ struct ClusterMap {
     }
 
     private func node(_ name: String, _ item: Item?, in room: Floor.Room, _ pods: [PodMark])
-        -> [Shape]
+        -> Shape
     {
         let box = room.box
         let hasPower = components.hasPower(name)
         let isReady = item?.holds("Ready") ?? true
+        let isCordoned = item?.spec["unschedulable"] == true
         let condition: Phrase? =
             !isReady
             ? "NotReady"
             : !hasPower
                 ? Phrase("off", "已关机")
-                : item?.spec["unschedulable"] == true ? Phrase("cordoned", "已封锁") : nil
+                : isCordoned ? Phrase("cordoned", "已封锁") : nil
         let title = Rect(
             room.title.x, room.title.y,
             room.title.width - (room.isWide && !floor.isFolded ? 76 : 0), 18)
-        var shapes = [
+        let isDeleted = item == nil && pods.contains { $0.stage == .forgotten }
+        let frame = Shape(
+            .frame, "node \(name)", box, state: !hasPower ? .off : isReady ? .plain : .bad,
+            thing: "node/\(name)", names: [name]
+        ).written(
+            Phrase(name + (isReady ? "" : " NotReady"))
+                + (isCordoned ? Phrase(", cordoned", "，已封锁") : "")
+                + (isDeleted ? Phrase(", whose Node is deleted", "，其 Node 对象已被删除") : ""),
+            tone: isReady && !isDeleted ? .plain : .bad)
+        let heading = Shape(
+            .text, "node/\(name)", title, Phrase(name) + (condition.map { " " + $0 } ?? ""),
+            state: !isReady ? .bad : condition == nil ? .plain : .busy)
+        let programs = zip(NodePart.allCases, [room.kubelet, room.runtime, room.proxy]).map {
+            part, place in
             Shape(
-                .frame, "node \(name)", box, state: !hasPower ? .off : isReady ? .plain : .bad,
-                thing: "node/\(name)", names: [name]),
-            Shape(
-                .text, "node/\(name)", title, Phrase(name) + (condition.map { " " + $0 } ?? ""),
-                state: !isReady ? .bad : condition == nil ? .plain : .busy),
-        ]
-        if floor.isFolded { return shapes }
+                .chip, part.id(on: name), place, part.label,
+                state: components.runs(part, on: name) ? .plain : .off,
+                thing: part.id(on: name),
+                names: [part.rawValue] + (part == .runtime ? ["runtime", "运行时"] : []))
+        }
+        let shown = floor.isFolded ? programs.filter { $0.state == .off }.unplaced : programs
+        var shapes: [Shape] =
+            [.pageOnly([heading])]
+            + (hasPower ? shown : [.pageOnly(shown), .line(Phrase("switched off", "已关机"), .bad)])
+        if floor.isFolded { return frame.holding(shapes) }
         shapes.append(
             Shape(
                 wire: "way \(name)", room.way(isUp: false),
                 components.runs(.kubelet, on: name) ? .plain : .off, head: .none))
-        for (part, place) in zip(NodePart.allCases, [room.kubelet, room.runtime, room.proxy]) {
-            shapes.append(
-                Shape(
-                    .chip, part.id(on: name), place, part.label,
-                    state: components.runs(part, on: name) ? .plain : .off,
-                    thing: part.id(on: name),
-                    names: [part.rawValue] + (part == .runtime ? ["runtime", "运行时"] : [])))
-        }
         let waiting = pods.count { $0.stage == .leaving || $0.stage == .bound }
         if !components.runs(.kubelet, on: name), waiting > 0, box.y == Floor.nodesTop {
             shapes.append(
@@ -363,15 +308,34 @@ struct ClusterMap {
                     "work of \(name)", waiting,
                     at: Point(room.kubelet.centre.x + 24, Floor.bus + 2)))
         }
-        return shapes
+        return frame.holding(shapes)
     }
 
     // MARK: - The whole
 
-    func drawing() -> Drawing {
-        Drawing(
-            shapes: shapes(of: present), caption: summary, film: film(),
+    var scene: Scene { scene(with: film()) }
+
+    private func scene(with film: Film?) -> Scene {
+        let title =
+            switch kind {
+            case .nodes: Phrase("The nodes and their pods", "节点及其上的 Pod")
+            case .overview: Phrase("Your objects and the nodes", "你的对象和各个节点")
+            default: Phrase("The cluster", "集群")
+            }
+        return Scene(
+            kind: kind, title: title, shapes: shapes(of: present), caption: summary, film: film,
             cutCommand: maker.cluster.etcdGroup == nil || floor.isFolded ? "" : RaftMap.cutCommand)
+    }
+
+    /// The scene with a list of the film's hops, for the terminal, which cannot play the film.
+    var sceneWithHops: Scene {
+        // In a list, the answer to a later read would look like the answer to the change.
+        let film = film(showsLaterRead: plot.start == nil)
+        var scene = scene(with: film)
+        guard let film else { return scene }
+        let hops = film.hops.enumerated().map { Shape.line("\($0 + 1). " + $1.caption) }
+        scene.shapes.append(.box("film", film.title, .plain, [.first(Self.listed.hops, of: hops)]))
+        return scene
     }
 
     private var summary: Phrase {

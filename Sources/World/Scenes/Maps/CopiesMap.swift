@@ -6,7 +6,7 @@ import Machine
 import Phrases
 import Simulation
 
-/// The zoom `versions` for two writers: each holds a copy of a ConfigMap in a file, and the object stands between them.
+/// The scene `versions` for two writers: each holds a copy of a ConfigMap in a file, and the object stands between them.
 ///
 /// ```
 ///   Alice: a.yaml      409     configmap/shop          Bob: b.yaml
@@ -45,8 +45,10 @@ struct CopiesMap {
     private let current: Version
 
     /// Nil unless there are two writers, and the object is a ConfigMap that exists.
-    init?(_ maker: SceneMaker, _ subject: History.Subject, writers: [SceneName.Writer]) {
-        let accesses = maker.accesses(to: subject)
+    init?(
+        _ maker: SceneMaker, _ subject: History.Subject, _ accesses: [SceneMaker.Access],
+        writers: [SceneName.Writer]
+    ) {
         let writes = CausalChain(maker.reader.history).life(of: subject).compactMap(\.write)
         let versions = writes.filter { $0.after != nil }.map { write in
             let access = accesses.first {
@@ -68,13 +70,15 @@ struct CopiesMap {
         self.current = current
     }
 
-    func drawing() -> Drawing {
+    /// Adds the picture that the page shows in place of the lanes.
+    func add(to scene: inout Scene) {
         let rest = server + writers.indices.flatMap(shapes)
+        scene.shapes.append(.pageOnly(rest))
         guard let (access, side) = lastWrite else {
-            let caption = Phrase(
+            scene.caption = Phrase(
                 "A file is only a copy. It does not follow the object in the API server.",
                 "文件只是副本，不会随 API 服务器中的对象一起变化。")
-            return Drawing(shapes: rest, caption: caption)
+            return
         }
         let isRefused = access.course == .bounce
         let start = Point(side == 0 ? Self.frames[0].maxX : Self.frames[1].x, 150)
@@ -97,9 +101,10 @@ struct CopiesMap {
         let hop = Hop(
             key: "copy \(access.place)", caption: caption, shapes: rest + verdict,
             flights: [Flight([way], state: state, head: head).marked(at: nil)], lit: ["object"])
-        return Drawing(
-            shapes: rest + verdict, caption: caption,
-            film: Film("copies \(access.place)", access.caption, [hop]), atRest: rest)
+        scene.shapes.append(.pageOnly(verdict))
+        scene.caption = caption
+        scene.film = Film("copies \(access.place)", access.caption, [hop])
+        scene.atRest = rest
     }
 
     /// The last attempt to write the object, if it sent a writer's file and no later command names that file.

@@ -5,13 +5,15 @@ import Phrases
 import PodNetwork
 import Simulation
 
-/// The zoom `pod`: a line from each field of a pod to the variable or the file that has its value.
+/// The scene `pod`: a line from each field of a pod to the variable or the file that has its value.
 struct PodMap {
     /// A feed at its place.
     private struct Line {
         let id: String
         let feed: Feed
         let box: Rect
+        /// The id of the band that holds it.
+        let band: String
     }
 
     /// The most containers that are drawn.
@@ -21,13 +23,15 @@ struct PodMap {
 
     private let maker: SceneMaker
     private let pod: Item
-    /// From one line to the next: as much as lets all lines fit the frame.
+    /// The height of a line: the largest with which all lines fit the frame.
     private var pitch = 25
     private var scenery: [Shape] = []
+    /// The frame of each container, and the bands of its variables, files and mounts.
+    private var containers: [(frame: Shape, bands: [Shape])] = []
     private var lines: [Line] = []
     /// Order: from top to bottom.
     private var sources: [(feed: Feed, box: Rect)] = []
-    /// The last write that has changed a label or an annotation for one of the feeds, and the pod before it.
+    /// The last typed write that has changed the source of a feed, and the pod before that write.
     private var change: (entry: History.Entry, old: Item)?
 
     init(_ maker: SceneMaker, _ pod: Item) {
@@ -37,15 +41,19 @@ struct PodMap {
             let process = maker.reader.process(of: container.text("name"), in: pod)
             return (container, process, maker.feeds(of: container, process, pod))
         }
-        // The first round only measures.
+        // The first pass only measures the height.
         var y = containers.reduce(6) { place($1.0, $1.1, $1.2, at: $0) + 6 }
-        pitch = min(44, pitch + max(0, Drawing.height - y) / max(1, lines.count))
-        scenery = []
+        pitch = min(44, pitch + max(0, Scene.height - y) / max(1, lines.count))
+        self.containers = []
         lines = []
         y = containers.reduce(6) { place($1.0, $1.1, $1.2, at: $0) + 6 }
         if case let more = pod.containers.count - Self.containersMax, more > 0 {
-            scenery.append(
-                Shape(.text, "more containers", Rect(540, y, 210, 18), .more(more), state: .faint))
+            self.containers.append(
+                (
+                    Shape(
+                        .text, "more containers", Rect(540, y, 210, 18), .more(more), state: .faint),
+                    []
+                ))
         }
         placeSources(reaching: y - 6)
         if !lines.isEmpty {
@@ -73,25 +81,23 @@ struct PodMap {
     {
         let name = container.text("name")
 
-        // Those that can change are shown before the others are.
+        // If not all feeds fit, prefer labels and annotations, because they can change.
         let shown = all.indices.sorted { (Self.rank(all[$0]), $0) < (Self.rank(all[$1]), $1) }
             .prefix(Self.linesMax).sorted()
         var y = top + 28
-        var panels = [Shape]()
+        var bands: [Shape] = []
         for run in shown.map({ (index: $0, feed: all[$0]) }).runs(by: \.feed.target) {
-            let (title, note): (Phrase, Phrase) =
-                switch run[0].feed.target {
-                case .variable: (Phrase("variables", "环境变量"), Phrase("fixed at start", "启动时固定"))
-                case .file: (Phrase("files", "文件"), Phrase("kept current", "持续更新"))
-                case .mount: (Phrase("mounts", "挂载"), "")
-                }
+            let (title, note, heading) = Self.labels(of: run[0].feed.target)
             let box = Rect(528, y, 416, 26 + run.count * pitch)
-            panels.append(Shape(.band, "\(name) \(run[0].index) group", box, title, note: note))
+            let band = Shape(.band, "\(name) \(run[0].index) group", box, title, note: note)
+            bands.append(
+                band.written(
+                    as: heading.isEmpty ? .group(limit: .max) : .line, heading, tone: .faint))
             for (row, (index, feed)) in run.enumerated() {
                 lines.append(
                     Line(
                         id: "\(name) \(index)", feed: feed,
-                        box: Rect(534, y + 25 + row * pitch, 404, pitch - 4)))
+                        box: Rect(534, y + 25 + row * pitch, 404, pitch - 4), band: band.id))
             }
             y = box.maxY + 4
         }
@@ -101,8 +107,10 @@ struct PodMap {
             Phrase("listens on \($0.local)", "监听 \($0.local)")
         }
         for (index, fact) in facts.enumerated() {
-            panels.append(
-                Shape(.text, "\(name) fact \(index)", Rect(534, y, 400, 18), fact, state: .faint))
+            let text = Shape(
+                .text, "\(name) fact \(index)", Rect(534, y, 400, 18), fact, state: .faint)
+            // The terminal has the image and the sockets in the words of the frame.
+            bands.append(index == 0 && all.count > shown.count ? text : .pageOnly([text]))
             y += 19
         }
         let frame = Shape(
@@ -110,8 +118,46 @@ struct PodMap {
             Phrase("container \(name)", "容器 \(name)"),
             note: process == nil ? Phrase("not running", "未运行") : "",
             state: process == nil ? .off : .plain, names: [name])
-        scenery += [frame] + panels
+        containers.append((maker.container(frame, named: name, in: pod), bands))
         return y + 2
+    }
+
+    /// The title and the note of a band on the page, and its heading in the terminal.
+    private static func labels(of target: Feed.Target) -> (Phrase, Phrase, Phrase) {
+        switch target {
+        case .variable:
+            (
+                Phrase("variables", "环境变量"), Phrase("fixed at start", "启动时固定"),
+                Phrase("Variables, set once when the container started:", "环境变量，只在容器启动时设置一次：")
+            )
+        case .file(let path):
+            (
+                Phrase("files", "文件"), Phrase("kept current", "持续更新"),
+                Phrase(
+                    "Files in \(path), written again when a field changes:",
+                    "\(path) 中的文件，字段变化后会重写：")
+            )
+        case .mount: (Phrase("mounts", "挂载"), "", "")
+        }
+    }
+
+    /// Makes `row` a link from the source of `feed` to the value that the container has.
+    private func link(_ row: Shape, of feed: Feed) -> Shape {
+        var value = Phrase(feed.name)
+        if let text = feed.lines?.joined(separator: " ") {
+            let isVariable = feed.target == .variable
+            let now = feed.single(in: pod) ?? ""
+            let warning =
+                isVariable
+                ? Phrase(", but the field is \"\(now)\" by now", "，而字段现在是“\(now)”")
+                : Phrase(" (old: the kubelet has not written it again yet)", "（旧值：kubelet 还没有重写）")
+            value =
+                value
+                + Phrase(
+                    (isVariable ? "=" : ": ") + TextWidth.shortened(text, to: isVariable ? 60 : 50))
+                + (feed.isStale ? warning : "")
+        }
+        return row.written(Phrase(feed.source), value: value, tone: feed.isStale ? .bad : .plain)
     }
 
     private static func rank(_ feed: Feed) -> Int {
@@ -191,33 +237,57 @@ struct PodMap {
                 } ?? text(feed.wanted(in: pod), of: feed),
                 names: [feed.source])
         }
-        return scenery + left
-            + lines.flatMap { line in
-                let feed = line.feed
-                let isDue =
-                    feed.target != .variable && (feed.isStale || isBefore && isChanged(feed))
-                let isStuck = feed.target == .variable && feed.isStale
-                let value =
-                    isDue && !feed.isStale ? change.flatMap { feed.wanted(in: $0.old) } : feed.lines
-                let state: Shape.State =
-                    isStuck ? .bad : isDue ? .busy : isChanged(feed) ? .good : .plain
-                var row = Shape(
-                    .row, line.id, line.box, Phrase(feed.path),
-                    note: hasValues(feed) ? text(value, of: feed) : "",
-                    state: state, names: [feed.name])
-                row.remark =
-                    isStuck || isDue
-                    ? Phrase("old", "旧值") : state == .good ? Phrase("new", "新值") : ""
-                return [
-                    row,
-                    Shape(
-                        wire: "to \(line.id)", way(to: line, stops: isStuck), state,
-                        head: isStuck ? .barrier : .arrow),
-                ]
-            }
+        func shapes(of line: Line) -> [Shape] {
+            let feed = line.feed
+            let isDue =
+                feed.target != .variable && (feed.isStale || isBefore && isChanged(feed))
+            let isStuck = feed.target == .variable && feed.isStale
+            let value =
+                isDue && !feed.isStale ? change.flatMap { feed.wanted(in: $0.old) } : feed.lines
+            let state: Shape.State =
+                isStuck ? .bad : isDue ? .busy : isChanged(feed) ? .good : .plain
+            var row = Shape(
+                .row, line.id, line.box, Phrase(feed.path),
+                note: hasValues(feed) ? text(value, of: feed) : "",
+                state: state, names: [feed.name])
+            row.remark =
+                isStuck || isDue
+                ? Phrase("old", "旧值") : state == .good ? Phrase("new", "新值") : ""
+            return [
+                link(row, of: feed),
+                Shape(
+                    wire: "to \(line.id)", way(to: line, stops: isStuck), state,
+                    head: isStuck ? .barrier : .arrow),
+            ]
+        }
+        let frames = containers.map { frame, bands in
+            frame.holding(
+                bands.map { band in
+                    band.holding(lines.filter { $0.band == band.id }.flatMap(shapes))
+                })
+        }
+
+        let fields = zip(sources, left).map { source, row in
+            row.written(
+                as: source.feed.isField ? .item : .hidden, row.label + ": " + row.note, value: "")
+        }
+        let origin: [Shape] = [
+            .box(
+                "object/\(pod.title)",
+                Phrase("the pod object in the API server", "API 服务器中的 Pod 对象"), .plain, fields),
+            .arrow(
+                Phrase(
+                    "The kubelet copies its fields into the containers, which send no request.",
+                    "kubelet 把它的字段复制到容器中；容器不必发送任何请求。")),
+        ]
+        return (lines.contains { $0.feed.target != .mount } ? origin : [.pageOnly(origin)])
+            + [
+                .pageOnly(scenery),
+                .box(pod.title, SceneMaker.heading(of: pod), .plain, frames),
+            ]
     }
 
-    func drawing() -> Drawing {
+    var scene: Scene {
         let stale = lines.filter(\.feed.isStale).map(\.feed)
         let caption =
             if case let conclusion = maker.examiner.conclusion(about: pod.subject),
@@ -241,8 +311,8 @@ struct PodMap {
                     "The kubelet copies these values into the container, which sends no request.",
                     "kubelet 把这些值复制到容器中，容器不必发送任何请求。")
             }
-        return Drawing(
-            shapes: shapes(), caption: caption,
+        return Scene(
+            kind: .pod, title: SceneMaker.title(of: pod), shapes: shapes(), caption: caption,
             film: change.flatMap { film(of: $0.entry) } ?? filmOfStart())
     }
 

@@ -5,9 +5,9 @@ import Phrases
 import PodNetwork
 import Simulation
 
-/// `etcdctl` in the zoom `raft`: the member that it has called, and the answer.
+/// `etcdctl` in the scene `raft`: the member that it has called, and the answer.
 extension RaftMap {
-    /// The calls of the last command that concerns etcd. There are none if that command was no `etcdctl`.
+    /// The calls of the last command that concerns etcd; empty if that command was not `etcdctl`.
     var calls: [EtcdCall] {
         let cause = lastCause ?? 0
         return EtcdCall.latest(in: maker.cluster.simulation.trail).filter {

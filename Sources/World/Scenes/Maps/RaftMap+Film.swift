@@ -4,9 +4,9 @@ import Etcd
 import Phrases
 import Simulation
 
-/// The film of the zoom `raft`, from the `RaftRecord`.
+/// The film of the scene `raft`, from the `RaftRecord`.
 extension RaftMap {
-    /// A fault, or messages with one purpose that one member sends to the others or gets from them.
+    /// A fault, or a group of messages that have one purpose and one sender or receiver.
     private struct Round {
         let first: RaftRecord.Entry
         var last: RaftRecord.Entry
@@ -32,7 +32,7 @@ extension RaftMap {
         let calls = calls
         let present = group.presentState
         guard let command = calls.last?.command ?? lastCause else { return nil }
-        // A single call frames the entry that it has written.
+        // If there is only one call, show its request before the entry that it writes, and its answer after.
         var unsent = calls.count == 1 ? calls[0] : nil
         var unanswered = EtcdCall?.none
         var hops = [Hop]()
@@ -135,8 +135,8 @@ extension RaftMap {
         return rounds
     }
 
-    /// The rounds that get a hop. An election has one for its candidates and one for its winner, and a side
-    /// without a quorum has one for its first attempt. Heartbeats count where they bring a leader back.
+    /// The rounds that get a hop: the candidates and the winner of an election, the first attempt of a
+    /// side without a quorum, and the heartbeats of a leader that is reachable again.
     private func telling(_ rounds: [Round]) -> [Round] {
         var elections: Set<UInt64> = []
         // The members whose side has tried in vain since the last fault.

@@ -1,18 +1,19 @@
+import Encoding
 import Cluster
 import Diagnosis
 import Etcd
 import Phrases
 
-/// The logs in the zoom `raft`: a row for each member, with the entries that commands have written.
+/// The logs in the scene `raft`: a row for each member, with the entries that commands have written.
 extension RaftMap {
     /// An entry in the log of one member.
     private struct Held {
         let line: LogLine
-        /// Whether this member knows that.
+        /// Whether this member knows that the entry is committed.
         let isCommitted: Bool
     }
 
-    /// Unit: entries.
+    /// The most entries in one row.
     private static let columnsMax = 4
 
     /// The hues of values that name a colour; `page/map/map.css` has them.
@@ -62,7 +63,7 @@ extension RaftMap {
                     if (hidden..<hidden + Self.columnsMax).contains(place) { stamps[place] = lost }
                 }
                 for (place, entry) in own.enumerated().dropFirst(hidden) {
-                    // The record may have last seen a member before it learned of a commit.
+                    // The last record of a stopped member may be older than the commit.
                     let isCommitted = isDown ? committed.contains(entry.line) : entry.isCommitted
                     let (label, note) = Self.words(of: entry.line)
                     let value = entry.line.value ?? ""
@@ -87,7 +88,35 @@ extension RaftMap {
         return shapes
     }
 
-    /// A member that is down has the log with which the record has last seen it.
+    /// The present logs for the terminal: a row for each entry, and a column for each member.
+    var table: [Shape] {
+        let members = Array(sides.sides.joined())
+        let rows = logs.shown.map { line -> [Phrase] in
+            let key = line.key.map {
+                Phrase(
+                    $0.replacing("/registry/", with: "", maxReplacements: 1)
+                        + (line.value.map { " = " + $0 } ?? ""))
+            }
+            let entry =
+                (line.isDeletion ? Phrase("delete ", "删除 ") : "")
+                + (key ?? Phrase("(Raft's own entry)", "（Raft 自身的条目）"))
+            return ["\(line.index)", "\(line.term)", entry]
+                + members.map { member -> Phrase in
+                    if logs.hasLost(line, member) { return Phrase("lost", "丢弃") }
+                    guard logs.has(line, member) else { return "-" }
+                    return logs.isCommitted(line, member)
+                        ? Phrase("yes", "有") : Phrase("open", "未决")
+                }
+        }
+        let headings = [Phrase("index", "序号"), Phrase("term", "任期"), Phrase("entry", "条目")]
+        let legend = Phrase(
+            "yes: committed. open: in its log, but not known to be committed. lost: no longer in its log. -: not received. Routine entries are left out.",
+            "有：已提交。未决：在日志中，但还不知道是否已提交。丢弃：已不在日志中。-：没有收到。例行条目已省略。")
+        let table = Words(.table([headings + members.map { Phrase($0) }] + rows))
+        return rows.isEmpty ? [] : [Shape(table), .line(legend, .faint)]
+    }
+
+    /// The last recorded state of a member that is down.
     private func lastDetails(of member: String, before number: Int?) -> MemberDetails? {
         group.record.entries.last {
             $0.number <= number ?? .max && $0.state.members[member] != nil

@@ -1,18 +1,62 @@
 import Cluster
 import Diagnosis
 import Etcd
-import Foundation
+import Simulation
 import Phrases
 
-/// The zoom `raft`: the members of etcd on the sides of a cut, their logs, and the last call of `etcdctl`.
+/// The scene `raft`: the members of etcd on the sides of a cut, their logs, and the last call of `etcdctl`.
 struct RaftMap {
     static let cutCommand = "partition"
+    private static let title = Phrase("The members of etcd and their logs", "etcd 的成员及其日志")
     private static let field = Rect(8, 26, 516, 358)
 
     let maker: SceneMaker
     let group: EtcdGroup
     let sides: EtcdSides
     let logs: RaftLogs
+
+    /// Nil if etcd has only one member.
+    init?(_ maker: SceneMaker) {
+        guard let group = maker.cluster.etcdGroup, let sides = EtcdSides(maker.cluster) else {
+            return nil
+        }
+        self.maker = maker
+        self.group = group
+        self.sides = sides
+        let typed = maker.reader.history.entries.filter { $0.command != nil }
+        logs = RaftLogs(group, sides, typed: Set(typed.compactMap(\.write?.subject.name)))
+    }
+
+    static func sceneOfOneMember(_ examiner: Examiner) -> Scene {
+        let fault = examiner.stopped(.etcd)?.cause
+        let state =
+            fault
+            ?? Phrase(
+                "It is its own quorum. If it stops, nothing can be written.",
+                "它自己就构成法定人数；它一停止就无法写入。")
+        let advice = Phrase(
+            "For several members: kubarium --etcd-members 5, or lab 23",
+            "要体验多个成员：kubarium --etcd-members 5，或 lab 23")
+        return Scene(
+            kind: .raft, title: title,
+            shapes: [
+                .box(
+                    "etcd", Phrase("one member", "只有一个成员"), fault == nil ? .good : .bad,
+                    [.line(state)]), .line(advice, .faint),
+            ],
+            caption: Phrase(
+                "This cluster's etcd has one member. For several, open lab 23.",
+                "这个集群的 etcd 只有一个成员。要体验多个成员，请打开实验 23。"))
+    }
+
+    /// The sum of the Taylor series, since the standard library has no trigonometry.
+    private static func cos(_ angle: Double) -> Double {
+        var sum = 1.0
+        for power in stride(from: 40.0, to: 0, by: -2) {
+            sum = 1 - sum * angle * angle / (power * (power - 1))
+        }
+        return sum
+    }
 
     /// The place of one of `count` things on an ellipse that fills `box`, clockwise from the top.
     static func place(_ index: Int, of count: Int, in box: Rect) -> Point {
@@ -21,7 +65,7 @@ struct RaftMap {
         // With an odd count no place is at the very bottom, so the others move down to fill the box.
         let lowest = count.isMultiple(of: 2) ? 1 : cos(Double.pi / Double(count))
         return Point(
-            box.centre.x + Int((sin(angle) * Double(box.width) / 2).rounded()),
+            box.centre.x + Int((cos(angle - .pi / 2) * Double(box.width) / 2).rounded()),
             box.y + Int(((1 - cos(angle)) / (1 + lowest) * Double(box.height)).rounded()))
     }
 
@@ -59,7 +103,7 @@ struct RaftMap {
             }
         }
 
-        /// No member stands above another, so the client's wire reaches each from below.
+        /// No two members have the same x, so that the client's wire can reach each from below.
         private static func place(_ index: Int, of count: Int, in box: Rect, isBelowCut: Bool)
             -> Point
         {
@@ -104,13 +148,14 @@ struct RaftMap {
         }
     }
 
-    func drawing() -> Drawing {
+    var scene: Scene {
         let state = group.presentState
         let members = shapes(of: state) + traffic(in: state)
         let call = calls.last.map { client($0, in: state, isOver: true) }
-        return Drawing(
-            shapes: members + (call ?? []), caption: summary, film: film(),
-            cutCommand: Self.cutCommand, atRest: call == nil ? nil : members)
+        return Scene(
+            kind: .raft, title: Self.title,
+            shapes: [.line(summary)] + members + [.pageOnly(call ?? [])] + table, caption: summary,
+            film: film(), cutCommand: Self.cutCommand, atRest: call == nil ? nil : members)
     }
 
     private var summary: Phrase {
@@ -135,65 +180,83 @@ struct RaftMap {
         -> [Shape]
     {
         let seating = Seating(sides.voters, state)
-        let isPresent = number == nil
+
         var shapes = [
             Shape(
                 .text, "rings", Rect(12, 4, 400, 18),
                 Phrase("members; a ring is an election timer", "成员；圆环是选举计时器"), state: .faint)
         ]
-        for (index, (members, box)) in seating.bands.enumerated() {
-            let running = members.count { state.members[$0] != nil }
-            let hasQuorum = running >= sides.quorum
-            shapes.append(
-                Shape(
-                    .band, "side \(index)", box,
-                    Phrase(
-                        "\(running) of \(sides.voters.count)", "\(running)/\(sides.voters.count)")
-                        + (hasQuorum
-                            ? Phrase(": quorum", "：达到法定人数") : Phrase(": no quorum", "：不足法定人数")),
-                    state: hasQuorum ? .good : .bad))
+        var bands: [Shape] = []
+        var down: [Shape] = []
+        for (index, (names, box)) in seating.bands.enumerated() {
+            let members = names.map {
+                member($0, in: state, seating, isPresent: number == nil, expired: expired)
+            }
+            let running = members.filter { $0.state != .off }
+            let hasQuorum = running.count >= sides.quorum
+            let share = "\(running.count)/\(sides.voters.count)"
+            let label =
+                Phrase("\(running.count) of \(sides.voters.count)", share)
+                + (hasQuorum ? Phrase(": quorum", "：达到法定人数") : Phrase(": no quorum", "：不足法定人数"))
+            let power =
+                hasQuorum
+                ? Phrase("can elect a leader and commit", "能选出领导者并提交")
+                : Phrase("commits nothing, and may hold old data", "无法提交，数据可能过时")
+            bands.append(
+                Shape(.band, "side \(index)", box, label, state: hasQuorum ? .good : .bad)
+                    .written(as: running.isEmpty ? .hidden : .box).holding(
+                        running + [.line(power, .faint)]))
+            down += members.filter { $0.state == .off }
             if index > 0 {
                 let y = box.y - Seating.gap / 2
                 shapes.append(
                     Shape(
-                        wire: "cut \(index)", Path(Point(2, y), Point(Drawing.width - 2, y)), .bad,
+                        wire: "cut \(index)", Path(Point(2, y), Point(Scene.width - 2, y)), .bad,
                         head: .none))
             }
         }
-        for name in sides.voters {
-            var shape = Shape(
-                .member, "etcd/\(name)",
-                Rect(around: seating[name], 2 * seating.radius, 2 * seating.radius), Phrase(name),
-                note: Phrase("down", "已停止"), state: .off, thing: "etcd/\(name)", names: [name])
-            shape.member = name
-            if let details = state.members[name] {
-                let standing = details.standing
-                (shape.note, shape.state) =
-                    switch standing.role {
-                    case .leader
-                    where state.members.values.contains { $0.standing.term > standing.term }:
-                        (Phrase("old leader", "旧领导者"), .bad)
-                    case .leader: (Phrase("leader", "领导者"), .good)
-                    case .follower: (Phrase("follower", "跟随者"), .plain)
-                    case .candidate: (Phrase("candidate", "候选者"), .busy)
-                    }
-                if seating.radius > 30 {
-                    shape.remark = Phrase("term \(standing.term)", "任期 \(standing.term)")
-                }
-                if standing.role != .leader {
-                    // The present timer changes ten times a second, so the page lets it run: as far as
-                    // it gets between two heartbeats, or to its end.
-                    let isLed = standing.leader != 0
-                    shape.share =
-                        isPresent
-                        ? (isLed ? 12 : 100)
-                        : name == expired ? 100 : max(4, details.electionProgress)
-                    shape.pulses = isPresent
-                }
-            }
-            shapes.append(shape)
+        return [
+            .pageOnly(shapes + rows(of: state, at: number, seating)), .columns(bands, isCut: true),
+        ] + down
+    }
+
+    private func member(
+        _ name: String, in state: RaftRecord.State, _ seating: Seating, isPresent: Bool,
+        expired: String?
+    ) -> Shape {
+        var shape = Shape(
+            .member, "etcd/\(name)",
+            Rect(around: seating[name], 2 * seating.radius, 2 * seating.radius), Phrase(name),
+            note: Phrase("down", "已停止"), state: .off, thing: "etcd/\(name)", names: [name])
+        shape.member = name
+        guard let details = state.members[name] else {
+            return shape.written(Phrase("down: \(name)", "已停止：\(name)"))
         }
-        return shapes + rows(of: state, at: number, seating)
+        let standing = details.standing
+        (shape.note, shape.state) =
+            switch standing.role {
+            case .leader
+            where state.members.values.contains { $0.standing.term > standing.term }:
+                (Phrase("old leader", "旧领导者"), .bad)
+            case .leader: (Phrase("leader", "领导者"), .good)
+            case .follower: (Phrase("follower", "跟随者"), .plain)
+            case .candidate: (Phrase("candidate", "候选者"), .busy)
+            }
+        let term = Phrase("term \(standing.term)", "任期 \(standing.term)")
+        if seating.radius > 30 { shape.remark = term }
+        if standing.role != .leader {
+            // The real timer changes ten times a second, so the page animates it instead: up to
+            // the next heartbeat, or to its end if there is no leader.
+            let isLed = standing.leader != 0
+            shape.share =
+                isPresent
+                ? (isLed ? 12 : 100)
+                : name == expired ? 100 : max(4, details.electionProgress)
+            shape.pulses = isPresent
+        }
+        let role = shape.state == .good ? Phrase("LEADER", "领导者") : shape.note
+        return shape.written(
+            Phrase("{0}: {1}, {2}", "{0}: {1}，{2}", Phrase(name), role, term), tone: .plain)
     }
 
     /// The heartbeats of each leader, and the requests of one candidate on a side that has no leader.

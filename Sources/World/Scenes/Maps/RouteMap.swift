@@ -6,17 +6,17 @@ import Phrases
 import PodNetwork
 import Simulation
 
-/// The zoom `service` for a connection that no Service takes part in: the interfaces and routes on its way.
+/// The scene `service` for a connection that no Service takes part in: the interfaces and routes on its way.
 ///
 /// ```
 ///   client ─veth─▶ route ─eth0─▶ network ─eth0─▶ route ─veth or bridge─▶ pod
 /// ```
 /// The routes are those that the machines have now.
 struct RouteMap {
-    /// A thing on the way, and the interface through which the packet comes to it.
+    /// A thing on the packet's path, and the interface through which the packet arrives there.
     private struct Station {
         var shape: Shape
-        /// Nil between the machines.
+        /// Nil for the network between the machines.
         let host: String?
         var device: Phrase = ""
         var caption: Phrase = ""
@@ -134,8 +134,8 @@ struct RouteMap {
 
     private func isLost(at index: Int) -> Bool { index == end && !journey.hasArrived }
 
-    func drawing() -> Drawing {
-        var shapes = stations.map(\.shape)
+    var scene: Scene {
+        var shapes = stations.dropFirst().map(\.shape)
         for run in stations.runs(by: \.host) {
             guard let host = run[0].host else { continue }
             let left = run[0].shape.box.x - 12
@@ -160,6 +160,9 @@ struct RouteMap {
             ]
         }
         let fault = journey.hasArrived ? nil : maker.fault(of: exchange)
+        shapes =
+            [maker.client(stations[0].shape, of: exchange), .pageOnly(shapes)]
+            + maker.way(of: journey, fault: fault ?? "")
         let hops = (1...end).map { index in
             let way = way(to: index)
             let isLost = isLost(at: index)
@@ -173,8 +176,8 @@ struct RouteMap {
                     ).marked(at: way.middle.moved(y: 18))
                 ], lit: [stations[index].shape.id], details: ServiceMap.details(of: journey))
         }
-        return Drawing(
-            shapes: shapes,
+        return Scene(
+            kind: .service, title: SceneMaker.packetTitle, shapes: shapes,
             caption: fault
                 ?? Phrase(
                     "Routes lead the packet to the pod's node, and a veth pair leads it into the pod.",

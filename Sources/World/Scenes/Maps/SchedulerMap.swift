@@ -4,7 +4,7 @@ import Phrases
 import Scheduler
 import Simulation
 
-/// The zoom `scheduler`: one row for each node, which a pod passes from the filters to the score.
+/// The scene `scheduler`: one row for each node, which a pod passes from the filters to the score.
 struct SchedulerMap {
     /// How far the scheduler has got.
     private enum Stage: Comparable { case queued, filtered, scored, bound }
@@ -17,6 +17,7 @@ struct SchedulerMap {
     private let pod: Item
     private let report: CycleReport?
     private let palette: Palette
+    /// The pod's own node is always among them. `taken` is what other pods request there.
     private let rows: [(node: Item, taken: ResourceAmounts, outcome: CycleReport.Outcome?)]
     private let hidden: Int
     private var own: String { pod.spec.text("nodeName") }
@@ -26,8 +27,24 @@ struct SchedulerMap {
         self.pod = pod
         report = maker.reader.schedulingReport(of: pod)
         palette = Palette(Census(maker.reader).pods)
-        rows = maker.candidates(for: pod, report, limit: Self.nodesMax)
-        hidden = maker.reader.items(.node).count - rows.count
+        let all = maker.reader.items(.node)
+        let own = pod.spec.text("nodeName")
+        let nodes =
+            all.count > Self.nodesMax
+            ? all.filter { $0.name == own } + all.filter { $0.name != own } : all
+        let others = maker.reader.items(.pod).filter { $0.metadata.uid != pod.metadata.uid }
+        let outcomes = report?.outcomes ?? []
+        rows = nodes.prefix(Self.nodesMax).map { node in
+            let outcome = outcomes.first { $0.node == node.name }?.outcome
+            return (node, Self.requests(of: others, on: node.name), outcome)
+        }
+        hidden = all.count - rows.count
+    }
+
+    /// What those of `pods` request that run on `node`.
+    static func requests(of pods: [Item], on node: String) -> ResourceAmounts {
+        pods.filter { $0.spec.text("nodeName") == node && !Pod($0.value).isTerminal }
+            .reduce(ResourceAmounts()) { $0 + PodResources.requests($1.spec) }
     }
 
     private func box(_ row: Int) -> Rect {
@@ -58,17 +75,17 @@ struct SchedulerMap {
         let mark = PodMark(pod)
         let requests = PodResources.requests(pod.spec)
         let chosen = stage == .bound ? rows.firstIndex { $0.node.name == own } : nil
-        var shapes = [
-            palette.shape(of: mark, in: chosen.map(slot) ?? Self.tray).with {
-                if stage < .bound {
-                    $0.state = .open
-                    $0.note = ""
-                }
-            },
-            Shape(
-                .row, "requests", Rect(8, 210, 174, 44), Phrase("requests", "资源请求"),
-                note: requests.isEmpty ? Phrase("nothing", "无") : Phrase(requests.text),
-                names: ["requests"]),
+        let subject = palette.shape(of: mark, in: chosen.map(slot) ?? Self.tray).with {
+            if stage < .bound {
+                $0.state = .open
+                $0.note = ""
+            }
+        }
+        let asked = Shape(
+            .row, "requests", Rect(8, 210, 174, 44), Phrase("requests", "资源请求"),
+            note: requests.isEmpty ? Phrase("nothing", "无") : Phrase(requests.text),
+            names: ["requests"])
+        let headings = [
             Examiner.Component.scheduler.shape(
                 .card, Self.scheduler, isRunning: Components(maker.reader).runs(.scheduler)),
             Shape(.tag, "room", Rect(380, 10, 160, 18), Phrase("taken + requested", "已占用 + 本次请求")),
@@ -76,42 +93,65 @@ struct SchedulerMap {
             Shape(.tag, "score", Rect(690, 10, 90, 18), Phrase("score", "打分")),
             Shape(.tag, "bind", Rect(854, 10, 100, 18), Phrase("bind", "绑定")),
         ]
-        for (index, row) in rows.enumerated() {
+        let nodes = rows.enumerated().map { index, row in
             let name = row.node.name
-            let box = box(index)
-            shapes += [
-                Shape(
-                    .frame, row.node.title, box, Phrase(name),
-                    state: index == chosen ? .good : .plain, thing: row.node.title, names: [name]),
-                Shape(wire: "to \(name)", way(to: index)),
-            ]
-            for (line, resource) in ["cpu", "memory"].enumerated() {
-                let whole = (ResourceAmounts(row.node.status["allocatable"])[resource] ?? .zero)
-                    .milliValue
-                let taken = (row.taken[resource] ?? .zero).milliValue
-                let sum =
-                    taken.addingOrClamped((requests[resource] ?? .zero).milliValue)
-                let place = Rect(box.maxX - 134, box.centre.y - 13 + 16 * line, 88, 9)
-                let percent = Int(min(999, 100 * Double(sum) / Double(max(whole, 1))).rounded())
-                shapes += [
-                    Shape(
-                        gauge: "\(name) \(resource) with the pod", place, part: sum, of: whole,
-                        line == 0 ? "cpu" : Phrase("memory", "内存"), note: "\(percent)%",
-                        state: sum > whole ? .bad : .goal),
-                    Shape(
-                        gauge: "\(name) \(resource) taken", place, part: taken, of: whole,
-                        state: .faint),
-                ]
-            }
-            if stage >= .filtered { shapes += verdict(index, isScored: stage >= .scored) }
+            let choice =
+                report?.isTie == true
+                ? Phrase("chosen at random among equals", "同分，随机选中")
+                : Phrase("has the pod", "得到了这个 Pod")
+            let parts =
+                [Shape(wire: "to \(name)", way(to: index))] + gauges(index, adding: requests)
+                + (stage >= .filtered ? verdict(index, isScored: stage >= .scored) : [])
+            return Shape(
+                .frame, row.node.title, box(index), Phrase(name),
+                state: index == chosen ? .good : .plain, thing: row.node.title, names: [name]
+            ).written(tone: isRejected(index) ? .bad : nil).holding(
+                parts + (index == chosen ? [.line(choice, .good)] : []))
         }
-        return shapes
-            + (hidden > 0
-                ? [
-                    Shape(
-                        .text, "more", Rect(214, box(rows.count).y, 200, 18), .more(hidden),
-                        state: .faint)
-                ] : [])
+        let method = Phrase(
+            "First filters, then scores. The bars show what other pods request now.",
+            "先过滤，再打分。条形图是其他 Pod 当前的请求量。")
+        let more = Shape(
+            .text, "more", Rect(214, box(rows.count).y, 200, 18), .more(hidden), state: .faint)
+        return [
+            .pageOnly(headings),
+            subject.written(as: .box, Phrase(pod.title), tone: .plain).holding([
+                asked.written(as: .entry)
+            ]),
+            report == nil ? .arrow(caption, own.isEmpty ? .bad : .plain) : .arrow(method),
+            .columns(nodes),
+        ] + (hidden > 0 ? [more] : [])
+    }
+
+    /// For each resource, a bar with the pod's `requests`, and on top of it a bar without them.
+    private func gauges(_ index: Int, adding requests: ResourceAmounts) -> [Shape] {
+        let row = rows[index]
+        let name = row.node.name
+        let box = box(index)
+        return [("cpu", Phrase("cpu")), ("memory", Phrase("memory", "内存"))].enumerated().flatMap {
+            line, names in
+            let (resource, label) = names
+            let amounts = [row.taken, ResourceAmounts(row.node.status["allocatable"])].map {
+                $0[resource] ?? .zero
+            }
+            let texts = amounts.map { resource == "cpu" ? "\($0)" : "\($0.value >> 20)Mi" }
+            let taken = amounts[0].milliValue
+            let whole = amounts[1].milliValue
+            let sum = taken.addingOrClamped((requests[resource] ?? .zero).milliValue)
+            let place = Rect(box.maxX - 134, box.centre.y - 13 + 16 * line, 88, 9)
+            let percent = Int(min(999, 100 * Double(sum) / Double(max(whole, 1))).rounded())
+            return [
+                Shape(
+                    gauge: "\(name) \(resource) with the pod", place, part: sum, of: whole,
+                    label, note: "\(percent)%", state: sum > whole ? .bad : .goal
+                ).written(as: .hidden),
+                Shape(
+                    gauge: "\(name) \(resource) taken", place, part: taken, of: whole, state: .faint
+                )
+                .written(
+                    label, value: Phrase("\(texts[0]) of \(texts[1])", "\(texts[0]) / \(texts[1])")),
+            ]
+        }
     }
 
     private func verdict(_ index: Int, isScored: Bool) -> [Shape] {
@@ -120,29 +160,31 @@ struct SchedulerMap {
         let gate = filter(index, isWide: isRejected(index))
         let wire = Shape(wire: "filter of \(name)", Path(box(index).right, gate.left))
         if case .rejected(let rejection) = outcome {
-            return [
-                wire,
-                Shape(
-                    .card, "verdict on \(name)", gate, Phrase("rejected", "被排除"),
-                    note: SceneMaker.reasons(of: rejection), state: .bad),
-            ]
+            let reasons = Phrase(
+                rejection.reasons.joined(separator: ", ").replacing("node(s) ", with: ""))
+            let card = Shape(
+                .card, "verdict on \(name)", gate, Phrase("rejected", "被排除"), note: reasons,
+                state: .bad)
+            return [wire, card.written(reasons)]
+                + rejection.details.prefix(2).map { .line(Phrase($0), .faint) }
         }
-        let fits = [
-            wire, Shape(.card, "verdict on \(name)", gate, Phrase("fits", "可行"), state: .good),
-        ]
-        guard isScored, let points = points(index) else { return fits }
+        let fits = Shape(.card, "verdict on \(name)", gate, Phrase("fits", "可行"), state: .good)
+        guard isScored, case .scored(let points, let plugins) = outcome else {
+            return [wire, fits.written(Phrase("passes all filters", "通过了所有过滤"), tone: .plain)]
+        }
         let best = rows.indices.compactMap(self.points).max() ?? 0
-        return fits + [
+        return [
+            wire, .pageOnly([fits]),
             Shape(wire: "score of \(name)", Path(gate.right, score(index).left.moved(x: -3))),
             Shape(
                 gauge: "points of \(name)", score(index), part: points, of: best, note: "\(points)",
-                state: points == best ? .good : .plain),
-        ]
+                state: points == best ? .good : .plain
+            ).written(as: .line, Phrase("score \(points)", "得分 \(points)"), value: ""),
+        ] + plugins.map { .line("\($0.name) \($0.score)", .faint) }
     }
 
-    func drawing() -> Drawing {
-        let caption =
-            own.isEmpty
+    private var caption: Phrase {
+        own.isEmpty
             ? maker.examiner.conclusion(about: pod.subject).cause ?? ""
             : report == nil
                 ? Phrase(
@@ -154,7 +196,16 @@ struct SchedulerMap {
                     : Phrase(
                         "The scheduler has filtered the nodes, scored the rest, and chosen \(own).",
                         "调度器先过滤节点，再给剩下的打分，最后选中了 \(own)。")
-        return Drawing(shapes: shapes(.bound), caption: caption, film: report.flatMap(film))
+    }
+
+    var scene: Scene {
+        let title =
+            own.isEmpty
+            ? Phrase("Why \(pod.title) has no node", "\(pod.title) 为什么没有节点")
+            : Phrase("Why \(pod.title) is on \(own)", "\(pod.title) 为什么在 \(own) 上")
+        return Scene(
+            kind: .scheduler, title: title, shapes: shapes(.bound), caption: caption,
+            film: report.flatMap(film))
     }
 
     private func film(_ report: CycleReport) -> Film? {

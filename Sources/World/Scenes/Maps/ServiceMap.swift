@@ -6,7 +6,7 @@ import Phrases
 import PodNetwork
 import Simulation
 
-/// The zoom `service`: the way of a connection, with every backend of the Service and how many connections it has got.
+/// The scene `service`: the way of a connection, with every backend of the Service and how many connections it has got.
 struct ServiceMap {
     /// What has chosen the backend.
     private enum Chooser {
@@ -49,6 +49,10 @@ struct ServiceMap {
     private let service: Item?
     private let chooser: Chooser
     private let palette: Palette
+    /// Why the last connection has failed; nil if it has not.
+    private let fault: Phrase?
+    /// The kernels and receivers of the last connection, for the terminal.
+    private let ways: [Shape]
     /// The Service's endpoints, or the one address that was dialled.
     private var backends: [(address: String, pod: PodMark?, isReady: Bool)] = []
 
@@ -57,6 +61,9 @@ struct ServiceMap {
         self.maker = maker
         self.last = last
         chooser = Chooser(last)
+        let fault = maker.fault(of: last)
+        self.fault = fault
+        ways = last.connections.flatMap { maker.way(of: $0, fault: fault ?? "") }
         let alike = maker.exchanges.filter {
             $0.connections.first?.dialled == last.connections.first?.dialled
         }
@@ -93,7 +100,7 @@ struct ServiceMap {
             ? nil : delivery(of: exchange)?.target.address.description
     }
 
-    /// The place of a backend; the last place has all those that are too many.
+    /// The place of a backend. If there are too many, the rest share the last place.
     private func place(of address: String?) -> Rect? {
         guard let index = backends.firstIndex(where: { $0.address == address }) else { return nil }
         let count = min(backends.count, Self.backendsMax)
@@ -129,12 +136,11 @@ struct ServiceMap {
         let host = first?.rewrites.first?.host ?? first?.sourceHost ?? last.host
         let left = host == first?.sourceHost ? 8 : 150
         let right = staysOn(host) ? 770 : 524
-        return [
-            Shape(
-                .frame, "host", Rect(left, 52, right - left, 244), Phrase(host),
-                thing: "node/\(host)", names: [host]), client,
-        ]
-            + machinery(on: host) + receivers(counting: exchanges) + lookups()
+        let frame = Shape(
+            .frame, "host", Rect(left, 52, right - left, 244), Phrase(host), thing: "node/\(host)",
+            names: [host])
+        return [maker.client(client, of: last), .pageOnly([frame] + machinery(on: host))]
+            + lookups() + ways + receivers(counting: exchanges)
     }
 
     /// Whether the last connection was dialled to `host` itself, as one to 127.0.0.1 is.
@@ -207,28 +213,35 @@ struct ServiceMap {
         ] + entrance.enumerated().map { Shape(wire: "entrance \($0)", $1) }
     }
 
+    /// The backends, and how many of `exchanges` have reached each.
     private func receivers(counting exchanges: some Collection<Exchange>) -> [Shape] {
         let arrived = exchanges.filter { delivery(of: $0)?.hasArrived == true }.compactMap(target)
         let most = Dictionary(grouping: arrived) { $0 }.values.map(\.count).max() ?? 0
         var shapes: [Shape] = []
+        var counters: [Shape] = []
         let counts = service != nil && onward == nil
         if counts, let top = place(of: backends.first?.address) {
-            shapes.append(
-                Shape(
-                    .tag, "counters", Rect(750, top.y - 20, 130, 16),
-                    arrived.count == 1
-                        ? Phrase("1 connection", "1 个连接")
-                        : Phrase("\(arrived.count) connections", "\(arrived.count) 个连接"))
-            )
+            let label = Phrase(
+                arrived.count == 1 ? "1 connection" : "\(arrived.count) connections",
+                "\(arrived.count) 个连接")
+            counters.append(
+                Shape(.tag, "counters", Rect(750, top.y - 20, 130, 16), label)
+                    .written(
+                        as: .line,
+                        Phrase(
+                            "The Service's pods have got {0}:", "Service 的各个 Pod 共收到 {0}：", label),
+                        tone: .faint))
         }
         for (index, backend) in backends.prefix(Self.backendsMax).enumerated() {
             guard let box = place(of: backend.address) else { continue }
             let group = index == Self.backendsMax - 1 ? Array(backends[index...]) : [backend]
-            shapes.append(
+            let pod =
                 group.count > 1
-                    ? Shape(.pod, "other backends", box, Phrase("others", "其他"), state: .faint).with
-                    { $0.count = group.count }
-                    : receiver(backend.address, backend.pod, in: box))
+                ? Shape(.pod, "other backends", box, Phrase("others", "其他"), state: .faint).with {
+                    $0.count = group.count
+                }
+                : receiver(backend.address, backend.pod, in: box)
+            shapes.append(pod)
             let isLost =
                 delivery(of: last)?.hasArrived == false
                 && group.contains { $0.address == target(of: last) }
@@ -240,11 +253,11 @@ struct ServiceMap {
             }
             guard counts else { continue }
             let count = arrived.count { address in group.contains { $0.address == address } }
-            shapes.append(
+            counters.append(
                 Shape(
                     gauge: "count \(index)", Rect(760, box.centre.y - 7, 130, 14), part: count,
-                    of: max(4, most), note: "\(count)",
-                    hue: backend.pod.flatMap(palette.hue)))
+                    of: max(4, most), note: "\(count)", hue: backend.pod.flatMap(palette.hue)
+                ).written(pod.words.text))
         }
         if let (journey, box, way) = onward {
             let address = journey.target.address.description
@@ -253,17 +266,16 @@ struct ServiceMap {
                 Shape(wire: "onward", way, head: journey.hasArrived ? .arrow : .cross),
             ]
         }
-        guard let end = last.connections.last?.end, let label = Self.label(of: end) else {
-            return shapes
+        if let end = last.connections.last?.end, let label = Self.label(of: end) {
+            let spot = place(of: target(of: last)).map {
+                Rect(around: $0.top.moved(x: -86, y: -4), 120, 18)
+            }
+            shapes.append(
+                Shape(
+                    .tag, "failure", spot ?? Rect(190, Self.diamond.y + 4, 140, 18), label,
+                    state: .bad))
         }
-        let spot = place(of: target(of: last)).map {
-            Rect(around: $0.top.moved(x: -86, y: -4), 120, 18)
-        }
-        return shapes + [
-            Shape(
-                .tag, "failure", spot ?? Rect(190, Self.diamond.y + 4, 140, 18),
-                label, state: .bad)
-        ]
+        return [.pageOnly(shapes)] + counters
     }
 
     private func receiver(_ address: String, _ pod: PodMark?, in box: Rect) -> Shape {
@@ -275,7 +287,7 @@ struct ServiceMap {
             ?? Shape(.pod, address, box, Phrase(address), state: .faint)
     }
 
-    /// The connection that a backend has opened for the last one, as an ingress controller does.
+    /// The connection that the backend has opened in turn, as an ingress controller does.
     private var onward: (journey: Journey, box: Rect, way: Path)? {
         guard let journey = last.connections.dropFirst(chooser == .process ? 2 : 1).last,
             let from = place(of: target(of: last))
@@ -299,18 +311,39 @@ struct ServiceMap {
 
     private static let toNames = Path(Point(54, 282), Point(54, 320))
 
+    /// A name server's answer to one name.
+    private static func answer(_ address: String?, _ outcome: Effect.Outcome) -> Phrase {
+        if let address { return Phrase(address) }
+        return switch outcome {
+        case .failed: Phrase("no answer", "没有回答")
+        case .ok: Phrase("answered", "已回答")
+        default: Phrase("no such name", "没有这个名称")
+        }
+    }
+
     private func lookups() -> [Shape] {
         guard let question = last.question else { return [] }
+        let server = maker.reader.pod(at: question.target.address.description).map {
+            " (\($0.title))"
+        }
+        let fault = last.connections.isEmpty ? fault : nil
         return [
+            Shape(wire: "to dns", Self.toNames, head: question.hasArrived ? .arrow : .cross)
+                .written(
+                    as: .arrow,
+                    Phrase(
+                        "asks \(question.dialled) for the address", "向 \(question.dialled) 查询地址"),
+                    tone: question.hasArrived ? .plain : .bad),
             Shape(
                 .card, "dns", Rect(8, 320, 100, 44), "DNS",
                 note: Phrase(question.dialled.address.description),
-                state: question.hasArrived ? .plain : .bad, names: ["CoreDNS", "DNS"]),
-            Shape(wire: "to dns", Self.toNames, head: question.hasArrived ? .arrow : .cross),
-        ] + nameRows()
+                state: question.hasArrived ? .plain : .bad, names: ["CoreDNS", "DNS"]
+            ).written(as: .box, "DNS\(server ?? "")", tone: fault == nil ? .plain : .bad)
+                .holding(nameRows() + (fault.map { [.line($0)] } ?? [])),
+        ]
     }
 
-    /// A row for each name that was looked up. If they are too many, the first row counts the earlier ones.
+    /// A row for each name that was looked up. If there are too many, the first row counts the earlier ones.
     private func nameRows() -> [Shape] {
         let count = min(last.lookups.count, Self.lookupsMax)
         let earlier = last.lookups.count - count + 1
@@ -320,16 +353,22 @@ struct ServiceMap {
             let box = Rect(118, 301 + pitch * index, 450, pitch - 2)
             if index == 0, earlier > 1 {
                 let label = Phrase("\(earlier) earlier names", "此前的 \(earlier) 个名称")
-                return Shape(.row, id, box, label, state: .faint)
+                return Shape(.row, id, box, label, state: .faint).written(
+                    as: .group(limit: Self.lookupsMax)
+                )
+                .holding(
+                    last.lookups.prefix(earlier).map {
+                        .link(Phrase($0.name), Self.answer($0.address, $0.outcome), .faint)
+                    })
             }
             return Shape(
                 .row, id, box, Phrase(lookup.name),
-                note: SceneMaker.answer(lookup.address, lookup.outcome),
+                note: Self.answer(lookup.address, lookup.outcome),
                 state: lookup.address == nil ? .faint : .good)
         }
     }
 
-    func drawing() -> Drawing {
+    var scene: Scene {
         let summary =
             switch chooser {
             case .random, .roundRobin:
@@ -347,12 +386,12 @@ struct ServiceMap {
                     "The connection goes straight to the address that was dialled.", "连接直接发往所访问的地址。"
                 )
             }
-        let fault = maker.fault(of: last)
-        return Drawing(
-            shapes: shapes(counting: counted), caption: fault ?? summary, film: film(fault))
+        return Scene(
+            kind: .service, title: SceneMaker.packetTitle, shapes: shapes(counting: counted),
+            caption: fault ?? summary, film: film())
     }
 
-    private func film(_ fault: Phrase?) -> Film? {
+    private func film() -> Film? {
         let first = counted.firstIndex { $0.command == last.command } ?? 0
         var hops: [Hop] = []
         if last.question != nil,
@@ -363,14 +402,14 @@ struct ServiceMap {
                     key: "lookup",
                     caption: Phrase(
                         "The client asks DNS for {0}: {1}.", "客户端向 DNS 查询 {0}：{1}。",
-                        Phrase(lookup.name), SceneMaker.answer(lookup.address, lookup.outcome)),
+                        Phrase(lookup.name), Self.answer(lookup.address, lookup.outcome)),
                     shapes: shapes(counting: counted[..<first]),
                     flights: [Flight([Self.toNames], Phrase("address?", "地址？"))], lit: ["dns"],
                     details: last.lookups.map { "\($0.name): \($0.address ?? $0.outcome.rawValue)" }
                 ))
         }
         for index in counted.indices.dropFirst(first).prefix(Self.connectionsMax) {
-            hops += hop(of: counted[index], shapes(counting: counted[...index]), fault)
+            hops += hop(of: counted[index], shapes(counting: counted[...index]))
         }
         if let (journey, _, way) = onward {
             hops.append(
@@ -390,7 +429,7 @@ struct ServiceMap {
         return Film("service \(last.command)", maker.typed(last.command), hops)
     }
 
-    private func hop(of exchange: Exchange, _ shapes: [Shape], _ fault: Phrase?) -> [Hop] {
+    private func hop(of exchange: Exchange, _ shapes: [Shape]) -> [Hop] {
         guard !exchange.connections.isEmpty else { return [] }
         let address = target(of: exchange)
         let backend = backends.first { $0.address == address }

@@ -6,7 +6,7 @@ import PodNetwork
 import Races
 import Simulation
 
-/// Compares what each actor of a race believes with what is true, for both pictures of a `Board`.
+/// Compares the cache of each actor of a race with the objects in the API server.
 struct BoardReading {
     /// How a row relates to what the API server has.
     enum Freshness {
@@ -58,7 +58,7 @@ struct BoardReading {
         let expiry: Move?
     }
 
-    /// What both pictures show of one actor.
+    /// What the board shows of one actor.
     struct Actor {
         let belief: Board.Belief
         let cache: [Row]
@@ -73,7 +73,7 @@ struct BoardReading {
     let board: Board
     /// The API server's objects.
     let truth: [Row]
-    /// What is true on the machines, and no object of the API: disks, lost nodes and forgotten pods.
+    /// Facts about the machines that no API object shows: disks, lost nodes and forgotten pods.
     let machines: [Row]
     let actors: [Actor]
 
@@ -94,14 +94,6 @@ struct BoardReading {
                 watches: belief.resources.map { Self.watch(of: $0, by: belief, moves, words) },
                 moves: moves)
         }
-    }
-
-    /// At most `limit` of `rows`. If some must be left out, those that are not current come first.
-    static func first(_ limit: Int, of rows: [Row]) -> [Row] {
-        guard rows.count > limit else { return rows }
-        let sorted =
-            rows.filter { $0.freshness != .current } + rows.filter { $0.freshness == .current }
-        return Array(sorted.prefix(limit))
     }
 
     /// The claims that the volumes among `truth` belong to, unless `truth` has claims itself.
@@ -140,7 +132,8 @@ struct BoardReading {
         }
     }
 
-    /// Leaves out a pod that merely uses its grace period: it has no namesake, and its node is ready.
+    /// Deleted pods that still run, if a new pod has the same name or their node is not ready.
+    /// Any other such pod is only in its grace period.
     private static func forgottenPods(_ reader: ClusterReader) -> [Row] {
         reader.forgottenPods.filter { pod in
             reader.item(pod.subject) != nil || reader.item(.node, pod.node)?.holds("Ready") != true

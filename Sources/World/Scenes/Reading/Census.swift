@@ -15,7 +15,7 @@ struct Census {
     private var others: [Item.Kind: [Item]] = [:]
     /// The EndpointSlices by their Service. Order: by name.
     private var slices: [NamespacedName: [Item]] = [:]
-    /// When the step before it began; nil for the present.
+    /// The start of the step that has led to this frame; nil for the present.
     private(set) var instant: SimulatedInstant?
 
     /// The pods, and the objects of `kinds`.
@@ -111,7 +111,7 @@ extension [Item] {
 }
 
 extension ClusterReader {
-    /// The objects of `kind`. While no API server runs, they are as it has last stored them.
+    /// The objects of `kind`. While no API server runs, their last stored versions.
     func lastKnown(_ kind: Item.Kind) -> [Item] {
         guard cluster.apiServer == nil else { return items(kind) }
         var seen: Set<History.Subject> = []
@@ -123,7 +123,7 @@ extension ClusterReader {
 }
 
 extension Value {
-    /// Whether this entry of an EndpointSlice gets traffic. One that does not say so counts as ready.
+    /// Whether this entry of an EndpointSlice gets traffic. A missing `ready` condition means ready.
     var isReadyEndpoint: Bool { self["conditions"]["ready"] != false }
 }
 

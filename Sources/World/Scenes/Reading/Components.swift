@@ -38,7 +38,7 @@ extension Examiner.Component {
     /// Its shape's id, and what `Inspection` takes.
     var id: String { "component/\(rawValue)" }
 
-    /// Its shape; a stopped component is grey.
+    /// The component's shape, which is grey if it is stopped.
     func shape(_ form: Shape.Form, _ box: Rect, isRunning: Bool) -> Shape {
         Shape(
             form, id, box, label, note: isRunning ? "" : Phrase("stopped", "已停止"),
@@ -47,12 +47,12 @@ extension Examiner.Component {
     }
 }
 
-/// Which components run now, as the machines themselves know it.
+/// Which components run now. It reads the machines, and not the API objects.
 struct Components {
     private var stopped: Set<String> = []
     private let reader: ClusterReader
 
-    /// It looks at the control plane, and at the programs of `nodes`.
+    /// Checks the control plane, and the programs on `nodes`.
     init(_ reader: ClusterReader, nodes: [String] = []) {
         self.reader = reader
         let cluster = reader.cluster
@@ -90,7 +90,7 @@ struct Components {
             && leader(of: component) == nil
     }
 
-    /// The holder of the component's Lease, if it can still renew it. The Lease keeps its name after it has stopped.
+    /// The holder of the component's Lease, if it can still renew it. A Lease also names a stopped holder.
     private func leader(of component: Examiner.Component) -> String? {
         let lease = reader.item(
             History.Subject(kind: Lease.kind, namespace: "kube-system", name: component.rawValue))?

@@ -1,7 +1,7 @@
 import Phrases
 import Simulation
 
-/// What has come of one start of `etcdctl`.
+/// The result of one run of `etcdctl`.
 struct EtcdCall {
     let command: Int
     let run: Int
@@ -10,7 +10,7 @@ struct EtcdCall {
     let endpoint: String
     let outcome: Effect.Outcome
 
-    /// The calls of the last command that has made one. Order: oldest first.
+    /// The calls of the last command that has run `etcdctl`. Order: oldest first.
     static func latest(in trail: Trail) -> [EtcdCall] {
         let all = trail.entries.compactMap { entry -> EtcdCall? in
             guard case .etcd(let endpoint, let outcome) = entry.event else { return nil }

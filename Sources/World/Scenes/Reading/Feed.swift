@@ -22,12 +22,12 @@ struct Feed {
     let name: String
     /// Whether `source` is a field of the pod.
     var isField = true
-    /// What the running container has, line by line; nil if none runs, or if it is a secret.
+    /// The value in the running container, line by line; nil if it does not run, or for a Secret.
     var lines: [String]?
     /// Whether the field has another value by now.
     var isStale = false
 
-    /// The name; that of a file with its folder.
+    /// The name, which for a file includes its folder.
     var path: String { if case .file(let folder) = target { folder + "/" + name } else { name } }
 
     /// The variables of `container` that have a source, then its Downward API files, then its other mounts.
@@ -54,7 +54,7 @@ struct Feed {
             }
     }
 
-    /// The variables that `envFrom` takes from ConfigMaps and Secrets. One that is missing gives `*`.
+    /// The variables that `envFrom` takes from ConfigMaps and Secrets. A missing object is listed as `*`.
     static func imported(
         by container: Value, _ process: Process?, _ pod: Item, _ reader: ClusterReader
     ) -> [Feed] {
@@ -73,14 +73,14 @@ struct Feed {
         }
     }
 
-    /// The one label or annotation that `source` names, as `pod` has it; nil for other fields.
+    /// The value in `pod` of the one label or annotation that `source` names; nil for other fields.
     func single(in pod: Item) -> String? {
         source.wholeMatch(of: /metadata\.(labels|annotations)\['(.*)'\]/).map {
             pod.metadata.value[String($0.1)][String($0.2)].string ?? ""
         }
     }
 
-    /// What the field has in `pod`, as the kubelet would write it; nil for a resource or another object.
+    /// The field's value in `pod`, as the kubelet would write it; nil for a resource or another object.
     func wanted(in pod: Item) -> [String]? {
         if let single = single(in: pod) { return [single] }
         let field = source.parts(between: ".").reduce(Optional(pod.value)) { $0[$1] }
@@ -90,7 +90,7 @@ struct Feed {
             }
     }
 
-    /// What the pod's author wrote comes before what the cluster has added.
+    /// Puts keys with a prefix last, because the cluster has usually added them.
     private static func ordered(_ lines: [String]) -> [String] {
         let isAdded = { (line: String) in line.prefix { $0 != "=" }.contains("/") }
         return lines.filter { !isAdded($0) } + lines.filter(isAdded)

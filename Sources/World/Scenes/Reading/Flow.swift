@@ -4,7 +4,7 @@ package import Simulation
 
 /// The steady requests that `traffic` sends to one Service.
 package struct Flow {
-    /// How the requests fare at one instant.
+    /// The state of the requests at one instant.
     package struct Reading {
         /// Whether a request of the last second was answered, and whether one has failed.
         let isAnswered: Bool
@@ -27,7 +27,7 @@ package struct Flow {
     }
 
     let service: History.Subject
-    /// Takes nil for the present.
+    /// Returns the state at an instant, or the present state for nil.
     let reading: (SimulatedInstant?) -> Reading
 
     package init(to service: History.Subject, reading: @escaping (SimulatedInstant?) -> Reading) {
@@ -37,7 +37,7 @@ package struct Flow {
 }
 
 extension [Flow] {
-    /// Nil if no traffic goes to `service`. A frame of a film has the second that follows its step.
+    /// Nil if no traffic goes to `service`. A frame of a film shows the second after its step.
     func reading(of service: Item, in census: Census) -> Flow.Reading? {
         first { $0.service == service.subject }?.reading(census.instant?.advanced(by: .seconds(1)))
     }

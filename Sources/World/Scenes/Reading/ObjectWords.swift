@@ -56,7 +56,7 @@ struct ObjectWords {
 
     /// The UID of the object and of its owners, where a name alone is ambiguous.
     private func identity(of item: Item) -> [Phrase] {
-        // A pod is told from its namesake by its node, and its row has no room for both.
+        // Two pods with one name differ by their nodes, and a row has no room for the UID as well.
         let isReused = item.kind != .pod && reusedNames.contains("\(item.kindName)/\(item.name)")
         let owners = item.metadata.value.list("ownerReferences")
             .filter { reusedNames.contains(Self.name(of: $0)) }

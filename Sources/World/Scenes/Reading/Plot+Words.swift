@@ -70,7 +70,7 @@ extension Plot.Step {
             ?? write.user.replacing("system:node:", with: "")
     }
 
-    /// The subject of a sentence.
+    /// The actor, as the subject of a caption.
     private var who: Phrase {
         switch actor {
         case .user: Phrase("Your command", "你的命令")
@@ -86,7 +86,7 @@ extension Plot.Step {
         }
     }
 
-    /// What its token carries before the name of the objects.
+    /// The verb on the token, before the names of the objects.
     var verb: Phrase {
         switch deed {
         case .creates: Phrase("create", "创建")
@@ -115,7 +115,7 @@ extension Plot.Step {
         }
     }
 
-    /// That the actor hears of the `triggers`.
+    /// The caption of the hop in which the actor gets the watch events of `triggers`.
     var watchCaption: Phrase {
         let heard = Self.name(of: triggers)
         return switch (actor, deed) {
@@ -138,10 +138,10 @@ extension Plot.Step {
         }
     }
 
-    /// What the actor does.
+    /// The caption of the hop in which the actor writes.
     var caption: Phrase { caption(by: who) }
 
-    /// The same without the names of components.
+    /// `caption` without the names of components.
     var plainCaption: Phrase {
         switch actor {
         case .user, .other: caption
@@ -227,7 +227,7 @@ extension Plot.Step {
         } + (writes.count > 4 ? ["and \(writes.count - 4) more"] : [])
     }
 
-    /// The same for the step's own writes, with what the actor had found.
+    /// The details of the step's writes, and the findings of its first reconcile.
     var details: [String] {
         Self.details(of: entries)
             + (reconciles.first?.reconcile?.findings.prefix(4) ?? []).map {

@@ -16,7 +16,7 @@ import Simulation
 /// 1. The first writes of the steps are in the order of the record.
 /// 2. A step comes after the steps that have caused it, and not before an earlier write to the same object.
 struct Plot {
-    /// Who writes.
+    /// The author of a write.
     enum Actor: Hashable {
         /// A typed command, or a client outside.
         case user
@@ -54,7 +54,7 @@ struct Plot {
         var writes: [History.Write] { entries.compactMap(\.write) }
     }
 
-    /// The id of the command with which it begins; nil if no command has done anything.
+    /// The id of the command that starts the plot; nil if no command has done anything.
     private(set) var start: Int?
     private(set) var steps: [Step] = []
     /// Whether more has happened than the steps have room for.
@@ -72,6 +72,9 @@ struct Plot {
 
     private let entries: [History.Entry]
 
+    /// A plot without steps.
+    init() { entries = [] }
+
     /// Begins with the command `first`, or else with the last one that has changed something or was refused.
     /// The plot is empty if that command has an id below `earliest`.
     init(_ history: History, _ exchanges: [Exchange], from first: Int?, notBefore earliest: Int) {
@@ -86,7 +89,7 @@ struct Plot {
         entries.first.flatMap { entries.indices.contains(id - $0.id) ? entries[id - $0.id] : nil }
     }
 
-    /// As `CausalChain.parent`, but it searches backwards from `child`, and needs no index of the whole history.
+    /// Like `CausalChain.parent`, but searches backwards from `child`, and so needs no index.
     private func parent(of child: History.Entry) -> History.Entry? {
         switch child.cause {
         case .command(let id), .reconcile(let id): return entry(id)
@@ -102,8 +105,8 @@ struct Plot {
 
     // MARK: - The beginning
 
-    /// A command that sends no write can still set the cluster going, as `power off` and `sleep` do.
-    /// Such a command begins a film if the next thing that happens goes back to no command at all.
+    /// The last command that has written something, was refused, or has caused changes indirectly.
+    /// `power off` and `sleep` send no write. Such a command counts if no command has caused the next write.
     private func lastActing(_ exchanges: [Exchange]) -> Int? {
         let refused = Set(exchanges.filter(\.isRefused).map(\.command))
         let readers = Set(exchanges.filter { $0.request?.isWrite == false }.map(\.command))
@@ -131,7 +134,7 @@ struct Plot {
     // MARK: - The steps
 
     private mutating func gather(_ window: ArraySlice<History.Entry>) {
-        // By entry, the last step that it depends on; and by object, the last step that has written it.
+        // `origins` has the last step that each entry depends on, and `touches` the last step that wrote each object.
         var origins: [Int: Int] = [:]
         var touches: [History.Subject: Int] = [:]
         var told: Set<Int> = []
@@ -152,7 +155,7 @@ struct Plot {
             }
             guard let write = entry.write, let deed = deed(of: entry) else { continue }
             let actor = Self.actor(of: write, because: cause)
-            // A reconcile also depends on its object as it is by then, whatever has started it.
+            // A reconcile reads its object, so it also depends on the last write to that object.
             let read = cause?.reconcile.flatMap {
                 $0.subject == write.subject ? nil : touches[$0.subject]
             }
@@ -174,7 +177,7 @@ struct Plot {
             touches[write.subject] = index
             guard let cause, cause.reconcile != nil else { continue }
             steps[index].reconciles.append(cause)
-            // A component also hears of its own writes, which is no news to it.
+            // Leave out watch events about the component's own writes.
             if told.insert(cause.id).inserted, let trigger = parent(of: cause),
                 let heard = trigger.write, heard.user != write.user,
                 !steps[index].triggers.contains(where: { $0.id == trigger.id })
@@ -184,7 +187,7 @@ struct Plot {
         }
     }
 
-    /// The gate that has refused a write of `reconcile`, by the API server's words; nil if none has.
+    /// The index of the gate that has refused a write of `reconcile`, read from the error; nil if none has.
     private static func gate(refusing reconcile: History.Reconcile) -> Int? {
         guard let failure = reconcile.failure else { return nil }
         if failure.contains("is forbidden: User") { return 1 }
@@ -199,7 +202,7 @@ struct Plot {
             return .scheduler
         }
         let account = String(write.user.split(separator: ":").last ?? "")
-        // The controller of the nodes has an account with a shorter name.
+        // The node lifecycle controller uses the service account `node-controller`.
         let name =
             cause?.reconcile?.component
             ?? (account == "node-controller" ? "node-lifecycle-controller" : account)
@@ -209,7 +212,7 @@ struct Plot {
         return isBuiltIn ? .controller(name) : .other(name)
     }
 
-    /// Nil if `entry` is no write, or one that a film leaves out.
+    /// Nil if `entry` is not a write, or is a write that a film leaves out.
     private func deed(of entry: History.Entry) -> Deed? {
         guard let write = entry.write else { return nil }
         let kind = write.subject.kind
@@ -262,7 +265,7 @@ extension History.Entry {
 }
 
 extension Exchange {
-    /// Whether the API server has not answered, or has turned the request away. A read of a missing object is no refusal.
+    /// Whether the API server has refused the request or not answered. A 404 for a read does not count.
     var isRefused: Bool {
         if case .noAnswer? = failure { return true }
         guard let request, let station = request.effect.refusedBy else { return false }

@@ -22,17 +22,17 @@ struct PodMark {
     let subject: History.Subject
     /// Its name with an ellipsis for the hash of its template: `web-…-xh2zp`.
     let label: String
-    /// Empty while it has none.
+    /// Empty while the pod has no node.
     let node: String
     let stage: Stage
     /// As `kubectl get pods` prints it.
     let status: String
-    /// The name of its controller; empty for a pod of its own.
+    /// The name of its controller; empty for a pod without one.
     let owner: String
-    /// The same without the hash of the template: `web`.
+    /// `owner` without the hash of the template: `web`.
     let family: String
     let created: String
-    /// Empty while it has none, or if it shares that of its node.
+    /// Empty while the pod has no address, or if it uses the host's network.
     let address: String
 
     private static let startingStatuses = [
@@ -99,9 +99,9 @@ struct PodMark {
     var name: String { subject.name }
     /// A forgotten pod may have the name of a pod that exists.
     var id: String { (stage == .forgotten ? "forgotten on \(node): " : "") + subject.argument }
-    /// What a click inspects. Only its node knows a forgotten pod.
+    /// What a click inspects. For a forgotten pod, that is its node.
     var thing: String { stage == .forgotten ? "node/\(node)" : id }
-    /// Tells its owner from one of the same name in another namespace.
+    /// Identifies its owner across namespaces.
     var ownerKey: String { "\(subject.namespace)/\(owner)" }
     var isOfSystem: Bool { subject.namespace == "kube-system" }
 
@@ -117,7 +117,23 @@ struct PodMark {
         }
     }
 
-    /// What stands below its name: its trouble, or else a namespace other than `default`.
+    /// Its name, and its status as `kubectl get pods` prints it. A ready pod has only its name.
+    var summary: Phrase {
+        stage == .forgotten || status == "Running" && stage != .ready
+            ? plainSummary : Phrase(stage == .ready ? name : "\(name) \(status)")
+    }
+
+    /// Its name and its `note`, for readers who do not know the statuses yet.
+    var plainSummary: Phrase {
+        switch stage {
+        case .forgotten:
+            Phrase("\(name) still runs here, unknown to the API", "\(name) 仍在这里运行，但 API 不知道")
+        case .failing: "\(name) \(status)"
+        default: Phrase(name) + (note.isEmpty ? "" : " " + note)
+        }
+    }
+
+    /// The text below its name: its problem, or else its namespace if that is not `default`.
     var note: Phrase {
         switch stage {
         case .forgotten: Phrase("still runs", "仍在运行")
@@ -136,7 +152,7 @@ struct PodMark {
 }
 
 extension History.Subject {
-    /// What names it on kubectl's command line, and in a drawing.
+    /// Its name for kubectl, such as `pod/web -n shop`. It is also the id of its shape.
     var argument: String {
         description + (["", "default"].contains(namespace) ? "" : " -n \(namespace)")
     }
@@ -149,10 +165,10 @@ typealias Placed = (shape: Shape, pods: [PodMark])
 struct Palette {
     static let count = 6
 
-    /// Shape: `NAMESPACE/OWNER` to its hue.
+    /// The hue of each `NAMESPACE/OWNER`.
     private var hues: [String: Int] = [:]
 
-    /// An owner's colour comes from its name, unless an older owner has that one. Order: of `pods`: oldest first.
+    /// An owner's name decides its colour, unless an older owner has taken it. `pods` are oldest first.
     init(_ pods: some Sequence<PodMark>) {
         for pod in pods where !pod.owner.isEmpty && !pod.isOfSystem && hues[pod.ownerKey] == nil {
             let first = pod.owner.utf8.reduce(0) { ($0 * 31 + Int($1)) % 9973 }
@@ -166,7 +182,7 @@ struct Palette {
     func hue(of pod: PodMark) -> Int? { hues[pod.ownerKey] }
     func hue(of owner: Item) -> Int? { hues["\(owner.namespace)/\(owner.name)"] }
 
-    /// For the thing at `index` among those that have no owner's colour: one that no owner has, if there is one.
+    /// The colour at `index` among those that no owner has; nil if there are too few.
     func spareHue(_ index: Int) -> Int? {
         (0..<Self.count).filter { !hues.values.contains($0) }.dropFirst(index).first
     }
@@ -175,20 +191,22 @@ struct Palette {
         Shape(
             .pod, pod.id, box, Phrase(pod.label), note: pod.note, state: pod.state,
             hue: hues[pod.ownerKey], thing: pod.thing,
-            names: [pod.name] + (pod.family.isEmpty ? [] : [pod.family]))
+            names: [pod.name] + (pod.family.isEmpty ? [] : [pod.family])
+        ).written(pod.summary, tone: pod.stage == .unschedulable ? .bad : nil)
     }
 
-    /// At most `capacity` shapes for `pods`. If they are more, pods of one owner and stage share a
-    /// shape that counts them. `place` tells such shapes from those elsewhere.
+    /// At most `capacity` shapes for `pods`. If there are more pods, those of one owner and stage share a
+    /// shape that counts them. `place` makes the id of such a shape unique. `text` is a pod in the terminal.
     func shapes(
-        of pods: [PodMark], at place: String, capacity: Int,
+        of pods: [PodMark], at place: String, capacity: Int, text: (PodMark) -> Phrase,
         box: (_ index: Int, _ count: Int) -> Rect
     ) -> [Placed] {
         let groups = Self.groups(of: pods, capacity: capacity)
         return groups.enumerated().map { index, group in
             let first = group[0]
             if group.count == 1 {
-                return (wrappedShape(of: first, in: box(index, groups.count)), group)
+                let shape = shape(of: first, in: box(index, groups.count)).written(text(first))
+                return (Self.wrapped(shape, of: first), group)
             }
             let isFamily =
                 !first.owner.isEmpty && group.allSatisfy { $0.ownerKey == first.ownerKey }
@@ -200,13 +218,14 @@ struct Palette {
                 hue: isFamily ? hues[first.ownerKey] : nil, thing: first.thing,
                 names: isFamily ? [first.family] : [])
             shape.count = group.count
-            return (shape, group)
+            shape.parts = group.map { self.shape(of: $0, in: .zero).written(text($0)) }
+            return (shape.written(as: .group(limit: .max)), group)
         }
     }
 
-    /// A static pod's name ends with that of its node, which takes the second line if that is free.
-    private func wrappedShape(of pod: PodMark, in box: Rect) -> Shape {
-        shape(of: pod, in: box).with {
+    /// Moves the node's name at the end of a static pod's name to the second line, if that line is free.
+    private static func wrapped(_ shape: Shape, of pod: PodMark) -> Shape {
+        shape.with {
             guard $0.note.isEmpty, pod.label.hasSuffix("-" + pod.node) else { return }
             $0.label = Phrase(String(pod.label.dropLast(pod.node.count)))
             $0.note = Phrase(pod.node)

@@ -44,7 +44,7 @@ struct RaftLogs {
                 && line.index >= own.first?.index ?? 0
         }.suffix(own.isEmpty ? 4 : 2)
         var chosen = Set(own + objects)
-        // An entry of another term at the same index will replace one that never counted.
+        // Also show the entries of later terms that replace an uncommitted entry at the same index.
         chosen.formUnion(
             all.filter { line in own.contains { $0.index == line.index && $0.term < line.term } })
         shown = all.filter(chosen.contains).suffix(Self.shownMax + 2)
@@ -59,7 +59,7 @@ struct RaftLogs {
         line.index <= logs[member]?.commitIndex ?? 0
     }
 
-    /// Whether `member` has `line`. Of a member that is down, it says whether no other has lost it.
+    /// Whether `member` has `line`. A member that is down counts as having it, unless another has lost it.
     func has(_ line: LogLine, _ member: String) -> Bool {
         guard let log = logs[member] else {
             return !logs.values.contains { $0.lost.contains(line) }

@@ -4,7 +4,7 @@ package import Phrases
 extension Scene {
     /// A whole SVG document with the terminal's layout. Its description has the scene's sentences.
     package func svg(in language: Language) -> String {
-        let layout = Layout(self, in: language)
+        let layout = Layout(title, fittedShapes, in: language)
         let width = SVG.x(Layout.width) + SVG.margin
         let height = SVG.y(layout.height) + SVG.margin
         return
@@ -43,7 +43,7 @@ private enum SVG {
         case .text(let point, let text, let tone, let isTitle):
             let words = text.trimmed
             if words.isEmpty { return "" }
-            // A text between blanks lies on a line, and hides that.
+            // A text between spaces is the label of a line, and gets a white background.
             let isLabel = text.hasPrefix(" ")
             let ground =
                 "<rect x=\"\(x(point.x))\" y=\"\(y(point.y) + 2)\" width=\"\(TextWidth.columns(text) * cellWidth)\" height=\"\(cellHeight - 4)\" rx=\"4\" fill=\"#fff\"/>"
@@ -57,7 +57,7 @@ private enum SVG {
         case .line(let start, let end, let tone, let hasHead):
             let dx = (end.x - start.x).signum()
             let dy = (end.y - start.y).signum()
-            // An upright line runs through the whole of its first and last rows.
+            // A vertical line covers the full height of its first and last rows.
             let x1 = centre(start).x
             let y1 = centre(start).y - dy * cellHeight / 2
             let x2 = centre(end).x + dx * 3

@@ -1,17 +1,19 @@
 import Phrases
 
-/// One thing in a `Drawing`, at its place. `page/map/shapes.js` says how each form looks.
+/// One thing in a `Scene`: its place and look on the page, and its `words` in the terminal.
+///
+/// A shape has no place if the page has no room for it. `page/map/shapes.js` draws each form.
 struct Shape: Hashable {
-    /// What it looks like.
+    /// The look of a shape on the page.
     enum Form: String {
         /// A machine or another thing that holds shapes. The label is at the upper left, the note at the upper right.
         case frame
-        /// A tinted area; its texts stand like a frame's.
+        /// A tinted area, whose texts are placed as in a frame.
         case band
         /// A card with its label at the top, and room for shapes below.
         case panel
         case card, chip, terminal, diamond
-        /// An object that somebody has asked for. `count` small pods stand on it, and `share` of them are ready.
+        /// An object that a user has created. It shows `count` small pods, of which `share` are ready.
         case wish
         /// A cylinder: etcd, a cache or a volume.
         case store
@@ -33,9 +35,9 @@ struct Shape: Hashable {
         case stamp
         /// A bar that is filled to `share`, with the label at its left and the note at its right.
         case gauge
-        /// A text that begins at the left of its box, and one in the middle of its box.
+        /// `text` is aligned left in its box, and `tag` is centred.
         case text, tag
-        /// A large text that begins at the left of its box.
+        /// A large text that is aligned left.
         case value
         case wire
         /// An object of a race: its name, a note about it, and a remark at the right.
@@ -43,11 +45,11 @@ struct Shape: Hashable {
         /// A watch event that waits on a wire.
         case event
         case button
-        /// A text that says what to click. A page that only watches leaves it out.
+        /// A text that says what to click. A read-only page leaves it out.
         case advice
     }
 
-    /// What it says about its subject. The page shows it by more than a colour.
+    /// The state of the thing that a shape stands for. The page never shows it by colour alone.
     enum State: String {
         case plain, faint, good, bad
         /// Under way: a pod that starts, or a request for votes.
@@ -66,9 +68,9 @@ struct Shape: Hashable {
     /// The end of a wire.
     enum Head: String {
         case none, arrow, dot
-        /// What travels along it is lost there.
+        /// The message is lost at this end.
         case cross
-        /// What travels along it may not pass there.
+        /// The message is blocked at this end.
         case barrier
     }
 
@@ -85,22 +87,26 @@ struct Shape: Hashable {
     var hue: Int?
     /// Unit: percent.
     var share: Int?
-    /// How many things it stands for, if not one.
+    /// How many things the shape stands for; nil for one.
     var count: Int?
     /// What a click inspects (`Inspection`); empty if nothing.
     var thing = ""
-    /// The scene to which a click leads, in the words behind `draw`; empty if none.
+    /// The scene that a click opens, as arguments of `draw`; empty if there is none.
     var opens = ""
     /// What a click types into the terminal; empty if nothing.
     var command = ""
     /// The words by which a lesson can mention it.
     var names: [String] = []
-    /// Its name in the command `Drawing.cutCommand`; empty if a line cannot cut it off.
+    /// Its name as an argument of `Scene.cutCommand`; empty if it cannot be partitioned off.
     var member = ""
     var path: Path?
     var head = Head.none
     /// Whether messages travel along the wire all the time, or the timer runs all the time.
     var pulses = false
+    /// The shapes that belong to this one, in the order in which the terminal prints them.
+    var parts: [Shape] = []
+    /// Nil if the terminal prints the same texts as the page.
+    var ownWords: Words?
 
     init(
         _ form: Form, _ id: String, _ box: Rect, _ label: Phrase = "", note: Phrase = "",
@@ -134,12 +140,36 @@ struct Shape: Hashable {
     ) {
         self.init(.gauge, id, box, label, note: note, state: state, hue: hue)
         share = whole > 0 ? Int(min(100, (100 * Double(part) / Double(whole)).rounded(.up))) : 0
+        ownWords = Words(.gauge(part: part, whole: whole), label, value: note)
     }
 
-    /// A copy after `change`.
+    /// Returns a copy to which `change` was applied.
     func with(_ change: (inout Shape) -> Void) -> Shape {
         var copy = self
         change(&copy)
         return copy
+    }
+}
+
+extension [Shape] {
+    /// The shapes of the tree that have a place, without what only the terminal needs.
+    var placed: [Shape] {
+        flatMap { shape -> [Shape] in
+            var own = shape
+            own.parts = []
+            own.ownWords = nil
+            return (shape.path == nil && shape.box == .zero ? [] : [own]) + shape.parts.placed
+        }
+    }
+
+    /// The same shapes without places, so that only the terminal shows them.
+    var unplaced: [Shape] {
+        map { shape in
+            shape.with {
+                $0.box = .zero
+                $0.path = nil
+                $0.parts = $0.parts.unplaced
+            }
+        }
     }
 }

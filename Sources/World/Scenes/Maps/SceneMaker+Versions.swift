@@ -11,17 +11,17 @@ extension SceneMaker {
     /// The most columns of a caption.
     private static let captionMax = 72
 
-    /// A read or a write, before it has a lane.
+    /// A read or a write of the object, before it is assigned to a lane.
     struct Access {
-        /// Order: an access that made no entry of the history lies between two that did.
+        /// The sort key. An access without an entry in the history sorts between the entries around it.
         let place: Int
         /// A terminal or a component.
         var writer: Phrase
-        let course: Figure.Message.Course
+        let course: Words.Message.Course
         let caption: Phrase
         let label: Phrase
         let result: Phrase
-        /// What the store has afterwards.
+        /// The stored revision after the access.
         let revision: Int64
         /// The typed command; nil for a component's write.
         var command: Int?
@@ -31,7 +31,7 @@ extension SceneMaker {
 
     /// What a typed write has sent.
     private struct Copy {
-        /// Empty if the command line does not tell.
+        /// The file that was sent; empty if the command line does not name exactly one.
         var file: String = ""
         var lacksVersion: Bool = false
 
@@ -58,7 +58,7 @@ extension SceneMaker {
     }
 
     /// The reads and writes of an object, oldest first.
-    func accesses(to subject: History.Subject) -> [Access] {
+    private func accesses(to subject: History.Subject) -> [Access] {
         let writes = CausalChain(reader.history).life(of: subject).filter { $0.write != nil }
         let stored = writes.compactMap { access(for: $0, among: writes) }
         let others = exchanges.flatMap { accesses(in: $0, to: subject, writes) }
@@ -107,31 +107,26 @@ extension SceneMaker {
             let caption =
                 others.count > 1 && access.writer != left || access.caption.isEmpty
                 ? .list([access.writer, access.caption].filter { !$0.isEmpty }) : access.caption
-            return Figure.Message(
+            return Words.Message(
                 isLeft: access.writer == left, course: access.course, caption: caption,
                 label: access.label, result: access.result)
         }
         let right = others.count <= 1 ? others.first ?? "" : Phrase("other writers", "其他写入者")
-        var figures = [
-            Figure.lanes(
-                left: left, middle: Phrase("API server, etcd", "API 服务器和 etcd"), right: right,
-                messages)
-        ]
-        if unfiltered.count > shown.count {
-            figures.append(
-                .text(
-                    Phrase(
-                        "\(unfiltered.count - shown.count) other reads and writes are left out.",
-                        "另有 \(unfiltered.count - shown.count) 次读写未画出。"), .faint))
-        }
-        figures.append(
-            .text(
-                Phrase(
-                    "v is the resourceVersion: etcd's revision at the object's last write. Nothing is locked. A write that names a version counts only if the object still has it.",
-                    "v 是 resourceVersion，即对象最近一次写入时 etcd 的修订号。对象从不加锁；带版本号的写入只有在对象仍是该版本时才生效。"),
-                .faint))
-        return Scene(
-            title: Phrase("The versions of \(subject)", "\(subject) 的各个版本"), figures: figures)
+        let omitted = unfiltered.count - shown.count
+        let rest = Phrase(
+            "\(omitted) other reads and writes are left out.", "另有 \(omitted) 次读写未画出。")
+        let legend = Phrase(
+            "v is the resourceVersion: etcd's revision at the object's last write. Nothing is locked. A write that names a version counts only if the object still has it.",
+            "v 是 resourceVersion，即对象最近一次写入时 etcd 的修订号。对象从不加锁；带版本号的写入只有在对象仍是该版本时才生效。")
+        let lanes = Words(
+            .lanes([left, Phrase("API server, etcd", "API 服务器和 etcd"), right], messages))
+        var scene = Scene(
+            kind: .versions, title: Phrase("The versions of \(subject)", "\(subject) 的各个版本"),
+            shapes: [Shape(lanes)] + (omitted > 0 ? [.line(rest, .faint)] : []) + [
+                .line(legend, .faint)
+            ])
+        CopiesMap(self, subject, unfiltered, writers: writers)?.add(to: &scene)
+        return scene
     }
 
     private static func writer(of exchange: Exchange?) -> Phrase {
@@ -207,7 +202,7 @@ extension SceneMaker {
             lacksVersion: hasAsked && request.effect.method == "PUT")
     }
 
-    /// The entries of a ConfigMap that `write` takes back to what they were before their last change.
+    /// The entries of a ConfigMap whose last change `write` reverts.
     private static func values(undoneBy write: History.Write, after earlier: [History.Write])
         -> String
     {
@@ -223,7 +218,7 @@ extension SceneMaker {
             undone.map { "\($0.key): \($0.value)" }.joined(separator: ", "), to: 40)
     }
 
-    /// The first thing that an update has changed; of a ConfigMap, with the new value.
+    /// The first field that an update has changed. For a ConfigMap, the key and its new value.
     private static func change(of write: History.Write) -> String? {
         let old = (write.old as? Value)["data"].stringMap ?? [:]
         let new = (write.new as? Value)["data"].stringMap ?? [:]

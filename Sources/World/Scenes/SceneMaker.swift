@@ -1,20 +1,19 @@
-import API
+package import API
 import Cluster
 package import Diagnosis
-import Kinds
-import Phrases
+package import Phrases
 package import Races
 import Simulation
 
 /// Makes scenes from a cluster's objects, its machines, and what typed commands have done.
 ///
-/// Each extension makes one scene. A scene shows what is there, not what a manifest promises: a
-/// variable comes from the running process, and a packet's way from the network's own record.
+/// It chooses the object that a scene is about, and a type in `Maps/` makes the shapes. A scene shows
+/// what is there, not what a manifest promises. For example, a variable comes from the running process.
 package struct SceneMaker {
     let reader: ClusterReader
 
     let exchanges: [Exchange]
-    /// What `draw owners` shows without a namespace.
+    /// The namespace that `draw owners` shows by default.
     private let usualNamespace: String
     /// Nil outside a race.
     private let board: Board?
@@ -43,80 +42,84 @@ package struct SceneMaker {
         Plot(reader.history, exchanges, from: first, notBefore: filmStart)
     }
 
-    /// A scene's name, with the thing that it stands for now.
-    enum Topic {
-        case cluster, overview, nodes, raft, request
-        case packet(Exchange)
-        case owners(namespace: String, focus: Item?)
-        case versions(History.Subject, writers: [SceneName.Writer])
-        case loop(History.Subject)
-        case board(BoardReading)
-        case pod(Item), access(Item), scheduler(Item)
-    }
-
+    /// The scene as `draw` shows it.
+    ///
     /// - Throws: A sentence if there is nothing to draw.
     package func scene(_ name: SceneName) throws(SceneRefusal) -> Scene {
-        try scene(of: topic(of: name))
-    }
-
-    func topic(of name: SceneName) throws(SceneRefusal) -> Topic {
         switch name.kind {
         case .cluster:
             try requireMachines()
-            return .cluster
-        case .overview:
-            try requireMachines()
-            return .overview
-        case .raft: return .raft
+            return ClusterMap(self, plot: plot()).sceneWithHops
         case .nodes:
             try requireServer()
-            return .nodes
-        case .packet, .service: return .packet(try lastConnection())
-        case .request: return .request
-        case .owners:
-            guard name.object != nil else {
-                try requireServer()
-                return .owners(namespace: name.namespace ?? usualNamespace, focus: nil)
-            }
-            let focus = try item(subject(of: name) { _ in true })
-            let claimed = focus.spec["claimRef"]["namespace"].string ?? "default"
-            return .owners(
-                namespace: focus.namespace.isEmpty ? claimed : focus.namespace, focus: focus)
-        case .versions:
-            if name.object == nil, let subject = contested(in: name.namespace) {
-                return .versions(subject, writers: [])
-            }
-            return .versions(try subject(of: name) { _ in true }, writers: name.writers)
-        case .loop:
-            if let board { return .board(BoardReading(board, reader)) }
-            if name.object == nil, let subject = failingSubject(in: name.namespace) {
-                return .loop(subject)
-            }
-            return .loop(try subject(of: name, orLast: isReconciled))
-        case .pod: return .pod(try item(subject(of: name, orLast: isPod)))
-        case .access:
-            if name.object == nil, let pod = lastCaller(in: name.namespace) { return .access(pod) }
-            return .access(try item(subject(of: name, orLast: isPod)))
-        case .scheduler: return .scheduler(try item(subject(of: name, orLast: isPod)))
+            return ClusterMap(self, as: .nodes, plot: Plot()).scene
+        case .request: return try requestScene()
+        // The terminal plays no film, and needs no plot.
+        default: return try scene(name, plot: Plot(), goals: [], flows: [], pod: nil)
         }
     }
 
-    func scene(of topic: Topic) throws(SceneRefusal) -> Scene {
-        switch topic {
-        case .cluster: ClusterMap(self, plot: plot()).scene(withFilm: true)
-        case .overview:
-            ClusterMap(self, plot: plot(), isFolded: true).overview
-        case .nodes: nodesScene()
-        case .raft: raftScene()
-        case .request: try requestScene()
-        case .packet(let exchange): packetScene(of: exchange)
-        case .owners(let namespace, let focus): ownersScene(in: namespace, around: focus)
-        case .versions(let subject, let writers): versionsScene(of: subject, writers: writers)
-        case .loop(let subject): try loopScene(of: subject)
-        case .board(let reading): reading.scene
-        case .pod(let pod): podScene(pod)
-        case .access(let pod): podScene(pod, asksForWayOut: true)
-        case .scheduler(let pod): schedulerScene(for: pod)
+    /// The scene as the page shows it. The whole map stands in for `nodes` and `request`. Without a
+    /// name, `pod` and `access` show the pod that a command has used last.
+    ///
+    /// - Parameter goals: The objects that the open step asks for.
+    /// - Throws: A sentence if there is nothing to draw.
+    package func page(
+        _ name: SceneName, goals: [ObjectName] = [], flows: [Flow] = [], in language: Language
+    ) throws(SceneRefusal) -> Value {
+        try requireMachines()
+        let request = exchanges.last { $0.request != nil || $0.isRefused }?.command
+        let start = name.kind == .request ? request : nil
+        let isNamed = name.object != nil || name.namespace != nil
+        return try scene(
+            name, plot: plot(from: start), goals: goals, flows: flows,
+            pod: isNamed ? nil : lastUsedPod
+        ).page(in: language)
+    }
+
+    /// `usedPod` replaces the pod that the scenes `pod` and `access` would choose.
+    private func scene(
+        _ name: SceneName, plot: @autoclosure () -> Plot, goals: [ObjectName], flows: [Flow],
+        pod usedPod: @autoclosure () -> Item?
+    ) throws(SceneRefusal) -> Scene {
+        func namedPod() throws(SceneRefusal) -> Item { try item(subject(of: name, orLast: isPod)) }
+        switch name.kind {
+        case .cluster, .nodes, .request, .overview:
+            try requireMachines()
+            let kind: SceneName.Kind = name.kind == .overview ? .overview : .cluster
+            return ClusterMap(self, as: kind, plot: plot(), goals: goals, flows: flows).scene
+        case .raft: return RaftMap(self)?.scene ?? RaftMap.sceneOfOneMember(examiner)
+        case .packet, .service:
+            let exchange = try lastConnection()
+            return RouteMap(self, exchange)?.scene ?? ServiceMap(self, exchange).scene
+        case .owners:
+            try requireServer()
+            let focus = name.object == nil ? nil : try item(subject(of: name) { _ in true })
+            let namespace =
+                focus.map {
+                    $0.namespace.isEmpty
+                        ? $0.spec["claimRef"]["namespace"].string ?? "default" : $0.namespace
+                } ?? name.namespace ?? usualNamespace
+            return OwnersMap(self, in: namespace, around: focus, plot: plot(), flows: flows).scene
+        case .versions:
+            if name.object == nil, let subject = contested(in: name.namespace) {
+                return versionsScene(of: subject, writers: [])
+            }
+            return versionsScene(of: try subject(of: name) { _ in true }, writers: name.writers)
+        case .loop:
+            if let board { return BoardMap(BoardReading(board, reader)).scene }
+            if name.object == nil, let subject = failingSubject(in: name.namespace) {
+                return try LoopMap(self, subject).scene
+            }
+            return try LoopMap(self, subject(of: name, orLast: isReconciled)).scene
+        case .pod:
+            let pod = if let pod = usedPod() { pod } else { try namedPod() }
+            return isAboutAccess(pod) ? AccessMap(self, pod).scene : PodMap(self, pod).scene
+        case .access:
+            let caller = usedPod() ?? (name.object == nil ? lastCaller(in: name.namespace) : nil)
+            let pod = if let caller { caller } else { try namedPod() }
+            return AccessMap(self, pod).scene
+        case .scheduler: return SchedulerMap(self, try namedPod()).scene
         }
     }
 
@@ -124,8 +127,8 @@ package struct SceneMaker {
         subject.kind == Pod.kind && reader.item(subject) != nil
     }
 
-    /// The map would show each component of a real cluster as stopped.
-    func requireMachines() throws(SceneRefusal) {
+    /// Refuses a real cluster, whose components the map would wrongly show as stopped.
+    private func requireMachines() throws(SceneRefusal) {
         guard cluster.real != nil else { return }
         throw SceneRefusal(
             Phrase(
@@ -141,7 +144,7 @@ package struct SceneMaker {
                 "API 服务器没有运行，没有对象可画；请输入：why"))
     }
 
-    /// The object that `name` has, or else the last that `fits`.
+    /// The object that `name` names, or else the last written object that `fits`.
     private func subject(of name: SceneName, orLast fits: (History.Subject) -> Bool)
         throws(SceneRefusal) -> History.Subject
     {
@@ -167,7 +170,7 @@ package struct SceneMaker {
         return item
     }
 
-    /// The newest of the objects that commands have written and the pods that were created.
+    /// The newest object that `fits`, among those that commands have written and all created pods.
     private func lastWritten(in namespace: String?, where fits: (History.Subject) -> Bool)
         throws(SceneRefusal) -> History.Subject
     {
@@ -190,8 +193,6 @@ package struct SceneMaker {
                 "还没有可画的内容；请先创建或指定一个对象"))
     }
 
-    // MARK: - Parts that several scenes have
-
     /// The first line of the command with this id, as a caption.
     func typed(_ command: Int, limit: Int = 140) -> Phrase {
         switch reader.history[command]?.action {
@@ -202,34 +203,4 @@ package struct SceneMaker {
         }
     }
 
-    /// A pod in one line: its name and its state.
-    func line(of pod: Item, withNode: Bool = false) -> Figure {
-        let typed = Pod(pod.value)
-        let node = pod.spec.text("nodeName")
-        let status = typed.printedStatus
-        let state: Phrase =
-            status != "Running" ? " \(status)" : typed.isReady ? "" : Phrase(" not ready", " 未就绪")
-        let isUnderWay =
-            status != "Running" && [.waiting, .bound, .starting].contains(PodMark(pod).stage)
-        let tone: Tone =
-            pod.metadata.isBeingDeleted || status == "Completed"
-            ? .faint : typed.isReady ? .good : isUnderWay ? .plain : .bad
-        return .chip(
-            id: pod.title,
-            Phrase(pod.name) + state
-                + (withNode && !node.isEmpty ? Phrase(" on \(node)", "，位于 \(node)") : ""), tone)
-    }
-
-    /// The first `limit` of `figures`, and a line that counts the others.
-    static func first(_ limit: Int, of figures: [Figure]) -> [Figure] {
-        figures.count > limit
-            ? figures.prefix(limit) + [.text(.more(figures.count - limit), .faint)] : figures
-    }
-
-    /// The same for links.
-    static func first(_ limit: Int, of links: [Figure.Link]) -> [Figure] {
-        if links.isEmpty { return [] }
-        return [.links(Array(links.prefix(limit)))]
-            + (links.count > limit ? [.text(.more(links.count - limit), .faint)] : [])
-    }
 }

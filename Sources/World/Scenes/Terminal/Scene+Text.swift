@@ -4,7 +4,7 @@ package import Phrases
 extension Scene {
     /// The picture for a terminal, in lines of at most 80 columns.
     package func lines(in language: Language) -> [String] {
-        let layout = Layout(self, in: language)
+        let layout = Layout(title, fittedShapes, in: language)
         var grid = Grid(height: layout.height)
         for mark in layout.marks { grid.paint(mark) }
         return grid.cells.map { row in String(row.joined().reversed().drop { $0 == " " }.reversed())

@@ -1,4 +1,4 @@
-/// A place in a `Drawing`. `y` grows downwards.
+/// A place in a `Scene`. `y` grows downwards.
 struct Point: Hashable {
     let x: Int
     let y: Int
@@ -26,7 +26,7 @@ struct Point: Hashable {
     }
 }
 
-/// The room that a shape takes.
+/// The place and size of a shape.
 struct Rect: Hashable {
     static let zero = Rect(0, 0, 0, 0)
 
@@ -64,14 +64,14 @@ struct Rect: Hashable {
     }
 }
 
-/// The course of a wire or a token.
+/// The line that a wire or a token follows.
 struct Path: Hashable {
-    /// As SVG writes it.
+    /// The path in the syntax of SVG.
     let text: String
     let middle: Point
     let end: Point
 
-    /// Straight lines through `points`, of which there are at least two. Its `middle` is that of the longest.
+    /// Straight lines through two or more `points`. `middle` lies on the longest line.
     init(_ points: Point...) { self.init(points) }
 
     init(_ points: [Point]) {

@@ -12,11 +12,11 @@ struct Layout {
         let y: Int
     }
 
-    /// What a painter draws. Order: later marks lie on top of earlier ones.
+    /// One element for the terminal or for SVG. Later marks lie on top of earlier ones.
     enum Mark {
         case frame(Point, width: Int, height: Int, Tone)
         case text(Point, String, Tone, isTitle: Bool = false)
-        /// Straight; with a `head` it is an arrow that points to `end`.
+        /// A straight line. With a `head`, it is an arrow that points to `end`.
         case line(Point, end: Point, Tone, head: Bool)
         case bar(Point, width: Int, filled: Int)
     }
@@ -31,34 +31,51 @@ struct Layout {
     private(set) var height = 0
     private let language: Language
 
-    init(_ scene: Scene, in language: Language) {
+    init(_ title: Phrase, _ shapes: [Shape], in language: Language) {
         self.language = language
-        let top = write(
-            scene.title, .plain, at: Point(x: 0, y: 0), width: Self.width, isTitle: true)
-        height = place(scene.figures, at: Point(x: 0, y: top), width: Self.width)
+        let top = write(title, .plain, at: Point(x: 0, y: 0), width: Self.width, isTitle: true)
+        height = place(shapes, at: Point(x: 0, y: top), width: Self.width)
     }
 
     /// Each of these methods returns the first row below what it has placed.
-    private mutating func place(_ figures: [Figure], at origin: Point, width: Int) -> Int {
-        figures.reduce(origin.y) { y, figure in
+    private mutating func place(_ shapes: [Shape], at origin: Point, width: Int) -> Int {
+        shapes.figures.reduce(origin.y) { y, figure in
             let point = Point(x: origin.x, y: y)
-            return switch figure {
-            case .text(let text, let tone), .chip(_, let text, let tone):
-                write(text, tone, at: point, width: width)
-            case .boxes(let boxes, let isCut): place(boxes, isCut: isCut, at: point, width: width)
-            case .arrow(let label, let tone, let isUp, _):
-                arrow(label, tone, isUp: isUp, at: point, width: width)
-            case .links(let links): place(links, at: point, width: width)
-            case .gauges(let gauges): place(gauges, at: point, width: width)
+            let words = figure.words
+            return switch words.style {
+            case .line: write(words.text, words.tone, at: point, width: width)
+            case .entry: entry(words.text, words.value, at: point, width: width)
+            case .item: items(figure.items, words.tone, at: point, width: width)
+            case .link: links(figure.shapes.map(\.words), at: point, width: width)
+            case .gauge: gauges(figure.shapes.map(\.words), at: point, width: width)
+            case .arrow: arrow(words.text, words.tone, at: point, width: width)
+            case .box: boxes(figure.boxes, isCut: false, at: point, width: width)
+            case .columns(let isCut): boxes(figure.boxes, isCut: isCut, at: point, width: width)
+            case .indented: place(figure.parts, at: Point(x: origin.x + 2, y: y), width: width - 2)
             case .table(let rows): table(rows, at: point, width: width)
-            case .lanes(let left, let middle, let right, let messages):
-                lanes([left, middle, right], messages, at: point, width: width)
-            case .watchers(let source, let heading, let watchers):
-                place(watchers, of: source, under: heading, at: point, width: width)
-            case .entry(let name, let words): entry(name, words, at: point, width: width)
-            case .indented(let figures):
-                place(figures, at: Point(x: origin.x + 2, y: y), width: width - 2)
+            case .lanes(let names, let messages): lanes(names, messages, at: point, width: width)
+            case .watchers: watchers(figure.boxes, under: words.text, at: point, width: width)
+            case .hidden, .group, .wire: y
             }
+        }
+    }
+
+    /// An item that fits into one line is never split across two.
+    private mutating func items(_ items: [Phrase], _ tone: Tone, at origin: Point, width: Int)
+        -> Int
+    {
+        var lines: [Phrase] = []
+        for item in items {
+            if let last = lines.last,
+                columns(last + " · " + item) <= width - (tone.sign == nil ? 0 : 2)
+            {
+                lines[lines.count - 1] = last + " · " + item
+            } else {
+                lines.append(item)
+            }
+        }
+        return lines.reduce(origin.y) {
+            write($1, tone, at: Point(x: origin.x, y: $0), width: width)
         }
     }
 
@@ -80,7 +97,7 @@ struct Layout {
         return point.y + lines.count
     }
 
-    /// A name that is too long for a line gets blanks at its joints: behind a sign, or before a capital.
+    /// Splits a name that is too long for a line, after punctuation or before a capital letter.
     private static func broken(_ word: Substring, to width: Int) -> String {
         guard word.count > width, word.allSatisfy(\.isASCII) else { return String(word) }
         let parts = word.matches(of: /[^\/.:=,-]*[\/.:=,-]*/).map(\.output).flatMap { part in
@@ -94,8 +111,7 @@ struct Layout {
         return pieces.filter { !$0.isEmpty }.joined(separator: " ")
     }
 
-    private mutating func place(_ boxes: [Figure.Box], isCut: Bool, at origin: Point, width: Int)
-        -> Int
+    private mutating func boxes(_ boxes: [Shape], isCut: Bool, at origin: Point, width: Int) -> Int
     {
         let gap = isCut ? 3 : 1
         let count = max(1, min(boxes.count, (width + gap) / (Self.narrowestBox + gap)))
@@ -110,7 +126,8 @@ struct Layout {
             marks.insert(
                 contentsOf: row.map {
                     .frame(
-                        Point(x: $0.x, y: top), width: each, height: bottom - top + 1, $0.box.tone)
+                        Point(x: $0.x, y: top), width: each, height: bottom - top + 1,
+                        $0.box.words.tone)
                 }, at: first)
             for (x, _) in row.dropFirst() where isCut {
                 marks += (top...bottom).map { .text(Point(x: x - 2, y: $0), "╳", .bad) }
@@ -120,24 +137,25 @@ struct Layout {
     }
 
     /// The title stands in the upper edge if it fits there.
-    private mutating func fill(_ box: Figure.Box, at origin: Point, width: Int) -> Int {
-        let title = (box.tone.sign.map { $0 + " " } ?? "") + box.title.text(in: language)
+    private mutating func fill(_ shape: Shape, at origin: Point, width: Int) -> Int {
+        let box = shape.words
+        let title = (box.tone.sign.map { $0 + " " } ?? "") + box.text.text(in: language)
         var top = origin.y + 1
         if TextWidth.columns(title) <= width - 4 {
             marks.append(
                 .text(Point(x: origin.x + 1, y: origin.y), " \(title) ", box.tone, isTitle: true))
         } else {
             top = write(
-                box.title, box.tone, at: Point(x: origin.x + 2, y: top), width: width - 4,
+                box.text, box.tone, at: Point(x: origin.x + 2, y: top), width: width - 4,
                 isTitle: true)
         }
-        return place(box.content, at: Point(x: origin.x + 2, y: top), width: width - 4)
+        return place(shape.parts, at: Point(x: origin.x + 2, y: top), width: width - 4)
     }
 
-    private mutating func place(
-        _ watchers: [Figure.Watcher], of source: Figure.Box, under heading: Phrase,
-        at origin: Point, width: Int
+    private mutating func watchers(
+        _ boxes: [Shape], under heading: Phrase, at origin: Point, width: Int
     ) -> Int {
+        let source = boxes[0]
         let sourceWidth = width * 13 / 40
         let wiresX = origin.x + sourceWidth
         let wiresWidth = width * 11 / 40
@@ -148,20 +166,20 @@ struct Layout {
         var wireTop = write(
             heading, .faint, at: Point(x: wiresX + 2, y: origin.y), width: wiresWidth - 3)
         var top = origin.y
-        for watcher in watchers {
+        for watcher in boxes.dropFirst() {
             let corner = Point(x: watcherX, y: top)
             let wiresEnd = watcher.wires.reduce(wireTop) { y, wire in
                 place(wire, at: Point(x: wiresX, y: y), width: wiresWidth)
             }
-            let bottom = max(fill(watcher.box, at: corner, width: watcherWidth), wiresEnd - 1)
+            let bottom = max(fill(watcher, at: corner, width: watcherWidth), wiresEnd - 1)
             frames.append(
-                .frame(corner, width: watcherWidth, height: bottom - top + 1, watcher.box.tone))
+                .frame(corner, width: watcherWidth, height: bottom - top + 1, watcher.words.tone))
             top = bottom + 1
             wireTop = top + 1
         }
         let bottom = max(fill(source, at: origin, width: sourceWidth), top - 1)
         frames.append(
-            .frame(origin, width: sourceWidth, height: bottom - origin.y + 1, source.tone))
+            .frame(origin, width: sourceWidth, height: bottom - origin.y + 1, source.words.tone))
         marks.insert(contentsOf: frames, at: first)
         return bottom + 1
     }
@@ -177,7 +195,7 @@ struct Layout {
     }
 
     /// The label lies on the wire, and the cargo stands below it.
-    private mutating func place(_ wire: Figure.Wire, at origin: Point, width: Int) -> Int {
+    private mutating func place(_ wire: Shape.Wire, at origin: Point, width: Int) -> Int {
         let end = Point(x: origin.x + width - 1, y: origin.y)
         marks.append(
             .line(wire.isBack ? end : origin, end: wire.isBack ? origin : end, .plain, head: true))
@@ -189,27 +207,26 @@ struct Layout {
         }
     }
 
-    private mutating func arrow(
-        _ label: Phrase, _ tone: Tone, isUp: Bool, at origin: Point, width: Int
-    ) -> Int {
+    private mutating func arrow(_ label: Phrase, _ tone: Tone, at origin: Point, width: Int) -> Int
+    {
         let end = max(
             origin.y + 2,
             write(label, .plain, at: Point(x: origin.x + 5, y: origin.y), width: width - 5))
         let top = Point(x: origin.x + 3, y: origin.y)
         let bottom = Point(x: origin.x + 3, y: end - 1)
-        marks.append(.line(isUp ? bottom : top, end: isUp ? top : bottom, tone, head: true))
+        marks.append(.line(top, end: bottom, tone, head: true))
         return end
     }
 
-    private mutating func place(_ links: [Figure.Link], at origin: Point, width: Int) -> Int {
-        let spare = width - 5 - (links.map { columns($0.to) }.max() ?? 0)
+    private mutating func links(_ links: [Words], at origin: Point, width: Int) -> Int {
+        let spare = width - 5 - (links.map { columns($0.value) }.max() ?? 0)
         let left = max(
-            1, min(links.map { columns($0.from) }.max() ?? 0, max(spare, (width - 5) * 2 / 5)))
+            1, min(links.map { columns($0.text) }.max() ?? 0, max(spare, (width - 5) * 2 / 5)))
         return links.reduce(origin.y) { y, link in
             let end = write(
-                link.from, link.tone == .faint ? .faint : .plain, at: Point(x: origin.x, y: y),
+                link.text, link.tone == .faint ? .faint : .plain, at: Point(x: origin.x, y: y),
                 width: left)
-            let start = origin.x + (end == y + 1 ? columns(link.from) : left) + 1
+            let start = origin.x + (end == y + 1 ? columns(link.text) : left) + 1
             marks.append(
                 .line(
                     Point(x: start, y: y), end: Point(x: origin.x + left + 3, y: y),
@@ -217,32 +234,32 @@ struct Layout {
             return max(
                 end,
                 write(
-                    link.to, link.tone, at: Point(x: origin.x + left + 5, y: y),
+                    link.value, link.tone, at: Point(x: origin.x + left + 5, y: y),
                     width: width - left - 5))
         }
     }
 
-    private mutating func place(_ gauges: [Figure.Gauge], at origin: Point, width: Int) -> Int {
-        let left = min(gauges.map { columns($0.label) }.max() ?? 0, width - Self.barWidth - 2)
+    private mutating func gauges(_ gauges: [Words], at origin: Point, width: Int) -> Int {
+        let left = min(gauges.map { columns($0.text) }.max() ?? 0, width - Self.barWidth - 2)
         let room = width - left - Self.barWidth - 2
         return gauges.reduce(origin.y) { y, gauge in
-            let end = write(gauge.label, .plain, at: Point(x: origin.x, y: y), width: left)
-            let share = gauge.whole > 0 ? min(1, Double(gauge.part) / Double(gauge.whole)) : 0
-            // Anything shows as at least one cell, and only all of it as full.
+            guard case .gauge(let part, let whole) = gauge.style else { return y }
+            let end = write(gauge.text, .plain, at: Point(x: origin.x, y: y), width: left)
+            let share = whole > 0 ? min(1, Double(part) / Double(whole)) : 0
+            // A share above 0 fills at least one cell, and only 100% fills the whole bar.
             let filled =
                 share == 1
                 ? Self.barWidth
                 : min(Self.barWidth - 1, Int((share * Double(Self.barWidth)).rounded(.up)))
             marks.append(
                 .bar(Point(x: origin.x + left + 1, y: y), width: Self.barWidth, filled: filled))
-            guard room >= min(columns(gauge.reading), 20) else {
+            guard room >= min(columns(gauge.value), 20) else {
                 return write(
-                    gauge.reading, .plain, at: Point(x: origin.x + 2, y: end), width: width - 2)
+                    gauge.value, .plain, at: Point(x: origin.x + 2, y: end), width: width - 2)
             }
             return max(
                 end,
-                write(
-                    gauge.reading, .plain, at: Point(x: origin.x + width - room, y: y), width: room)
+                write(gauge.value, .plain, at: Point(x: origin.x + width - room, y: y), width: room)
             )
         }
     }
@@ -265,7 +282,7 @@ struct Layout {
     }
 
     private mutating func lanes(
-        _ names: [Phrase], _ messages: [Figure.Message], at origin: Point, width: Int
+        _ names: [Phrase], _ messages: [Words.Message], at origin: Point, width: Int
     ) -> Int {
         let left = origin.x + 1
         let middle = origin.x + width / 2
@@ -316,7 +333,7 @@ struct Layout {
 }
 
 extension Tone {
-    /// What stands before a text of this tone.
+    /// The sign before a text of this tone.
     fileprivate var sign: String? {
         switch self {
         case .good: "✓"

@@ -31,25 +31,34 @@ extension SceneMaker {
                 "through kubectl proxy on \($0), which adds its credentials",
                 "经过 \($0) 上的 kubectl proxy，由它加上凭据")
         }
-        var figures: [Figure] = [
-            .box("client", client, .plain, [.text(typed(exchange.command))]),
-            .arrow(way ?? "HTTPS"), serverBox(request),
+        var shapes: [Shape] = [
+            .box("client", client, .plain, [.line(typed(exchange.command))]),
+            .arrow(way ?? "HTTPS"),
+            .box(
+                "kube-apiserver", Self.apiServer, request.effect.status >= 400 ? .bad : .plain,
+                [Self.line(of: request)] + Self.stations(of: request)),
         ]
         if let watch = request.trace?.steps.last(where: { $0.stage == "watch" }) {
-            figures += watchers(watch.details, of: exchange)
+            shapes += watchers(watch.details, of: exchange)
         }
-        return Scene(title: Phrase("The way of the last request", "上一个请求的路径"), figures: figures)
+        return Scene(
+            kind: .request, title: Phrase("The way of the last request", "上一个请求的路径"), shapes: shapes
+        )
     }
 
-    /// The API server, with what each of the `stations` has made of `request`.
-    func serverBox(
-        _ request: Exchange.Request, stations: [Effect.Station] = Effect.Station.allCases
-    ) -> Figure {
+    static func line(of request: Exchange.Request) -> Shape {
+        let effect = request.effect
+        return .line(
+            "\(effect.method) \(TextWidth.shortened(effect.path, to: 130)): \(effect.status)")
+    }
+
+    /// A link from each station of the API server to its result for `request`. Order: as they ran.
+    static func stations(of request: Exchange.Request) -> [Shape] {
         let effect = request.effect
         let steps = request.trace?.steps ?? []
         let order = Effect.Station.allCases
-        var stations = stations
-        // The plugins that only judge, such as a quota, run after validation.
+        var stations = order
+        // Validating admission plugins, such as the quota, run after validation.
         if effect.refusedBy == .admission,
             steps.contains(where: { $0.stage == Effect.Station.validation.rawValue }),
             let first = stations.firstIndex(of: .admission),
@@ -57,62 +66,58 @@ extension SceneMaker {
         {
             stations.swapAt(first, second)
         }
-        let links = stations.map { station -> Figure.Link in
+        return stations.map { station -> Shape in
             let texts = steps.filter {
                 $0.stage == station.rawValue
                     || station == .authentication && $0.stage == "impersonation"
             }.map(\.text)
             let name = station.name
             if station == effect.refusedBy {
-                return Figure.Link(name, Phrase(TextWidth.shortened(request.error, to: 160)), .bad)
+                return .link(name, Phrase(TextWidth.shortened(request.error, to: 160)), .bad)
             }
             if station == .authentication, effect.user == "system:anonymous" {
-                return Figure.Link(
+                return .link(
                     name,
                     Phrase(
                         "no credentials: goes on as system:anonymous",
                         "没有凭据：以 system:anonymous 的身份继续"))
             }
             if !texts.isEmpty {
-                return Figure.Link(name, Self.summary(texts, at: station, user: effect.user), .good)
+                return .link(name, Self.summary(texts, at: station, user: effect.user), .good)
             }
             if let end = effect.refusedBy,
                 order.firstIndex(of: station) ?? 0 > order.firstIndex(of: end) ?? 0
             {
-                return Figure.Link(name, Phrase("not reached", "未到达"), .faint)
+                return .link(name, Phrase("not reached", "未到达"), .faint)
             }
             if !request.isWrite, station == .admission || station == .validation {
-                return Figure.Link(name, Phrase("only for writes", "只针对写入"), .faint)
+                return .link(name, Phrase("only for writes", "只针对写入"), .faint)
             }
             return station == .admission
-                ? Figure.Link(name, Phrase("every plugin lets it pass", "所有插件都放行"), .good)
-                : Figure.Link(name, Phrase("nothing to do", "无事可做"), .faint)
+                ? .link(name, Phrase("every plugin lets it pass", "所有插件都放行"), .good)
+                : .link(name, Phrase("nothing to do", "无事可做"), .faint)
         }
-        let line = Phrase(
-            "\(effect.method) \(TextWidth.shortened(effect.path, to: 130)): \(effect.status)")
-        return .box(
-            "kube-apiserver", Self.apiServer, effect.status >= 400 ? .bad : .plain,
-            [.text(line), .links(links)])
+
     }
 
     private static func summary(_ texts: [String], at station: Effect.Station, user: String)
         -> Phrase
     {
         if station == .authentication { return Phrase(user) }
-        // The binding is enough of a reason; its role and its subject would take two more lines.
+        // Name only the binding. Its role and its subject would take two more lines.
         let short = texts.map {
             station == .authorization ? $0.replacing(/\sof (Cluster)?Role .*/, with: "") : $0
         }
         return .list(Phrase.first(4, of: short.map { Phrase(TextWidth.shortened($0, to: 120)) }))
     }
 
-    private func watchers(_ clients: [String], of exchange: Exchange) -> [Figure] {
+    private func watchers(_ clients: [String], of exchange: Exchange) -> [Shape] {
         var consequences = Consequences(of: exchange.command)
         for entry in reader.history.entries where entry.id > exchange.command {
             consequences.follow(entry)
         }
         let reconciles = consequences.reconciles(in: reader.history)
-        let boxes = Consequences.Stage.allCases.compactMap { stage -> Figure.Box? in
+        let boxes = Consequences.Stage.allCases.compactMap { stage -> Shape? in
             var seen: Set<Phrase> = []
             let deeds = reconciles.filter { $0.stage == stage }.flatMap { _, reconcile, wrote in
                 stage == .controllers
@@ -126,22 +131,20 @@ extension SceneMaker {
                 }
             return deeds.isEmpty
                 ? nil
-                : Figure.Box(
-                    id: stage.rawValue, title: title,
-                    content: Self.first(3, of: deeds.map { Figure.text($0) }))
+                : .box(stage.rawValue, title, .plain, [.first(3, of: deeds.map { .line($0) })])
         }
         let told = Phrase(
             "The write is sent to every watch that it fits (\(clients.count)).",
             "这次写入被发给每个相关的监听（\(clients.count) 个）。")
         guard !boxes.isEmpty else {
-            return [.text(told + Phrase(" No component has acted on it.", "没有组件因此行动。"), .faint)]
+            return [.line(told + Phrase(" No component has acted on it.", "没有组件因此行动。"), .faint)]
         }
         return [
             .arrow(
                 told
                     + Phrase(
                         " What a component then writes wakes the next in the same way.",
-                        "它们的写入也走同一条路，并唤醒下一个组件。")), .boxes(boxes),
+                        "它们的写入也走同一条路，并唤醒下一个组件。")), .columns(boxes),
         ]
     }
 
