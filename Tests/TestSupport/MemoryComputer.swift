@@ -96,8 +96,7 @@ package final class MemoryComputer: Computer {
         let whole =
             switch writing {
             case .new, .replacing, .inPlace: bytes
-            case .atStart: bytes + earlier.dropFirst(bytes.count)
-            case .atEnd: earlier + bytes
+            case .appending: earlier + bytes
             }
         nodes.withLock {
             // The root counts all writes, so a file that is made again gets no earlier version.
@@ -120,7 +119,7 @@ package final class MemoryComputer: Computer {
         nodes.withLock { $0 = $0.filter { !$0.key.starts(with: key) } }
     }
 
-    package func move(_ path: String, to newPath: String) throws(FileProblem) {
+    package func move(_ path: String, to newPath: String, isDurable: Bool) throws(FileProblem) {
         let old = key(path)
         _ = try node(old)
         nodes.withLock { nodes in
@@ -135,7 +134,15 @@ package final class MemoryComputer: Computer {
     }
 
     /// No other process can use these files.
-    package func lock(_ path: String, waits: Bool) -> @Sendable () -> Void { {} }
+    package func lock(_ path: String, waits: Bool) -> any FileLock { Lock() }
+
+    private struct Lock: FileLock {
+        func overwriteStart(with bytes: [UInt8]) throws(FileProblem) {
+            throw .other("a computer in memory has no data folders")
+        }
+
+        func unlock() {}
+    }
 
     package func temporaryFolder(for purpose: String) -> String { "/tmp/" + purpose }
 

@@ -3,8 +3,8 @@ import Simulation
 /// All that a session needs from the computer on which it runs: files, copies of its own process,
 /// and the learner's programs.
 ///
-/// The program installs one implementation when it starts (`ThisComputer`). The requirements that
-/// change a file keep nothing, so other modules use `FileKeeper` and `PrivateFolder` instead.
+/// The program installs one implementation when it starts (`ThisComputer`). The methods that
+/// change a file bypass the trash, so other modules use `FileKeeper` and `PrivateFolder` instead.
 package protocol Computer: Sendable {
     // MARK: - Files
 
@@ -34,16 +34,17 @@ package protocol Computer: Sendable {
 
     func remove(_ file: RealFile, as removal: RealFile.Removal) throws(FileProblem)
 
-    /// Renames a file or a folder. The new name survives a power cut.
-    func move(_ path: String, to newPath: String) throws(FileProblem)
+    /// Renames a file or a folder. With `isDurable`, the new name survives a power cut, and the
+    /// method may throw after the name has changed.
+    func move(_ path: String, to newPath: String, isDurable: Bool) throws(FileProblem)
 
     /// Sets the permission bits, if the file has any.
     func setMode(of path: String, to mode: UInt32)
 
-    /// Locks a file or a folder against other processes, until the returned function is called or dropped.
+    /// Locks a file or a folder against other processes.
     ///
     /// - Throws: `.locked` if another process has the lock, unless `waits`.
-    func lock(_ path: String, waits: Bool) throws(FileProblem) -> @Sendable () -> Void
+    func lock(_ path: String, waits: Bool) throws(FileProblem) -> any FileLock
 
     /// Returns the path of this user's temporary folder for `purpose`. The folder may be missing.
     func temporaryFolder(for purpose: String) -> String
@@ -86,20 +87,27 @@ package enum ThisComputer {
     }
 }
 
+/// A locked file or folder. Releasing this value also unlocks it.
+package protocol FileLock: Sendable {
+    /// Overwrites the first bytes of the locked file, without waiting for the disk.
+    func overwriteStart(with bytes: [UInt8]) throws(FileProblem)
+    func unlock()
+}
+
 /// A running copy of this process. It ends with the original process at the latest.
 package protocol ProcessCopy {
     /// Sends a question from the copy to the original process, and waits for the answer.
     typealias Ask = @Sendable ([UInt8]) -> [UInt8]?
 
-    /// Answers the copy's questions until it ends, or until `patience` has passed. Call it once.
+    /// Answers the copy's questions until it ends, or until `limit` has passed. Call it once.
     ///
     /// - Returns: The copy's result; nil if it has crashed, or has needed too much time or memory.
-    func finish(within patience: Duration?, answering answer: ([UInt8]) -> [UInt8]) -> [UInt8]?
+    func finish(within limit: Duration?, answering answer: ([UInt8]) -> [UInt8]) -> [UInt8]?
 }
 
 extension ProcessCopy {
     /// Waits for the result of a copy that asks no questions.
-    package func finish(within patience: Duration? = nil) -> [UInt8]? {
-        finish(within: patience) { _ in [] }
+    package func finish(within limit: Duration? = nil) -> [UInt8]? {
+        finish(within: limit) { _ in [] }
     }
 }

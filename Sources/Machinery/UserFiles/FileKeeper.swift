@@ -43,7 +43,8 @@ package struct FileKeeper {
         _ bytes: [UInt8], toPath path: String, mode: UInt32? = nil, cause: String
     ) throws(FileProblem) {
         if RealFile(path).isStream {
-            return try ThisComputer.current.write(bytes, to: RealFile(path), as: .atEnd, mode: nil)
+            return try ThisComputer.current.write(
+                bytes, to: RealFile(path), as: .appending, mode: nil)
         }
         var keeper = FileKeeper(cause: cause)
         try keeper.write(bytes, to: FilePlace(path: path), mode: mode)

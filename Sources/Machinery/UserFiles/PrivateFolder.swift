@@ -30,7 +30,7 @@ package struct PrivateFolder: Hashable, Sendable {
     /// Adds to the end of a file, which is made if it is missing. A crash may leave a part of `bytes`.
     package func append(_ bytes: [UInt8], to name: String) throws(FileProblem) {
         try make()
-        try place(name).write(bytes, as: .atEnd, mode: 0o600)
+        try place(name).write(bytes, as: .appending, mode: 0o600)
     }
 
     /// Creates the file `name(n)` for the lowest free number `n`, starting at `first`. Returns `n`.
@@ -53,8 +53,8 @@ package struct PrivateFolder: Hashable, Sendable {
     /// Runs `body` while holding the folder's lock. If locking fails, runs `body` without the lock.
     package func whileLocked<Result>(_ body: () -> Result) -> Result {
         try? make()
-        let unlock = try? ThisComputer.current.lock(path, waits: true)
-        defer { unlock?() }
+        let lock = try? ThisComputer.current.lock(path, waits: true)
+        defer { lock?.unlock() }
         return body()
     }
 
@@ -113,7 +113,7 @@ package struct PrivateFolder: Hashable, Sendable {
 
     /// Gives the folder the place of `other`, which must not be there.
     package func move(to other: PrivateFolder) throws(FileProblem) {
-        try ThisComputer.current.move(path, to: other.path)
+        try ThisComputer.current.move(path, to: other.path, isDurable: false)
     }
 
     /// Removes the folder with all that is in it; returns whether it is gone.

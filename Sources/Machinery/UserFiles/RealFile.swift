@@ -34,10 +34,8 @@ package struct RealFile: Sendable {
         case replacing
         /// Replaces the content of an existing file, for a folder that takes no new file.
         case inPlace
-        /// Overwrites the first bytes of an existing file, without waiting for the disk.
-        case atStart
         /// Adds to a file, a pipe or a device, without waiting for the disk. With a mode, a missing file is made.
-        case atEnd
+        case appending
     }
 
     /// What may be removed. A link is removed as a `file`, and is never followed.
@@ -50,7 +48,7 @@ package struct RealFile: Sendable {
 
     package let path: String
     /// The handle of the open folder that holds the file, and the file's name there. If it is set, `path` may be outdated.
-    package private(set) var place: (folder: any Sendable, name: String)?
+    package private(set) var anchor: (folder: any Sendable, name: String)?
     /// Whether a link at the end of the path stands for its target.
     package let followsLink: Bool
 
@@ -61,14 +59,14 @@ package struct RealFile: Sendable {
 
     init(_ name: String, in folder: OpenFolder) {
         path = (folder.path == "/" ? "" : folder.path) + "/" + name
-        place = (folder.handle, name)
+        anchor = (folder.handle, name)
         followsLink = false
     }
 
     /// The file `name` in the same folder. It follows no link.
     package func sibling(_ name: String) -> RealFile {
         var sibling = RealFile(parent.path + "/" + name, followsLink: false)
-        sibling.place = place.map { ($0.folder, name) }
+        sibling.anchor = anchor.map { ($0.folder, name) }
         return sibling
     }
 
@@ -115,7 +113,7 @@ package struct RealFile: Sendable {
 
     /// The path from the root, without links as far as it exists.
     package var absolutePath: String {
-        if let realPath { return realPath }
+        if let realPath = RealFile(path.isEmpty ? "." : path).realPath { return realPath }
         let head = parent.path == path ? path : parent.absolutePath
         if name == ".." { return RealFile(head).parent.path }
         return name == "." || name.isEmpty ? head : (head == "/" ? "" : head) + "/" + name

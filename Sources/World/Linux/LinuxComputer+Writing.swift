@@ -13,8 +13,7 @@ extension LinuxComputer {
         switch writing {
         case .new, .replacing: try writeWhole(bytes, to: file, isNew: writing == .new, mode: mode)
         case .inPlace: try fill(Descriptor(file, O_WRONLY | O_TRUNC), bytes, mode: mode)
-        case .atStart: try writeAll(bytes, to: Descriptor(file, O_WRONLY))
-        case .atEnd:
+        case .appending:
             let flags = O_WRONLY | O_APPEND | (mode == nil ? 0 : O_CREAT)
             try writeAll(bytes, to: Descriptor(file, flags, mode: mode ?? 0))
         }
@@ -23,25 +22,25 @@ extension LinuxComputer {
     private func writeWhole(_ bytes: [UInt8], to file: RealFile, isNew: Bool, mode: UInt32?)
         throws(FileProblem)
     {
-        let folder = file.base
-        let name = file.rest
+        let folder = file.folderDescriptor
+        let name = file.relativePath
         var old = stat()
         let hasOld = fstatat(folder, name, &old, AT_SYMLINK_NOFOLLOW) == 0
         if isNew, hasOld { throw .exists }
         let mode = mode ?? (hasOld ? old.st_mode & 0o777 : nil)
         let draft = file.sibling("\(RealFile.draftPrefix)\(getpid())-\(pthread_self()).part")
-        unlinkat(folder, draft.rest, 0)
+        unlinkat(folder, draft.relativePath, 0)
         defer { try? remove(draft, as: .file) }
         try fill(
             Descriptor(draft, O_WRONLY | O_CREAT | O_EXCL, mode: mode ?? 0o666), bytes, mode: mode)
         if isNew {
-            if linkat(folder, draft.rest, folder, name, 0) == 0 { return }
+            if linkat(folder, draft.relativePath, folder, name, 0) == 0 { return }
             // FAT and some shared folders have no hard links, and get the rename below.
             guard errno != EEXIST, status(of: file) == nil else { throw .exists }
         } else if hasOld, old.st_uid != geteuid() {
-            _ = fchownat(folder, draft.rest, old.st_uid, old.st_gid, 0)
+            _ = fchownat(folder, draft.relativePath, old.st_uid, old.st_gid, 0)
         }
-        guard renameat(folder, draft.rest, folder, name) == 0 else { throw .last }
+        guard renameat(folder, draft.relativePath, folder, name) == 0 else { throw .last }
     }
 
     private func fill(_ file: Descriptor, _ bytes: [UInt8], mode: UInt32?) throws(FileProblem) {
@@ -52,7 +51,7 @@ extension LinuxComputer {
         guard flushContent(of: file.number) || errno == EINVAL else { throw .last }
     }
 
-    private func writeAll(_ bytes: [UInt8], to file: Descriptor) throws(FileProblem) {
+    fileprivate func writeAll(_ bytes: [UInt8], to file: Descriptor) throws(FileProblem) {
         var rest = bytes[...]
         while !rest.isEmpty {
             let count = rest.withUnsafeBytes {
@@ -65,7 +64,7 @@ extension LinuxComputer {
     }
 
     package func make(folder: RealFile, mode: UInt32) throws(FileProblem) {
-        guard mkdirat(folder.base, folder.rest, mode) == 0 else { throw .last }
+        guard mkdirat(folder.folderDescriptor, folder.relativePath, mode) == 0 else { throw .last }
     }
 
     package func remove(_ file: RealFile, as removal: RealFile.Removal) throws(FileProblem) {
@@ -73,22 +72,25 @@ extension LinuxComputer {
             do { try FileManager.default.removeItem(atPath: file.path) } catch {
                 throw .other(error.localizedDescription)
             }
-        } else if unlinkat(file.base, file.rest, removal == .file ? 0 : AT_REMOVEDIR) != 0 {
+        } else if unlinkat(
+            file.folderDescriptor, file.relativePath, removal == .file ? 0 : AT_REMOVEDIR) != 0
+        {
             throw .last
         }
     }
 
-    package func move(_ path: String, to newPath: String) throws(FileProblem) {
+    package func move(_ path: String, to newPath: String, isDurable: Bool) throws(FileProblem) {
         guard rename(path, newPath) == 0 else { throw .last }
+        guard isDurable else { return }
         // The new name is on the disk only once its folder is.
-        guard let folder = try? Descriptor(RealFile(newPath).parent, O_RDONLY) else { return }
+        let folder = try Descriptor(RealFile(newPath).parent, O_RDONLY)
         defer { withExtendedLifetime(folder) {} }
         guard fsync(folder.number) == 0 || errno == EINVAL else { throw .last }
     }
 
     package func setMode(of path: String, to mode: UInt32) { chmod(path, mode) }
 
-    package func lock(_ path: String, waits: Bool) throws(FileProblem) -> @Sendable () -> Void {
+    package func lock(_ path: String, waits: Bool) throws(FileProblem) -> any FileLock {
         // NFS locks only a file that is open for writing.
         let file = try Descriptor(RealFile(path), RealFile(path).isFolder ? O_RDONLY : O_RDWR)
         while flock(file.number, waits ? LOCK_EX : LOCK_EX | LOCK_NB) != 0 {
@@ -97,7 +99,16 @@ extension LinuxComputer {
         // The last holder may have removed the file, which leaves this lock on a file without a name.
         var named = stat()
         guard stat(path, &named) == 0, named.st_ino == file.status.st_ino else { throw .absent }
-        // A process that was forked meanwhile shares the lock, so closing would not release it.
-        return { flock(file.number, LOCK_UN) }
+        return file
     }
+}
+
+extension Descriptor: FileLock {
+    func overwriteStart(with bytes: [UInt8]) throws(FileProblem) {
+        lseek(number, 0, SEEK_SET)
+        try LinuxComputer().writeAll(bytes, to: self)
+    }
+
+    // A process that was forked meanwhile shares the lock, so closing would not release it.
+    func unlock() { flock(number, LOCK_UN) }
 }

@@ -9,7 +9,10 @@ package struct LinuxComputer: Computer {
 
     package func status(of file: RealFile) -> RealFile.Status? {
         var found = stat()
-        guard fstatat(file.base, file.rest, &found, file.followsLink ? 0 : AT_SYMLINK_NOFOLLOW) == 0
+        guard
+            fstatat(
+                file.folderDescriptor, file.relativePath, &found,
+                file.followsLink ? 0 : AT_SYMLINK_NOFOLLOW) == 0
         else { return nil }
         let kind: RealFile.Status.Kind =
             switch found.st_mode & S_IFMT {
@@ -120,7 +123,8 @@ final class Descriptor: Sendable {
 
     init(_ file: RealFile, _ flags: Int32, mode: UInt32 = 0) throws(FileProblem) {
         let number = openat(
-            file.base, file.rest, flags | O_CLOEXEC | (file.followsLink ? 0 : O_NOFOLLOW), mode)
+            file.folderDescriptor, file.relativePath,
+            flags | O_CLOEXEC | (file.followsLink ? 0 : O_NOFOLLOW), mode)
         guard number >= 0 else { throw .last }
         self.number = number
     }
@@ -136,8 +140,8 @@ final class Descriptor: Sendable {
 
 extension RealFile {
     /// The first two arguments of a call such as `openat`.
-    var base: Int32 { (place?.folder as? Descriptor)?.number ?? AT_FDCWD }
-    var rest: String { place?.name ?? path }
+    var folderDescriptor: Int32 { (anchor?.folder as? Descriptor)?.number ?? AT_FDCWD }
+    var relativePath: String { anchor?.name ?? path }
 }
 
 extension FileProblem {

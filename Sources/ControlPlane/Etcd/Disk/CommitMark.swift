@@ -14,23 +14,23 @@ final class CommitMark: Sendable {
     private let file: RealFile
     /// Whether the file had to be created.
     private let isNew: Bool
-    /// Lets other processes have the directory.
-    let unlock: @Sendable () -> Void
+    /// Keeps other processes out of the directory, and keeps the file open for `write`.
+    let lock: any FileLock
 
     /// Opens the mark and locks it for this process.
     ///
     /// - Throws: `.disk` if another process holds the lock, or the file cannot be written.
     init(directory: String) throws(EtcdError) {
         file = RealFile(directory + "/etcd.mark")
-        do { (isNew, unlock) = try Self.lock(file) } catch .locked {
+        do { (isNew, lock) = try Self.open(file) } catch .locked {
             throw .disk(
                 "etcd: \(directory) is in use by another process; stop it or choose another directory"
             )
         } catch { throw .disk("etcd: cannot write in \(directory): \(error.reason)") }
     }
 
-    private static func lock(_ file: RealFile) throws(FileProblem) -> (
-        isNew: Bool, unlock: @Sendable () -> Void
+    private static func open(_ file: RealFile) throws(FileProblem) -> (
+        isNew: Bool, lock: any FileLock
     ) {
         while true {
             var isNew = true
@@ -45,7 +45,7 @@ final class CommitMark: Sendable {
 
     /// Deletes the file if this process created it and never wrote to it.
     ///
-    /// Order: Before `unlock`.
+    /// Call it while the file is still locked.
     func withdrawIfUnused() {
         if isNew, file.status?.size == 0 { try? ThisComputer.current.remove(file, as: .file) }
     }
@@ -64,8 +64,7 @@ final class CommitMark: Sendable {
     /// Notes that the commit `number` is about to be acknowledged.
     func write(_ number: Int64) throws(EtcdError) {
         do {
-            try ThisComputer.current.write(
-                Self.bytes(of: number), to: file, as: .atStart, mode: nil)
+            try lock.overwriteStart(with: Self.bytes(of: number))
         } catch {
             throw error == .noSpace
                 ? .noSpace : .disk("etcd: cannot write etcd.mark: \(error.reason)")

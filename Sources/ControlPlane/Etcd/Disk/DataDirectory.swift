@@ -131,7 +131,7 @@ final class DataDirectory: Sendable {
     func close() {
         database.close()
         mark.withdrawIfUnused()
-        mark.unlock()
+        mark.lock.unlock()
     }
 
     /// Opens `file` with a write-ahead log. If the file has a log already, closing keeps that log
@@ -175,7 +175,7 @@ final class DataDirectory: Sendable {
         // changes nothing.
         try database.withConnection { try $0.run(script: "PRAGMA journal_mode = WAL") }
         database.close()
-        try ThisComputer.current.move(draft, to: file)
+        try ThisComputer.current.move(draft, to: file, isDurable: true)
     }
 
     /// Removes the files that a failed start created.
