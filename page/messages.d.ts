@@ -225,7 +225,7 @@ export type Terminal = {
   prompt: string | null;
   /** `keys` are for an editor or the pager. `enter` and `nothing` mean that a command runs; `enter` skips its wait. */
   expects: "line" | "secret" | "keys" | "enter" | "nothing";
-  /** How many lines the session has received for this terminal. Null while no session runs. */
+  /** How many lines and keys the session has accepted for this terminal. Null while no session runs. */
   entered: number | null;
   reader: "shellOnMaster" | "shellElsewhere" | "program";
   isFront: boolean;

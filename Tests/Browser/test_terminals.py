@@ -17,6 +17,10 @@ return [...document.querySelectorAll(parts)]
     one.ariaLabel, one.placeholder])
   .filter((text) => /[a-z]{3}/.test(text ?? "") && !/[\\u4e00-\\u9fff]|^kubectl/.test(text));"""
 
+PASTE = """
+const clipboardData = {getData: () => arguments[0]};
+document.activeElement.dispatchEvent(Object.assign(new Event("paste", {bubbles: true}), {clipboardData}));"""
+
 
 def interrupt(page: Browser):
     ActionChains(page).key_down(Keys.CONTROL).send_keys("c").key_up(Keys.CONTROL).perform()
@@ -128,6 +132,14 @@ class TerminalTests(PageCase):
         page.keys("kubectl get no server", Keys.TAB, Keys.TAB)
         page.sees(FIRST, r"server4-master +server5-node1 +server6-node2 \S+ ~\]\$ kubectl get no server$")
         interrupt(page)
+        page.keys("cat > pasted", Keys.ENTER)
+        page.execute_script(PASTE, "a: 1\nb: 2\n")
+        chord(Keys.CONTROL, "d")
+        page.keys("cat", Keys.ENTER, "dropped")
+        page.sees(FIRST, "cat dropped$")
+        interrupt(page)
+        page.keys("wc -l", Keys.ESCAPE, "b", Keys.END, " pasted", Keys.ENTER)
+        page.sees(FIRST, r"dropped\^C \S+ ~\]\$ wc -l pasted 2 pasted")
         page.keys("read -s -p 'Word: ' w; echo got$?", Keys.ENTER, "s3cret", Keys.ENTER, "echo ahea", "d$?", Keys.ENTER)
         page.sees(FIRST, r"got0.*ahead0 \S+ ~\]\$$")
         self.assertNotIn("s3cret", page.text(FIRST))

@@ -38,11 +38,4 @@ struct HistoryFileTests {
             #expect(kept.split(separator: "\n").count == HistoryFile.lineLimit)
         }
     }
-
-    @Test("a line with a blank before it is not kept")
-    func secret() {
-        #expect(HistoryFile.keeps("kubectl get po"))
-        #expect(!HistoryFile.keeps(" export TOKEN=x"))
-        #expect(!HistoryFile.keeps(""))
-    }
 }

@@ -85,6 +85,42 @@ struct InteractiveSessionTests {
         let log = try #require(page.labSession.session.home.contents(of: "log"))
         #expect(log.contains(Array("\na\n".utf8)))
         #expect(replay.session.home.contents(of: "log") == log)
+        #expect(replay.session.simulation.jobs == simulation.jobs)
+    }
+
+    @Test(
+        "an editor opens after the keyboard has moved, and its command ends although the clock is paused"
+    )
+    func editorBesideOtherRequests() throws {
+        let page = try page()
+        page.enter("sleep 5; vi late")
+        page.send(.front, ["terminal": "two"])
+        page.wait(seconds: 10) { page.expects == "keys" }
+        #expect(page.expects == "keys")
+        page.press(":q\r")
+        page.send(.front, ["terminal": ""])
+        page.run("kubectl create configmap tea --from-literal=a=old")
+        page.send(.speed, 0)
+        page.run("kubectl edit configmap tea")
+        page.press(":%s/old/new/\r:wq\r")
+        #expect(page.expects == "line" && page.takeScreen().contains("tea edited"))
+    }
+
+    @Test(
+        "the history has each command once, but no line that begins with a blank, and no input to a program"
+    )
+    func history() throws {
+        let page = try page()
+        for line in ["ls", "ls", " export TOKEN=x", "head -n 1", "data"] { page.run(line) }
+        page.send(.history, .null)
+        #expect(page.latest["history"]["lines"] == ["ls", "head -n 1"])
+    }
+
+    @Test("`read -n` leaves no line end behind, which would answer a later question for a password")
+    func readLeavesNothing() throws {
+        let page = try page()
+        for line in ["read -n1 key", "y", "read -s word"] { page.run(line) }
+        #expect(page.expects == "secret")
     }
 
     @Test("a question stays open between events, and only yes or no answers it")

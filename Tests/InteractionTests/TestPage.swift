@@ -76,7 +76,7 @@ final class TestPage: Frontend {
         }
     }
 
-    func takeInterrupt() -> Bool { false }
+    func takeInterrupt(at terminal: String) -> Bool { false }
 
     func returnToSnapshot(for rewind: Rewind) {}
 }

@@ -68,11 +68,10 @@ export class LineDisplay {
     // Rows that have not changed are not written again, because a screen reader would repeat them.
     const changed = rows.findIndex((row, index) => row !== old?.rows[index]);
     const first = Math.min(changed < 0 ? rows.length - 1 : changed, old?.cursorRow ?? 0);
-    const kept = old && rows[first].startsWith(old.rows[first]) ? old.rows[first] : "";
-    const shortened = old?.rows[first].startsWith(rows[first]) ? rows[first] : kept;
-    const column = (first ? 0 : start) + widthOf(shortened);
+    const [shorter, longer] = [old?.rows[first] ?? "", rows[first]].sort((one, other) => one.length - other.length);
     // A row that is full is written again, because the cursor cannot stand behind it.
-    const same = column < this.#screen.size.columns ? shortened : "";
+    const isFull = (first ? 0 : start) + widthOf(shorter) >= this.#screen.size.columns;
+    const same = longer.startsWith(shorter) && !isFull ? shorter : "";
     this.#screen.write(
       // Ask for marks around a paste. An editor turns the marks off when it ends.
       (old ? up(old.cursorRow - first) : `${ESCAPE}[?2004h`) +

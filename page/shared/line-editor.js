@@ -24,6 +24,7 @@ const SYNONYMS = {
   "\x1b[3;5~": "M-d",
   "\x1b\x7f": "M-C-h",
   "\x1b_": "M-.",
+  "\x1b\r": "C-m",
   "\x7f": "C-h",
   "\n": "C-m",
   "\x1f": "C-_",
@@ -63,6 +64,7 @@ export class LineEditor {
   #undo = [];
   /** @type {string | undefined} */
   #lastKey = "";
+  #prefix = "";
   #hasJustKilled = false;
   /** Where Alt-. has taken its last word from, and how long that word is. */
   #yanked = { back: 0, length: 0 };
@@ -90,14 +92,28 @@ export class LineEditor {
     return line;
   }
 
+  /** Removes and returns the lines that end before the cursor, without the last line end. */
+  takeCompleteLines() {
+    const end = this.before.lastIndexOf("\n");
+    const lines = this.before.slice(0, end);
+    this.before = this.before.slice(end + 1);
+    return lines;
+  }
+
   /**
    * Applies a key or a paste. Returns what the caller must do, if the key asks for more than editing.
    * @param {string} key
    * @returns {"enter" | "end" | "complete" | "list" | "clear" | undefined}
    */
   press(key) {
-    const name = this.#lastKey === "C-v" ? undefined : nameOf(key);
+    // Esc before a key has the effect of Alt.
+    if (key === "\x1b" && !this.#search) {
+      this.#prefix = key;
+      return undefined;
+    }
+    const name = this.#lastKey === "C-v" ? undefined : nameOf((key.length === 1 ? this.#prefix : "") + key);
     const isRepeated = name === this.#lastKey;
+    this.#prefix = "";
     this.#lastKey = name;
     if (this.#search && this.#pressInSearch(name, key)) return undefined;
     if (name === "C-m") return "enter";
@@ -129,29 +145,29 @@ export class LineEditor {
   /** @type {(name: string | undefined, key: string, isRepeated: boolean) => void} */
   #edit(name, key, isRepeated) {
     /** @type {(pattern: RegExp) => number} */
-    const behind = (pattern) => -(pattern.exec(this.before.slice(-REACH))?.[0].length ?? 0);
+    const backwards = (pattern) => -(pattern.exec(this.before.slice(-REACH))?.[0].length ?? 0);
     /** @type {(pattern: RegExp) => number} */
-    const ahead = (pattern) => pattern.exec(this.after)?.[0].length ?? 0;
-    const previous = () => behind(/.\p{M}*$/su);
-    const next = () => ahead(/^.\p{M}*/su);
+    const forwards = (pattern) => pattern.exec(this.after)?.[0].length ?? 0;
+    const previous = () => backwards(/.\p{M}*$/su);
+    const next = () => forwards(/^.\p{M}*/su);
     /** @type {(change: (word: string) => string) => void} */
-    const changeWord = (change) => this.#insert(change(this.#cut(ahead(WORD_AFTER))));
+    const changeWord = (change) => this.#insert(change(this.#cut(forwards(WORD_AFTER))));
     /** @type {Record<string, () => unknown>} */
     const commands = {
       "C-a": () => this.#move(-this.before.length),
       "C-e": () => this.#move(this.after.length),
       "C-b": () => this.#move(previous()),
       "C-f": () => this.#move(next()),
-      "M-b": () => this.#move(behind(WORD_BEFORE)),
-      "M-f": () => this.#move(ahead(WORD_AFTER)),
+      "M-b": () => this.#move(backwards(WORD_BEFORE)),
+      "M-f": () => this.#move(forwards(WORD_AFTER)),
       "C-h": () => this.#cut(previous()),
       "C-d": () => this.#cut(next()),
       Delete: () => this.#cut(next()),
       "C-k": () => this.#kill(this.after.length),
       "C-u": () => this.#kill(-this.before.length),
-      "C-w": () => this.#kill(behind(/\S*\s*$/)),
-      "M-C-h": () => this.#kill(behind(WORD_BEFORE)),
-      "M-d": () => this.#kill(ahead(WORD_AFTER)),
+      "C-w": () => this.#kill(backwards(/\S*\s*$/)),
+      "M-C-h": () => this.#kill(backwards(WORD_BEFORE)),
+      "M-d": () => this.#kill(forwards(WORD_AFTER)),
       "C-y": () => this.#insert(this.#killed),
       "M-u": () => changeWord((word) => word.toUpperCase()),
       "M-l": () => changeWord((word) => word.toLowerCase()),
@@ -174,7 +190,7 @@ export class LineEditor {
   }
 
   /**
-   * Removes and returns `count` code units behind the cursor, or before the cursor if `count` is negative.
+   * Removes and returns `count` code units after the cursor, or before the cursor if `count` is negative.
    * @param {number} count
    */
   #cut(count) {

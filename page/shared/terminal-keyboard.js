@@ -7,7 +7,8 @@ const ESCAPE = "\x1b";
 /** A paste, an escape sequence, Alt with a key, or one character. */
 const KEY = new RegExp(`${ESCAPE}\\[200~.*?${ESCAPE}\\[201~|${ESCAPE}[[O][\\d;]*[@-~]|${ESCAPE}?.`, "gsu");
 /** A longer text is sent in parts, because the server limits the size of a message. */
-const PART = /.{1,4000}/gsu;
+const PART_MAX = 4000;
+const PART = new RegExp(`.{1,${PART_MAX}}`, "gsu");
 /** The most candidates that a second Tab lists. */
 const LISTED_MAX = 300;
 
@@ -21,8 +22,10 @@ export class TerminalKeyboard {
   #terminal;
   /** @type {string[]} The keys that have not been applied yet. */
   #keys = [];
-  /** @type {"line" | "complete" | "list" | undefined} The request whose answer must come before the next key is applied. */
+  /** @type {"acceptance" | "complete" | "list" | undefined} What must come from the session before the next key is applied. */
   #awaited;
+  /** @type {string[]} The keys that were sent to an editor or the pager, and that the session has not accepted yet. */
+  #sentKeys = [];
   /** The line that Ctrl-C has dropped. It stays on the screen when the session repeats the prompt. */
   #dropped = "";
 
@@ -59,8 +62,11 @@ export class TerminalKeyboard {
     const former = this.#terminal;
     this.#terminal = terminal;
     if (terminal?.entered !== former?.entered || terminal?.expects === "nothing") this.#awaited = undefined;
-    // The rest of a password must not appear at the next prompt.
-    if (former?.expects === "secret" && terminal?.expects !== "secret") this.dropLine();
+    // The rest of a password must not appear at the next prompt, and an unfinished line is no part of a password.
+    if ((former?.expects === "secret") !== (terminal?.expects === "secret")) this.dropLine();
+    this.#sentKeys.splice(0, (terminal?.entered ?? Infinity) - (former?.entered ?? 0));
+    // The keys that came after the editor had closed belong to the prompt.
+    if (terminal?.expects !== "keys") this.#keys.unshift(...this.#sentKeys.splice(0));
     this.#applyKeys();
   }
 
@@ -73,12 +79,7 @@ export class TerminalKeyboard {
     for (const key of keys.match(KEY) ?? []) {
       const isInEditor = this.#terminal?.expects === "keys";
       if (key === "\x03" && !isInEditor) {
-        this.#applyKeys();
-        this.#dropped = this.#terminal?.expects === "line" ? spelledOut(this.#editor.line) : "";
-        this.dropLine();
-        this.#keys = [];
-        this.#awaited = undefined;
-        this.#link.send("interrupt", { terminal });
+        this.#interrupt();
       } else if (key === "\x1a" && !isInEditor) {
         if (this.#isBusy) this.#link.send("suspend", { terminal });
       } else {
@@ -111,7 +112,7 @@ export class TerminalKeyboard {
   draw() {
     const prompt = this.#terminal?.prompt ?? null;
     const { before, after, searchPrompt } = this.#editor;
-    if (this.#awaited === "line") return;
+    if (this.#awaited === "acceptance") return;
     if (prompt === null) this.#display.hide();
     else if (this.#terminal?.expects === "secret") this.#display.show(prompt, "", "");
     else this.#display.show(searchPrompt ?? prompt, before, after);
@@ -120,6 +121,18 @@ export class TerminalKeyboard {
   clear() {
     this.#display.write(`${ESCAPE}[H${ESCAPE}[2J`);
     this.draw();
+  }
+
+  #interrupt() {
+    this.#applyKeys();
+    const line = this.#editor.take();
+    const dropped = this.#terminal?.expects === "line" ? spelledOut(line) : "";
+    // The session repeats a prompt, but prints nothing for a program that reads without one.
+    if (this.#terminal?.prompt === "") this.#display.write(`${dropped}^C\n`);
+    else this.#dropped = dropped;
+    this.#keys = [];
+    this.#awaited = undefined;
+    this.#link.send("interrupt", { terminal: this.#name });
   }
 
   get #isBusy() {
@@ -144,8 +157,7 @@ export class TerminalKeyboard {
     const terminal = this.#name;
     if (this.#terminal?.expects === "keys") {
       this.#send("keys", key);
-      // Enter may close the editor, and the following keys then belong to the prompt.
-      if (key === "\r") this.#awaited = "line";
+      this.#sentKeys.push(key);
       return;
     }
     const action = this.#editor.press(key);
@@ -153,10 +165,20 @@ export class TerminalKeyboard {
       this.clear();
     } else if (action === "enter" || action === "end") {
       this.draw();
-      this.#awaited = "line";
+      // While no session runs, nothing would accept the line.
+      if (this.#terminal?.entered !== null) this.#awaited = "acceptance";
       if (action === "end") this.#link.send("end", { terminal });
       else this.#send("line", this.#editor.take());
-    } else if (action && this.#terminal?.prompt && this.#terminal.expects === "line") {
+    } else if (this.#terminal?.prompt === "" && this.#editor.before.includes("\n")) {
+      // A program gets the complete lines of a paste at once.
+      this.#awaited = "acceptance";
+      this.#send("line", this.#editor.takeCompleteLines());
+    } else if (
+      action &&
+      this.#terminal?.prompt &&
+      this.#terminal.expects === "line" &&
+      this.#editor.line.length < PART_MAX
+    ) {
       this.#awaited = action;
       this.#link.send("complete", { terminal, before: this.#editor.before, after: this.#editor.after });
     }

@@ -159,7 +159,12 @@ package final class Simulation: Sendable {
     ) async -> Answer {
         await withCheckedContinuation { continuation in
             executor.halt()
-            ask { [executor] answer in executor.proceed { continuation.resume(returning: answer) } }
+            ask { [self] answer in
+                let resumed = executor.proceed { continuation.resume(returning: answer) }
+                // A replay does not suspend here, so the job that resumes must not count.
+                state.value.work.add(jobs: -resumed)
+                state.value.jobs -= resumed
+            }
         }
     }
 

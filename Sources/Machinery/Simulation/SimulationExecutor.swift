@@ -81,12 +81,15 @@ final class SimulationExecutor: TaskExecutor, Sendable {
     /// Asks the driver to run no further job until `proceed` is called.
     func halt() { halted.store(true, ordering: .relaxed) }
 
-    /// Ends a halt. The jobs that `wake` makes ready run before all other jobs.
-    func proceed(after wake: () -> Void) {
+    /// Ends a halt. The jobs that `wake` makes ready run before all other jobs. Returns their number.
+    func proceed(after wake: () -> Void) -> Int {
         let others = state.withLock { exchange(&$0.ready, with: []) }
         drive(wake)
-        state.withLock { $0.ready += others }
         halted.store(false, ordering: .relaxed)
+        return state.withLock { state in
+            defer { state.ready += others }
+            return state.ready.count
+        }
     }
 
     /// Whether the calling thread is the driver.

@@ -121,6 +121,8 @@ package final class TerminalSource: ByteSource, Sendable {
         pending.value.removeFirst(head.count)
         return head
     }
+
+    package func discardRestOfLine() { pending.value = [] }
 }
 
 /// A terminal's screen as a sink.

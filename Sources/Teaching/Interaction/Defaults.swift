@@ -22,7 +22,7 @@ enum Defaults {
     static let sideCommand = Duration.milliseconds(200)
     /// How many terminals a page may have open, including the terminals of its tools.
     static let pageTerminals = 6
-    /// An event returns when programs have printed this much. Unit: bytes.
+    /// `handle` stops running the cluster after this much output. Unit: bytes.
     static let outputBytes = 16 << 10
     /// The largest text that is paged; the rest is left out. Unit: bytes.
     static let pagedBytes = 32 << 20

@@ -11,8 +11,8 @@ package import Userland
 package protocol Frontend: AnyObject {
     /// Shows output that cannot wait until the present event has been handled.
     func show(_ outputs: [InteractiveSession.Output])
-    /// Returns whether Ctrl-C was pressed. That Ctrl-C must then not arrive as an event.
-    func takeInterrupt() -> Bool
+    /// Returns whether Ctrl-C was pressed in `terminal`. That Ctrl-C must then not arrive as an event.
+    func takeInterrupt(at terminal: String) -> Bool
     /// Continues in an earlier copy of the process. Returns only if no suitable copy exists.
     func returnToSnapshot(for rewind: Rewind)
 }
@@ -32,7 +32,7 @@ extension InteractiveSession {
         /// The learner's own editor has ended.
         case edited(OwnEditorResult)
         /// This copy of the process has been woken to complete an `undo` or a `reset`.
-        case resumed(Rewind, Memory)
+        case resumed(Rewind, StateKeptAcrossUndo)
         /// The keyboard is gone, so the session ends.
         case closed
         /// Real time has passed. The first tick starts the session.
@@ -56,7 +56,7 @@ extension InteractiveSession {
         /// Single keys, for an editor or the pager.
         case keys
         /// A command is running. If `skipsWait` is true, an empty line skips the command's wait.
-        case commandEnd(skipsWait: Bool)
+        case commandRunning(skipsWait: Bool)
         /// The frontend runs the learner's own editor, and then sends `Event.edited`.
         case ownEditor(EditRequest)
         /// The session has ended with this exit code.

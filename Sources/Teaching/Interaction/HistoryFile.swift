@@ -3,7 +3,7 @@ import UserFiles
 /// The lines typed at the prompt, kept between runs: arrow up and Ctrl-R find them.
 ///
 /// They are stored in `history` in the state folder, which only its owner can read. A line that begins with a blank is
-/// not stored, nor is input to a program.
+/// not stored, nor is input to a program, or a paste of several lines.
 package struct HistoryFile: Sendable {
     /// How many lines are kept. Source: a common value of bash's HISTFILESIZE.
     static let lineLimit = 2000
@@ -12,11 +12,6 @@ package struct HistoryFile: Sendable {
 
     /// The file of a state folder.
     package init(folder: String) { self.folder = PrivateFolder(folder) }
-
-    /// Whether a line is kept at all.
-    static func keeps(_ line: String) -> Bool {
-        !line.isEmpty && line.first?.isWhitespace != true && !line.contains("\n")
-    }
 
     /// The lines of earlier runs, oldest first. Shortens the file if it has grown too long.
     func load() -> [String] {

@@ -28,7 +28,7 @@ package final class InteractiveHost: SessionHost {
     var fullScreen: FullScreen?
     /// The request for which the frontend must run the learner's own editor.
     var ownEditor: (request: EditRequest, finish: ([UInt8]?) -> Void)?
-    /// Whether a program may open an editor now. Only a driver that can leave the cluster standing still sets this.
+    /// True only during `allowingEditors`. At other times, a program that asks for an editor finds no screen.
     var mayOpenEditor = false
     /// The output that is collected for the pager. Nil unless the running command ends in `less`.
     var pagedOutput: [UInt8]?
@@ -66,14 +66,14 @@ package final class InteractiveHost: SessionHost {
     func attach(_ labSession: LabSession, page: PageFeed?) {
         self.labSession = labSession
         self.page = page
-        followFront()
+        updatePanes()
     }
 
     /// Whether a question, an editor or the pager has the keyboard.
-    var isHeld: Bool { expectation != nil }
+    var hasModalOpen: Bool { expectation != nil }
 
     /// Whether the cluster must stand still. It goes on behind the pager.
-    var stopsCluster: Bool { isHeld && fullScreen?.isPager != true }
+    var stopsCluster: Bool { hasModalOpen && fullScreen?.isPager != true }
 
     /// The input that the open question, editor or pager expects.
     var expectation: InteractiveSession.Expectation? {
@@ -119,7 +119,7 @@ package final class InteractiveHost: SessionHost {
     }
 
     package func show(_ shown: LabSession.Shown) {
-        followFront()
+        updatePanes()
         if case .own(let text) = shown { unreadMessages += text }
         show(shown, at: front)
     }
@@ -163,7 +163,7 @@ package final class InteractiveHost: SessionHost {
     func notePrompt() { unreadMessages = "" }
 
     /// Sends Kubarium's messages to the pane of the terminal that is in front now, and clears the panes of ended terminals.
-    func followFront() {
+    func updatePanes() {
         guard isSeat, let session = labSession?.session else { return }
         let open = session.openTerminals.filter { !$0.hasEnded }.map(\.name)
         let isReplaced = control !== session.control
@@ -202,7 +202,7 @@ package final class InteractiveHost: SessionHost {
     package func takeInterrupt() -> Bool {
         guard isTerminal else { return false }
         flush()
-        return frontend?.takeInterrupt() == true
+        return frontend?.takeInterrupt(at: front) == true
     }
 
     package func didCause(_ events: [TutorEvent]) { page?.take(events) }

@@ -15,7 +15,7 @@ struct WaitingInput {
     var needsEcho = true
 }
 
-/// The way of a typed line: it waits for the prompt, is shown and remembered, and goes to the `LabSession`.
+/// What happens to a typed line: it waits for the prompt, is shown and remembered, and goes to the `LabSession`.
 extension InteractiveSession {
     /// Takes what the learner has entered at the terminal `name`.
     func enter(_ input: SessionInput, at name: String, needsEcho: Bool) {
@@ -43,6 +43,7 @@ extension InteractiveSession {
     func press(_ keys: [Key]) {
         pacer.wake()
         host.press(keys)
+        command?.hasNewInput = true
     }
 
     /// The terminals that can take their next waiting input now. The terminal in front comes last.
@@ -52,7 +53,7 @@ extension InteractiveSession {
         }
     }
 
-    var hasInputToType: Bool { !host.isHeld && !readyTerminals.isEmpty }
+    var hasInputToType: Bool { !host.hasModalOpen && !readyTerminals.isEmpty }
 
     /// Gives each terminal that is ready its next input.
     func typeWaitingInputs() {
@@ -61,7 +62,7 @@ extension InteractiveSession {
         }
         // An input can replace the cluster with all its terminals, or open a question.
         for terminal in readyTerminals
-        where !host.isHeld && session.existingTerminal(terminal.name) === terminal {
+        where !host.hasModalOpen && session.existingTerminal(terminal.name) === terminal {
             guard let next = waitingInputs[terminal.name]?.removeFirst() else { continue }
             type(next, at: terminal)
         }
@@ -84,7 +85,7 @@ extension InteractiveSession {
         }
         command?.hasNewInput = true
         labSession.type(input, at: terminal.name)
-        followSession()
+        resetIfClusterReplaced()
     }
 
     /// Types into a terminal that is not in front, and lets a short command finish at once.
@@ -92,9 +93,11 @@ extension InteractiveSession {
         // Ctrl-D in the first terminal would end the session.
         if input == .endOfFile, terminal.name.isEmpty, terminal.reader == .shellOnMaster { return }
         labSession.type(input, at: terminal.name)
-        session.advance(
-            until: { terminal.isWaiting || terminal.hasEnded }, limit: Defaults.sideCommand)
-        followSession()
+        host.allowingEditors {
+            session.advance(
+                until: { terminal.isWaiting || terminal.hasEnded }, limit: Defaults.sideCommand)
+        }
+        resetIfClusterReplaced()
     }
 
     /// Shows the input behind its prompt, without any password, and adds a command to the history.
@@ -105,8 +108,9 @@ extension InteractiveSession {
         case .line(let typed):
             let line = terminal.isEchoOn ? labSession.withSubstitutes(typed, at: terminal.name) : ""
             if next.needsEcho { shown += line + "\n" }
-            // A line that a program reads without a prompt is data, and not a command.
-            if !prompt.isEmpty, HistoryFile.keeps(line) { remember(line) }
+            // A line that a program reads without a prompt is data, and a line that the page hides is a click.
+            let isCommand = !prompt.isEmpty && (next.needsEcho || !host.isSeat)
+            if isCommand, line.first?.isWhitespace == false { remember(line) }
         case .endOfFile: shown += "\n"
         case .suspend: return
         default: break
@@ -117,7 +121,7 @@ extension InteractiveSession {
     private func remember(_ line: String) {
         guard history.last != line else { return }
         history = history.suffix(HistoryFile.lineLimit - 1) + [line]
-        settings.history?.append(line)
+        if !line.contains("\n") { settings.history?.append(line) }
         if host.isSeat { page?.reply(.history, ["lines": Value(texts: [line]), "isWhole": false]) }
     }
 

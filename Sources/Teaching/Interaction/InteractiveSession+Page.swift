@@ -15,13 +15,14 @@ extension InteractiveSession {
     func receive(_ request: PageRequest) {
         switch request {
         case .type(let input, let name) where host.isSeat:
-            if input.isLine || input == .endOfFile { enteredLines[name, default: 0] += 1 }
+            if input.isLine || input == .endOfFile { acceptedInputs[name, default: 0] += 1 }
             if case .line(let text) = input, refusesPaste(text) { return }
             if isAsking, name == front.name { return enter(input, at: name, needsEcho: true) }
             waitingRequests.append(request)
         case .keys(let text) where host.isSeat:
-            // Enter may close an editor, so the page waits before it sends more keys.
-            if text == "\r" { enteredLines[front.name, default: 0] += 1 }
+            // If the editor or the pager has just closed, the page applies the keys to the prompt instead.
+            guard host.fullScreen != nil else { return }
+            acceptedInputs[front.name, default: 0] += 1
             if refusesPaste(text) { return }
             var bytes = Array(text.utf8)
             press(Array(AnyIterator { Key.take(from: &bytes, isWhole: true) }))
@@ -64,7 +65,9 @@ extension InteractiveSession {
         case .speed(let speed): pacer.speed = speed
         case .step:
             pacer.speed = 0
-            session.simulation.advanceToNextWrite(within: Defaults.pageStep)
+            host.allowingEditors {
+                session.simulation.advanceToNextWrite(within: Defaults.pageStep)
+            }
         case .goOn: labSession.endPause()
         case .submit: labSession.submit()
         case .lab(let word, let isForAll): unpaused { labSession.open(word, isForAll: isForAll) }
@@ -74,7 +77,7 @@ extension InteractiveSession {
         default: if host.isSeat { serveSeat(request) }
         }
         startClock()
-        hasServedRequest = true
+        needsUrgentPublish = true
     }
 
     private func serveSeat(_ request: PageRequest) {
@@ -89,7 +92,7 @@ extension InteractiveSession {
             _ = host.showPagedOutput(mayOpenPager: false)
             session.control.front = name
             front = terminal
-            host.followFront()
+            host.updatePanes()
         case .ownCluster: unpaused(labSession.openOwnCluster)
         case .download(let ofExam, let learner): download(ofExam: ofExam, learner: learner)
         case .write(let name, let text, let replaces): write(text, to: name, replacing: replaces)
@@ -119,7 +122,7 @@ extension InteractiveSession {
 
     /// Sends the page what has changed.
     func publish() {
-        let isAtNewPrompt = isPromptDue && front.isWaiting && !host.isHeld
+        let isAtNewPrompt = isPromptDue && front.isWaiting && !host.hasModalOpen
         if isAtNewPrompt {
             isPromptDue = false
             host.notePrompt()
@@ -127,12 +130,12 @@ extension InteractiveSession {
         guard let page else { return }
         if host.isSeat {
             page.send(.question, host.question.map { .string($0.sentence) } ?? .null)
-            page.send(.held, .bool(host.isHeld))
+            page.send(.held, .bool(host.hasModalOpen))
         }
         if !host.stopsCluster {
             page.publish(
                 labSession, speed: pacer.isResting ? 0 : pacer.speed,
-                isUrgent: exchange(&hasServedRequest, with: false) || isAtNewPrompt,
+                isUrgent: exchange(&needsUrgentPublish, with: false) || isAtNewPrompt,
                 isBeforePrompt: isAtNewPrompt)
         }
         if isAtNewPrompt { page.note(labSession, status: front.lastStatus) }
@@ -142,7 +145,7 @@ extension InteractiveSession {
         page.send(.terminals, .array(terminals.map(value)))
     }
 
-    /// Returns the `Terminal` of `page/messages.d.ts`.
+    /// Describes `terminal` for the page.
     private func value(of terminal: SessionTerminal) -> Value {
         var prompt = Value.null
         var expects = "nothing"
@@ -151,12 +154,12 @@ extension InteractiveSession {
             prompt = .string(text)
             expects = isSecret ? "secret" : "line"
         case .keys: expects = "keys"
-        case .commandEnd(skipsWait: true): expects = "enter"
-        case .commandEnd, .ownEditor, .ended: break
+        case .commandRunning(skipsWait: true): expects = "enter"
+        case .commandRunning, .ownEditor, .ended: break
         }
         return [
             "name": .string(terminal.name), "prompt": prompt, "expects": .string(expects),
-            "entered": Value(count: enteredLines[terminal.name, default: 0]),
+            "entered": Value(count: acceptedInputs[terminal.name, default: 0]),
             "reader": .string("\(terminal.reader)"), "isFront": .bool(terminal === front),
         ]
     }

@@ -24,11 +24,11 @@ extension InteractiveSession {
         // Judging can replace the cluster with all its terminals, or open a question.
         for terminal in session.openTerminals
         where terminal !== front && session.existingTerminal(terminal.name) === terminal
-            && !host.isHeld && labSession.isDue(at: terminal)
+            && !host.hasModalOpen && labSession.isDue(at: terminal)
         {
             finish(at: terminal.name)
-            hasServedRequest = true
-            followSession()
+            needsUrgentPublish = true
+            resetIfClusterReplaced()
         }
     }
 
@@ -72,7 +72,7 @@ extension InteractiveSession {
     private func run(_ command: String, in tool: Tool) {
         guard let terminal = openTerminal(tool.rawValue) else { return }
         if !terminal.isWaiting { typeAtSide(.interrupt, at: terminal) }
-        typeAtSide(.line(command), at: terminal)
+        if !host.hasModalOpen { typeAtSide(.line(command), at: terminal) }
     }
 
     func check(_ name: String) {

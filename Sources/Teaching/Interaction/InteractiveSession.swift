@@ -49,7 +49,7 @@ package final class InteractiveSession {
     }
 
     /// The state that `undo` keeps when the session continues in an earlier copy of the process.
-    package struct Memory: Codable {
+    package struct StateKeptAcrossUndo: Codable {
         let history: [String]
         /// The lines that were pasted behind the `undo`.
         let pasted: [String]
@@ -70,21 +70,21 @@ package final class InteractiveSession {
     var waitingInputs: [String: [WaitingInput]] = [:]
     /// The page's requests, which wait while a question, an editor or the pager is open.
     var waitingRequests: [PageRequest] = []
-    /// How many lines the page has entered, by the terminal's name. The page shows no prompt until
-    /// this number includes its last line.
-    var enteredLines: [String: Int] = [:]
+    /// How many lines and keys from the page have been accepted, by the terminal's name. This number tells the page
+    /// that a prompt is new, and which keys an editor has not taken.
+    var acceptedInputs: [String: Int] = [:]
     /// Why the last input has been held back, if it has.
     var lastCaution: Caution?
     var exitCode: Int32?
     /// The lines that the arrow keys and Ctrl-R find, oldest first.
     package internal(set) var history: [String]
 
-    /// Whether a request has changed the session, so that the page must be updated at once.
-    var hasServedRequest = false
+    /// Whether the page must be updated at once, because a request or a command has changed the session.
+    var needsUrgentPublish = false
     /// Whether a command has been entered or judged since the last prompt was published.
     var isPromptDue = true
-    /// Whether the cluster has work left that the last call had no time for.
-    var isBehind = false
+    /// Whether the cluster has work left that need not wait for real time.
+    var wantsImmediateTick = false
     /// Whether the learner has been told that the clock rests.
     var hasSaidRest = false
     private var hasStarted = false
@@ -136,7 +136,7 @@ package final class InteractiveSession {
     /// The real time after which the frontend must send a tick, if no other event comes.
     package var timeUntilTick: Duration {
         if host.stopsCluster { return Defaults.idleTick }
-        if !hasStarted || isBehind || hasInputToType { return .zero }
+        if !hasStarted || wantsImmediateTick || hasInputToType { return .zero }
         if labSession.hasClientBridge { return Session.Defaults.bridgePoll }
         return command == nil || pacer.isResting ? Defaults.idleTick : Defaults.commandTick
     }
@@ -144,11 +144,11 @@ package final class InteractiveSession {
     /// Whether the expected line is the answer to a question of Kubarium's.
     package var isAsking: Bool { host.question != nil }
 
-    package var memory: Memory {
+    package var stateKeptAcrossUndo: StateKeptAcrossUndo {
         let pasted = waitingInputs[front.name, default: []].compactMap {
             if case .line(let line) = $0.input { line } else { nil }
         }
-        return Memory(history: history, pasted: pasted)
+        return StateKeptAcrossUndo(history: history, pasted: pasted)
     }
 
     /// Returns the completions of the word at `cursor`, which counts bytes of `line`. Changes nothing.
@@ -162,7 +162,8 @@ package final class InteractiveSession {
     func expectation(at terminal: SessionTerminal) -> Expectation {
         if terminal === front, let expectation = host.expectation { return expectation }
         guard terminal.isWaiting, waitingInputs[terminal.name, default: []].isEmpty else {
-            return .commandEnd(skipsWait: terminal === front && command?.offer.takesEnter == true)
+            return .commandRunning(
+                skipsWait: terminal === front && command?.offer.takesEnter == true)
         }
         return .line(prompt: terminal.prompt ?? "", isSecret: !terminal.isEchoOn)
     }
@@ -176,12 +177,14 @@ package final class InteractiveSession {
         case .typedAhead(let isEmptyLine): noteTypedAhead(isEmptyLine: isEmptyLine)
         case .resize(let size): host.resize(size)
         case .page(let message): PageRequest(message).map(receive)
-        case .edited(let result): host.finishOwnEditor(result)
+        case .edited(let result):
+            host.finishOwnEditor(result)
+            command?.hasNewInput = true
         case .resumed(let rewind, let memory):
             history = memory.history
             waitingInputs = [front.name: memory.pasted.map { WaitingInput(input: .line($0)) }]
             labSession.complete(rewind)
-            startOver()
+            resetForNewCluster()
         case .closed:
             host.closeFullScreen()
             exitCode = 0
@@ -197,33 +200,33 @@ package final class InteractiveSession {
             host.show(.own(labSession.open(lab)))
         }
         if settings.showsTask { labSession.showTask() }
-        startOver()
+        resetForNewCluster()
     }
 
     /// Does everything that is due. Each part can open a question, an editor or the pager.
     private func work() {
-        followSession()
-        while !host.isHeld, !waitingRequests.isEmpty {
+        resetIfClusterReplaced()
+        while !host.hasModalOpen, !waitingRequests.isEmpty {
             serve(waitingRequests.removeFirst())
-            followSession()
+            resetIfClusterReplaced()
         }
         if !host.stopsCluster { serveClients() }
-        if !host.isHeld { typeWaitingInputs() }
+        if !host.hasModalOpen { typeWaitingInputs() }
         if !host.stopsCluster { runCluster() }
-        if !host.isHeld { finishCommands() }
-        if !host.isHeld { announce() }
+        if !host.hasModalOpen { finishCommands() }
+        if !host.hasModalOpen { announce() }
         publish()
     }
 
-    /// Starts over if `undo`, `reset` or another lab has replaced the cluster.
-    func followSession() {
-        if generation != labSession.generation { startOver() }
+    /// Forgets the old terminals if `undo`, `reset` or another lab has replaced the cluster.
+    func resetIfClusterReplaced() {
+        if generation != labSession.generation { resetForNewCluster() }
     }
 
-    private func startOver() {
+    private func resetForNewCluster() {
         generation = labSession.generation
         endCommand()
-        followFront()
+        moveKeyboardToFront()
         isPromptDue = true
         page?.startOver()
         for (terminal, line) in host.isSeat ? labSession.notesOnRunningCommands : [] {
@@ -235,23 +238,23 @@ package final class InteractiveSession {
     /// Has the lab judge each command that has finished, and moves the keyboard if that is due.
     private func finishCommands() {
         if host.isSeat { finishSideCommands() }
-        guard !host.isHeld, front.isWaiting || front.hasEnded else { return }
+        guard !host.hasModalOpen, front.isWaiting || front.hasEnded else { return }
         endCommand()
         if host.showPagedOutput(mayOpenPager: true) { return }
         if labSession.isDue(at: front) { isPromptDue = true }
         labSession.finished(at: front.name)
-        guard generation == labSession.generation else { return startOver() }
+        guard generation == labSession.generation else { return resetForNewCluster() }
         if front.hasEnded {
             if front.name.isEmpty { return exitCode = front.lastStatus }
             if session.control.front == front.name { session.control.front = "" }
         }
         // `terminal NAME` has just been typed, or this terminal's shell has ended.
-        if front.name != session.control.front { followFront() }
+        if front.name != session.control.front { moveKeyboardToFront() }
     }
 
     /// Gives the keyboard, with the rest of a paste, to the terminal that the cluster's session has in front.
-    private func followFront() {
-        host.followFront()
+    private func moveKeyboardToFront() {
+        host.updatePanes()
         let pasted = waitingInputs.removeValue(forKey: front.name) ?? []
         front = session.terminal(session.control.front)
         waitingInputs[front.name, default: []] += pasted
@@ -263,7 +266,7 @@ package final class InteractiveSession {
             lastAnnouncement.duration(to: clock()) > .seconds(1)
         else { return }
         lastAnnouncement = clock()
-        defer { followSession() }
+        defer { resetIfClusterReplaced() }
         if labSession.isExamOverdue { return labSession.closeExam() }
         if let warning = labSession.takeExamWarning() { labSession.say(warning) }
         if page != nil { labSession.reviewGoals() }

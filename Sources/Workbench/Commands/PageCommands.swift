@@ -2,6 +2,7 @@ import API
 package import ArgumentParser
 import Encoding
 import Labs
+import PageBridge
 import Tutor
 
 /// `kubarium seat`: a learner's session, whose only keyboard and screen is a page. A class's server starts it.
@@ -17,6 +18,13 @@ struct SeatCommand: ParsableCommand {
     @OptionGroup var language: LanguageOptions
 
     func run() throws {
+        do { try runSession() } catch let failure as Failure {
+            SeatFrontend.write("kubarium: \(failure.message)\n")
+            throw ExitCode(failure.code)
+        }
+    }
+
+    private func runSession() throws {
         let found = try lab.map(language.lab)
         try MainActor.assumeIsolated {
             try SessionRunner(

@@ -42,8 +42,6 @@ package enum KeyboardSignals {
         body()
     }
 
-    package static var hasSuspension: Bool { suspension.load(ordering: .relaxed) }
-
     package static func takeSuspension() -> Bool { suspension.exchange(false, ordering: .relaxed) }
 
     /// Whether SIGHUP or SIGTERM has come during `lending`.

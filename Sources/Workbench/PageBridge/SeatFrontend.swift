@@ -38,12 +38,14 @@ package final class SeatFrontend: Frontend {
         for case .page(let message) in outputs { link.send(message) }
     }
 
-    package func takeInterrupt() -> Bool {
+    package func takeInterrupt(at terminal: String) -> Bool {
         // The session asks after each job of the cluster, which is too often for a system call.
         guard lastLook.duration(to: .now) > .milliseconds(10) else { return false }
         lastLook = .now
         while let message = link.receive() { backlog.append(message) }
-        let index = backlog.firstIndex { FromPage(of: $0) == .interrupt }
+        let index = backlog.firstIndex {
+            FromPage(of: $0) == .interrupt && $0["value"]["terminal"].string == terminal
+        }
         return index.map { backlog.remove(at: $0) } != nil
     }
 

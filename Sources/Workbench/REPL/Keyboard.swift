@@ -47,8 +47,8 @@ final class Keyboard {
             switch expectation {
             case .ownEditor, .ended: .usual
             case .keys: .raw
-            case .commandEnd(skipsWait: true): .showingNothing
-            case .commandEnd, .line: .showingOnlyEnter
+            case .commandRunning(skipsWait: true): .showingNothing
+            case .commandRunning, .line: .showingOnlyEnter
             }
         guard exchange(&mode, with: wanted) != wanted else { return }
         var settings = usual

@@ -67,9 +67,9 @@ package final class TerminalFrontend: @preconcurrency Frontend {
             case .keys:
                 let keys = keyboard.readKeys(within: session.timeUntilTick)
                 if keys == [] { tick() } else { send(keys.map { .keys($0) } ?? .closed) }
-            case .commandEnd:
+            case .commandRunning:
                 KeyboardSignals.hearingSuspension {
-                    while case .commandEnd(let skipsWait) = session.expectation {
+                    while case .commandRunning(let skipsWait) = session.expectation {
                         usleep(UInt32(session.timeUntilTick.nanoseconds / 1000))
                         keyboard.eventsDuringCommand(takingEnter: skipsWait).forEach(send)
                         tick()
@@ -107,9 +107,7 @@ package final class TerminalFrontend: @preconcurrency Frontend {
         if !isHidden { editor.showAbove(outputs.flatMap(\.bytes), hasMessage: hasMessage) }
     }
 
-    package func takeInterrupt() -> Bool {
-        KeyboardSignals.hasInterrupt && KeyboardSignals.takeInterrupt()
-    }
+    package func takeInterrupt(at terminal: String) -> Bool { KeyboardSignals.takeInterrupt() }
 
     package func returnToSnapshot(for rewind: Rewind) {
         editor.abandonLine()

@@ -71,7 +71,11 @@ struct BothDrawingsTests {
                 text.split { !$0.isLetter && !$0.isNumber && $0 != "-" }.map(String.init))
             let figures = try JSONParser.parse(console.type("draw \(scene) --json").joined())
             #expect(!drawn.isEmpty, "\(scene)")
-            #expect(drawn.filter { !words.contains(Self.name(of: $0)) } == [], "\(scene): \(text)")
+            // The board shortens the name of a pod to `web-…-xh2zp`.
+            let missing = drawn.map(Self.name).filter {
+                words.isDisjoint(with: [$0, String($0.suffix(6))])
+            }
+            #expect(missing.isEmpty, "\(scene): \(text)")
             #expect(Self.objects(in: figures).filter { !drawn.contains($0) } == [], "\(scene)")
         }
     }

@@ -76,6 +76,8 @@ extension Builtins {
             }
             line.characters.append((byte, false))
             if let limit, line.characters.count >= limit {
+                // A real terminal returns at this key. Here the learner has also pressed Enter, which must answer nothing else.
+                (io.input as? TerminalSource)?.discardRestOfLine()
                 line.isComplete = true
                 return line
             }

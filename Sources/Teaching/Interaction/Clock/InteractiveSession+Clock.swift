@@ -8,7 +8,7 @@ struct RunningCommand {
     let start: SimulatedInstant
     var offer: WaitOffer
     var jumpBar: JumpBar?
-    /// Whether the command has just started or received a signal. It then runs briefly even if the page has paused the clock.
+    /// Whether the command has just started, or has received input. It then runs briefly even if the page has paused the clock.
     var hasNewInput = true
     /// Whether the learner has been told that a typed line must wait for this command.
     var hasAdvised = false
@@ -39,11 +39,16 @@ extension InteractiveSession {
         // Real time counts from now if the cluster is ahead of it, as after `skip`, or has stood still for a hunt.
         let now = session.simulation.now
         if session.takeHasHunted() || !followsWall || now > pacer.now { pacer.restart(at: now) }
-        isBehind = false
-        if !front.isWaiting, !front.hasEnded {
-            runCommand()
-        } else if followsWall {
-            followWall(to: max(pacer.now, session.control.skipsUntil ?? now)) { false }
+        wantsImmediateTick = false
+        host.allowingEditors {
+            if !front.isWaiting, !front.hasEnded {
+                runCommand()
+            } else if followsWall {
+                followWall(to: max(pacer.now, session.control.skipsUntil ?? now)) { false }
+            }
+            // Finish the instant here, because a program may start an editor in it.
+            let simulation = session.simulation
+            simulation.advance(to: simulation.now) { simulation.isTimeHeld }
         }
         let rests =
             pacer.isResting && !labSession.isOnRealCluster && pacer.speed > 0
@@ -60,8 +65,6 @@ extension InteractiveSession {
         defer { self.command = command }
         command.offer.update(at: simulation.now) { skippableWait }
         let isDone = { [front] in front.isWaiting || front.hasEnded }
-        host.mayOpenEditor = true
-        defer { host.mayOpenEditor = false }
 
         if exchange(&command.hasNewInput, with: false), pacer.speed == 0 {
             simulation.advance(
@@ -86,10 +89,6 @@ extension InteractiveSession {
         } else {
             hurry(to: simulation.now.advanced(by: Defaults.instantStride), until: isDone)
         }
-        // Finish the instant here, because the command may start an editor in it.
-        if !isDone() {
-            simulation.advance(to: simulation.now) { isDone() || simulation.isTimeHeld }
-        }
     }
 
     /// Forgets the command in front, and removes its status line.
@@ -101,7 +100,7 @@ extension InteractiveSession {
     func noteTypedAhead(isEmptyLine: Bool) {
         pacer.wake()
         if !isEmptyLine { command?.offer.withdrawForGood() }
-        guard let command, !command.hasAdvised, !host.isHeld,
+        guard let command, !command.hasAdvised, !host.hasModalOpen,
             command.start.duration(to: session.simulation.now) > Defaults.heldPrompt,
             !isEmptyLine || skippableWait == nil
         else { return }
@@ -121,14 +120,14 @@ extension InteractiveSession {
     /// Runs the cluster towards `instant`, and tells the learner if the cluster cannot keep up with real time.
     private func followWall(to instant: SimulatedInstant, until isDone: () -> Bool) {
         runSlice(to: instant, until: isDone)
-        isBehind = session.simulation.now < instant
+        wantsImmediateTick = session.simulation.now < instant
         if pacer.noteReached(session.simulation.now) { host.say(texts.clockIsSlow) }
     }
 
     /// Runs the cluster towards `instant` without regard to real time.
     private func hurry(to instant: SimulatedInstant, until isDone: () -> Bool) {
         runSlice(to: instant, until: isDone)
-        isBehind = true
+        wantsImmediateTick = true
         pacer.restart(at: session.simulation.now)
     }
 

@@ -7,6 +7,13 @@ package import Userland
 
 /// Opens and closes the editors and the pager, and passes keys to them.
 extension InteractiveHost {
+    /// Runs `body`, which advances the cluster. If an editor opens, the cluster stands still when `body` returns.
+    func allowingEditors(_ body: () -> Void) {
+        mayOpenEditor = true
+        body()
+        mayOpenEditor = false
+    }
+
     package func edit(_ request: EditRequest, then finish: @escaping ([UInt8]?) -> Void) {
         guard mayOpenEditor else { return finish(nil) }
         eraseStatus()

@@ -181,9 +181,9 @@ struct SmallEditor {
     }
 
     /// Moves to the first match after the cursor, or wraps around. Returns false if there is no match.
-    private mutating func find(isBehind: (Position, _ cursor: Position) -> Bool) -> Bool {
+    private mutating func find(isAfter: (Position, _ cursor: Position) -> Bool) -> Bool {
         let places = places
-        guard let place = places.first(where: { isBehind($0, cursor) }) ?? places.first else {
+        guard let place = places.first(where: { isAfter($0, cursor) }) ?? places.first else {
             note = texts.notFound(pattern)
             return false
         }

@@ -17,7 +17,7 @@ final class SessionSnapshots {
 
     private struct Message: Codable {
         let rewind: Rewind
-        let memory: InteractiveSession.Memory
+        let memory: InteractiveSession.StateKeptAcrossUndo
     }
 
     private let labSession: LabSession
@@ -53,7 +53,8 @@ final class SessionSnapshots {
                 && $0.instant <= rewind.instant
         }
         if let latest {
-            snapshots.restore(latest, with: Message(rewind: rewind, memory: interactive.memory))
+            snapshots.restore(
+                latest, with: Message(rewind: rewind, memory: interactive.stateKeptAcrossUndo))
         }
     }
 }

@@ -16,7 +16,18 @@ private struct FigureWriter {
 
     private func tone(_ words: Words) -> Value { .string(words.tone.rawValue) }
 
-    func figures(of shapes: [Shape]) -> Value { .array(shapes.figures.compactMap(value)) }
+    func figures(of shapes: [Shape]) -> Value {
+        .array(
+            shapes.figures.flatMap { figure in
+                figure.words.style == .item
+                    ? figure.items.map { line($0, figure.words) }
+                    : [value(of: figure)].compactMap(\.self)
+            })
+    }
+
+    private func line(_ phrase: Phrase, _ words: Words) -> Value {
+        ["type": "text", "text": text(phrase), "tone": tone(words)]
+    }
 
     private func value(of figure: Figure) -> Value? {
         let words = figure.words
@@ -26,8 +37,7 @@ private struct FigureWriter {
                 "type": "chip", "id": .string(figure.shapes[0].thing), "text": text(words.text),
                 "tone": tone(words),
             ]
-        case .line, .item:
-            return ["type": "text", "text": text(.list(figure.items)), "tone": tone(words)]
+        case .line: return line(words.text, words)
         case .entry: return ["type": "entry", "title": text(words.text), "text": text(words.value)]
         case .arrow: return ["type": "arrow", "label": text(words.text), "tone": tone(words)]
         case .link:
@@ -69,7 +79,7 @@ private struct FigureWriter {
                 ]
             }
             return ["type": "lanes", "lanes": .array(names.map(text)), "messages": .array(values)]
-        case .hidden, .group, .wire: return nil
+        case .hidden, .group, .wire, .item: return nil
         }
     }
 
