@@ -147,7 +147,7 @@ struct CollectingTests {
         if hasSeedWord { try lesson.write("word\n", to: "hand-ins/" + HandInFile.seedWord) }
         let settings = lesson.settings
         func add(_ proof: HomeProof, to collector: inout HandInCollector) throws -> String {
-            let reply = try settings.ask(
+            let reply = try settings.askJudge(
                 .handIn(
                     Array(proof.text.utf8), lab: proof.lab.description, learner: "Ann",
                     seedWord: hasSeedWord ? "word" : nil))

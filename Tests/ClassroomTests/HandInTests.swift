@@ -87,7 +87,7 @@ struct HandInTests {
 
         let next = collector.nextCase()
         let open = try #require(next)
-        let reply = try lesson.settings.ask(
+        let reply = try lesson.settings.askJudge(
             .handIn(open.proof, lab: "7", learner: name, seedWord: nil))
         guard case .score(let score, _) = reply else { throw Refusal("the judge gave no score") }
         #expect(score == Score(points: 15, most: 15, steps: 6))

@@ -378,11 +378,13 @@ struct LabSessionTests {
         }
         let lab = try bench.library.lab("9")
         var handIns = HandInCollection(
-            try HandInFile.all(at: folder.path), labs: [lab])
+            try HandInFile.all(at: folder.path), labs: [lab], label: HandInLabel.init)
         handIns.assignLearners(by: nil, Texts(.english))
         #expect(handIns.all.map(\.lab) == Array(repeating: lab.name, count: files.count))
         let workbench = LabWorkbench(library: bench.library, texts: Texts(.english))
-        let report = Grader(workbench, labs: [lab]).grade(handIns)
+        let report = Grader(workbench, labs: [lab]) { text, judge, fresh in
+            judge.verdict(of: text, in: fresh)
+        }.grade(handIns)
         #expect(report.rows.map(\.verdict.points) == [3, 3, 0])
         #expect(report.rows.map(\.verdict.outcome) == [.passed, .passed, .failed])
         #expect(report.rows.map { $0.copies.map(\.learner) } == [["bob"], ["ann"], []])

@@ -185,5 +185,5 @@ package final class TestLearner {
 
 /// Returns the verdict that `grade` gives a proof, but without forking a process.
 package func verdict(ofProof text: String, in lab: Lab, _ workbench: LabWorkbench) -> Verdict {
-    Judge(lab, workbench).verdict(ofFile: text, reader: Migrator.verdict)
+    Judge(lab, workbench).verdict(ofFile: text, convertAndJudge: Migrator.verdict)
 }

@@ -31,7 +31,8 @@ extension Receipt.Origin {
     package func isKnown(to lab: Lab) -> Bool {
         // Check a drill's version only if the running release made the drill. The version depends
         // on the seed, so there is no list of known versions.
-        let firstChecked = lab.drill == nil ? lab.firstCheckedRelease : RecordingText.currentRelease
+        let firstChecked =
+            lab.drill == nil ? lab.firstReleaseWithKnownVersions : RecordingText.currentRelease
         return release < firstChecked || version == lab.version
             || version.flatMap { lab.knownVersions[$0] } != nil
     }

@@ -20,6 +20,7 @@ package struct Grader {
     private let workbench: LabWorkbench
     private let labs: [Lab]
     private let options: Options
+    private let convertAndJudge: Judge.Conversion
     private var texts: Texts { workbench.texts }
 
     package struct Options: Sendable {
@@ -35,15 +36,18 @@ package struct Grader {
         package var jobs: Int?
         /// The processor time that one hand-in may take.
         package var secondsPerFile = Judge.secondsPerFile
-        package var reader: Judge.Reader = { $1.verdict(of: $0, in: $2) }
 
         package init() {}
     }
 
-    package init(_ workbench: LabWorkbench, labs: [Lab], options: Options = Options()) {
+    package init(
+        _ workbench: LabWorkbench, labs: [Lab], options: Options = Options(),
+        convertAndJudge: @escaping Judge.Conversion
+    ) {
         self.workbench = workbench
         self.labs = labs
         self.options = options
+        self.convertAndJudge = convertAndJudge
     }
 
     /// - Parameter onProgress: Gets the number of hand-ins that have been judged.
@@ -111,7 +115,8 @@ package struct Grader {
             return judge.refused(texts.isNoProof(lab))
         case .success(let text):
             return judge.verdict(
-                ofFile: text, in: handIn.seed == nil ? fresh : nil, reader: options.reader)
+                ofFile: text, in: handIn.seed == nil ? fresh : nil,
+                convertAndJudge: convertAndJudge)
         }
     }
 

@@ -25,7 +25,8 @@ extension Judge {
     ///
     /// - Parameter keepsScreen: Whether the replay also captures the text for `submit N FILE.txt`.
     package static func ofProofs(
-        _ library: LabLibrary?, _ texts: Texts, keepsScreen: Bool = false, reader: @escaping Reader
+        _ library: LabLibrary?, _ texts: Texts, keepsScreen: Bool = false,
+        convertAndJudge: @escaping Conversion
     )
         -> HandIn.Judge
     {
@@ -33,22 +34,25 @@ extension Judge {
         return { text, lab in
             var judge = Judge(lab, workbench)
             if keepsScreen { judge.screenReplay = ConsoleTextFile.replay }
-            return judge.isolatedVerdict(of: text, seconds: 20 * secondsPerFile, reader: reader)
+            return judge.isolatedVerdict(
+                of: text, seconds: 20 * secondsPerFile, convertAndJudge: convertAndJudge)
         }
     }
 
     /// Judges `text` in a forked process with limited processor time. If this process has several
     /// threads and so cannot fork, it judges `text` itself, without limits.
-    package func isolatedVerdict(of text: String, seconds: Int, reader: Reader) -> Verdict {
+    package func isolatedVerdict(of text: String, seconds: Int, convertAndJudge: Conversion)
+        -> Verdict
+    {
         if text.utf8.count > HandInText.mostBytes {
             return unreadable(texts.refused(.large(bytes: text.utf8.count)))
         }
         guard ForkPool.canFork else {
-            return SimulationScope.run { verdict(ofFile: text, reader: reader) }
+            return SimulationScope.run { verdict(ofFile: text, convertAndJudge: convertAndJudge) }
         }
         var result = unreadable(texts.crashed(0))
         judgeInProcesses(count: 1, seconds: seconds * timeFactor(for: text), width: 1) { _ in
-            verdict(ofFile: text, reader: reader)
+            verdict(ofFile: text, convertAndJudge: convertAndJudge)
         } finished: { _, verdict in
             result = verdict
         }
@@ -58,12 +62,14 @@ extension Judge {
     /// Judges `text`, which may also be a file of `submit` with a readable copy above the proof. Edits
     /// in that copy are reported.
     package func verdict(
-        ofFile text: String, in fresh: LabWorkbench.FreshSession? = nil, reader: Reader
+        ofFile text: String, in fresh: LabWorkbench.FreshSession? = nil, convertAndJudge: Conversion
     ) -> Verdict {
-        guard let proof = ConsoleTextFile.proof(in: text) else { return reader(text, self, fresh) }
+        guard let proof = ConsoleTextFile.proof(in: text) else {
+            return convertAndJudge(text, self, fresh)
+        }
         var judge = self
         judge.screenReplay = ConsoleTextFile.replay
-        var verdict = reader(proof, judge, fresh)
+        var verdict = convertAndJudge(proof, judge, fresh)
         // `limit` holds the lab's total points, and stays nil if the proof was refused.
         let isExact = verdict.isSealed && verdict.unchecked == nil && verdict.limit != nil
         if isExact,

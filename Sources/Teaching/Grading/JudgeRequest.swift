@@ -10,7 +10,7 @@ package enum JudgeRequest: Codable, Sendable {
     case handIn([UInt8], lab: String, learner: String, seedWord: String?)
     /// Judges the ended exams in the state folder.
     case endedExams
-    /// Tries whether the moment with this name is a usable exercise.
+    /// Checks whether the moment with this name is a usable exercise.
     case moment(String)
     /// Replays a step, counted from 0, of an attempt in the state folder.
     case replay(lab: String, step: Int)

@@ -43,9 +43,11 @@ extension Judge {
     private func replay(_ recording: SessionRecording, in fresh: LabWorkbench.FreshSession?)
         throws(ClusterError) -> (core: TutorCore, screen: ReplayedScreen?)
     {
-        if let shown = try? screenReplay?(recording, lab, workbench, fresh) {
-            return (shown.core, shown.screen)
-        }
+        do {
+            if let shown = try screenReplay?(recording, lab, workbench, fresh) {
+                return (shown.core, shown.screen)
+            }
+        } catch { throw ClusterError("\(error)") }
         let core = try TutorCore(workbench, for: recording, fresh: fresh, known: lab)
         core.replay(recording.entries)
         return (core, nil)
@@ -102,8 +104,9 @@ extension Judge {
     /// Judges work whose time is over, as in an exam. The learner may not have typed a last `check`,
     /// so this method adds one to the session `core`, which has replayed the work.
     ///
-    /// - Returns: The proof that ends with this `check`, and the verdict that `verdict(of:)` gives that proof.
-    package func close(_ core: TutorCore) -> (proof: String, verdict: Verdict) {
+    /// - Returns: The proof that ends with this `check`, and the score of `core`. The proof is not
+    ///   replayed, and the verdict lacks what `verdict(of:)` reads from a text, such as the release and copy marks.
+    package func checkAndScore(_ core: TutorCore) -> (proof: String, verdict: Verdict) {
         let word = core.isBlind ? ClosingEntry.check.rawValue : PromptWord.check.rawValue
         _ = core.receive(.word(word), at: "")
         let proof = core.proof.rendered

@@ -20,7 +20,7 @@ package import Tutor
 /// The judge reports facts. Whether an unsealed proof or a console text deserves trust is the grader's decision.
 package struct Judge {
     /// A function that converts a handed-in `text` if necessary, and returns the verdict of `judge` on it.
-    package typealias Reader =
+    package typealias Conversion =
         @Sendable (_ text: String, _ judge: Judge, _ fresh: LabWorkbench.FreshSession?) -> Verdict
     /// A function that replays a recording, and captures the terminal's output.
     package typealias ScreenReplay =
@@ -77,7 +77,7 @@ package struct Judge {
         } else {
             verdict = refused(texts.headDeparts, line: work.lastLine)
         }
-        verdict.note(work)
+        verdict.recordOrigin(of: work)
         return verdict
     }
 

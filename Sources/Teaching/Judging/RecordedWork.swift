@@ -13,7 +13,7 @@ package struct RecordedWork {
     /// list, or if the checksum is wrong.
     let seal: Seal?
     let release: Int
-    /// The name of the proof's lab, if that is not the lab by which the proof is to be judged.
+    /// The lab that the proof names, if it differs from `lab`.
     package let otherLab: String?
     /// Details of the work that would show that another hand-in is a copy of it. See `CopyFinder`.
     let marks: [CopyMark]
@@ -48,7 +48,7 @@ package struct RecordedWork {
 
 extension Verdict {
     /// Records the release of `work`, and the details that would reveal a copy of it.
-    package mutating func note(_ work: RecordedWork) {
+    package mutating func recordOrigin(of work: RecordedWork) {
         release = (receipts.compactMap(\.carriedFrom?.release) + [work.release]).min()
         marks = work.marks
     }

@@ -6,6 +6,12 @@ package import UserFiles
 package struct Migrator: StoredFormats {
     package init() {}
 
+    package var firstReleaseWithKnownVersions: Int { 5 }
+
+    package func predatesSeals(_ text: String) -> Bool {
+        EarlierSession(text)?.release.hasSeals == false
+    }
+
     package func recording(_ text: String) throws(RecordingText.SyntaxError) -> SessionRecording {
         guard let earlier = EarlierSession(text) else { return try RecordingText.parse(text) }
         return try earlier.migrated()
@@ -16,7 +22,12 @@ package struct Migrator: StoredFormats {
 
     package func examRecord(_ json: [UInt8]) -> [UInt8] { ExamRecord.completed(json) }
 
-    package func openAttemptFiles(in state: PrivateFolder) -> [String: [String: Reader]] {
-        SessionsFolder(in: state).open()
+    package func attemptFiles(in state: PrivateFolder) -> [String: [String: Reader]] {
+        SessionsFolder(in: state).attemptFiles
+    }
+
+    package func protectAttemptFiles(in state: PrivateFolder) -> [String] {
+        SessionsFolder(in: state).protect()
+        return [SessionsFolder.name]
     }
 }

@@ -12,7 +12,7 @@ import UserFiles
 /// Gives the `Judge` each task of an exam in the state in which the learner left it, and saves the results.
 ///
 /// ```
-/// each attempt that no other continues ──▶ replay ──▶ Judge.close ──▶ one more proof, unless one is better
+/// each attempt that no other continues ──▶ replay ──▶ Judge.checkAndScore ──▶ one more proof, unless one is better
 ///                                                                     the best proof's points ──▶ the progress
 /// ```
 /// A task has several attempts to judge if the learner opened it in several terminals.
@@ -175,7 +175,7 @@ package struct ExamCloser {
     {
         let replay = try restore(attempt, lab, workbench)
         defer { replay.session.shutDown() }
-        let (proof, verdict) = Judge(lab, workbench).close(replay)
+        let (proof, verdict) = Judge(lab, workbench).checkAndScore(replay)
         return Attempts.Judgement(proof: proof, points: verdict.points, book: replay.progress.book)
     }
 

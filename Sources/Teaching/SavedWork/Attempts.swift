@@ -56,7 +56,7 @@ package struct Attempts: Sendable {
         package var recording: SessionRecording
         /// The release that has saved the attempt.
         package var release: Int
-        /// The stored text of the attempt, if the text has no `Seal` that lists the finished steps.
+        /// The stored text of the attempt, if its release wrote no `Seal` that lists the finished steps.
         /// The judge then derives the finished steps from this text.
         package var unsealedText: String?
         package var mirror: Mirror.Memory?
@@ -94,7 +94,7 @@ package struct Attempts: Sendable {
     }
 
     private let name: String
-    private let store: ProgressStore
+    let store: ProgressStore
     let folder: PrivateFolder
     /// Read-only files that count as if they were in `folder`, by name.
     private let furtherFiles: [String: StoredFormats.Reader]
@@ -107,7 +107,7 @@ package struct Attempts: Sendable {
         self.name = name
         self.store = store
         folder = store.folder.folder("attempts").folder(name)
-        furtherFiles = store.formats.openAttemptFiles(in: store.folder)[name] ?? [:]
+        furtherFiles = store.formats.attemptFiles(in: store.folder)[name] ?? [:]
     }
 
     private var fileNames: [String] { folder.names + furtherFiles.keys.sorted() }
@@ -151,7 +151,7 @@ package struct Attempts: Sendable {
             return Kept(
                 recording: try store.formats.recording(text),
                 release: RecordingText.release(of: text) ?? RecordingText.currentRelease,
-                unsealedText: RecordingText.hasSealLines(text) ? nil : text,
+                unsealedText: store.formats.predatesSeals(text) ? text : nil,
                 mirror: try? JSONDecoder().decode(Mirror.Memory.self, from: Data(parts[1])),
                 hasLearnersSeed: summary.hasLearnersSeed,
                 seal: Seal(in: text),

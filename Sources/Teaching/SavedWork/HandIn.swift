@@ -137,8 +137,8 @@ extension Attempts {
             if !isBelieved, loss == nil {
                 loss = HandIn.Loss(
                     claimed: candidate.claimed ?? 0, reason: verdict.reason ?? "",
-                    remedy: RecordingText.hasSealLines(text)
-                        ? nil : "kubarium run \(lab.label) --attempt \(candidate.attempt)")
+                    remedy: store.formats.predatesSeals(text)
+                        ? "kubarium run \(lab.label) --attempt \(candidate.attempt)" : nil)
             }
             let steps = verdict.points == candidate.claimed ? candidate.steps : nil
             var handIn = HandIn(text, lab, seed, verdict, steps: steps)

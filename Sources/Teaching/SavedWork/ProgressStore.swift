@@ -22,7 +22,7 @@ package struct ProgressStore: Sendable {
     private static let progressFile = "progress.json"
     private static let nameFile = "name"
     /// The entries that Kubarium makes in the folder.
-    package static let ownNames: Set<String> = [
+    private static let ownNames: Set<String> = [
         progressFile, "progress.json.damaged", "history", "attempts", "practice.json", "courses",
         nameFile, enrolmentsFile, "class.json.damaged",
     ]
@@ -47,8 +47,7 @@ package struct ProgressStore: Sendable {
     /// Reads the learner's progress. If the file is damaged, it is renamed, and `warning` tells the
     /// learner the new name.
     package func load() -> (book: ProgressBook, warning: String?) {
-        folder.protect(names: Self.ownNames)
-        _ = formats.openAttemptFiles(in: folder)
+        folder.protect(names: Self.ownNames.union(formats.protectAttemptFiles(in: folder)))
         guard let bytes = try? folder.read(Self.progressFile) else { return (ProgressBook(), nil) }
         do { return (try ProgressBook(parsing: TextFile.lossyText(bytes)), nil) } catch {
             let aside = try? setAside(Self.progressFile, holding: bytes)
@@ -140,7 +139,7 @@ package struct ProgressStore: Sendable {
     /// The sorted names of the labs that may have a saved proof.
     package var attemptedLabs: [String] {
         let names = folder.folder("attempts").names + (spare?.names ?? [])
-        return Set(names).union(formats.openAttemptFiles(in: folder).keys).sorted()
+        return Set(names).union(formats.attemptFiles(in: folder).keys).sorted()
     }
 
     package func write(_ text: String, to name: String) throws(Failure) {

@@ -19,12 +19,15 @@ extension ClassSettings {
         let seat = seatFolder(of: learner)
         // The learner's session may have done it meanwhile.
         guard seat.awaitsJudge(at: now) else { return nil }
-        let reply = try? ask(.endedExams, about: learner)
+        let reply = try? askJudge(.endedExams, inFolderOf: learner)
         guard seat.awaitsJudge(at: now) else { return nil }
         let reason =
-            if case .problems(let lines) = reply { lines.joined(separator: "\n") } else { "" }
+            if case .problems(let lines) = reply { Phrase(lines.joined(separator: "\n")) } else {
+                Phrase(
+                    "`kubarium judge` has ended without a reply.", "`kubarium judge` 已结束，但没有给出答复。")
+            }
         return Phrase(
-            "Not all tasks of \(learner)'s exam could be judged; the class tries again before it grades. \(reason)",
-            "\(learner) 的考试有题目无法评分；课堂会在评分之前重试。\(reason)")
+            "Not all tasks of \(learner)'s exam could be judged; the class tries again before it grades. ",
+            "\(learner) 的考试有题目无法评分；课堂会在评分之前重试。") + reason
     }
 }

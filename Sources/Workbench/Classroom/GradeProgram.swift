@@ -43,7 +43,8 @@ extension ClassSettings {
     ///
     /// - Returns: Nil if the command gives no reply, as for an unknown lab.
     /// - Throws: If the command does not start.
-    func ask(_ request: JudgeRequest, about learner: String? = nil) throws -> JudgeReply? {
+    func askJudge(_ request: JudgeRequest, inFolderOf learner: String? = nil) throws -> JudgeReply?
+    {
         let output = try output(
             of: command("judge"), state: learner.map { path("learners/" + $0) },
             input: JSONEncoder().encode(request))

@@ -61,7 +61,7 @@ struct MomentMaker {
                 "无法把这个时刻保存到 \(course.path)：\(error)。")
         }
         let whole = Moment.courseFolder + "." + name
-        let reply = try? settings.ask(.moment(whole))
+        let reply = try? settings.askJudge(.moment(whole))
         guard case .problems([]) = reply else {
             course.folder("labs").folder(name).removeWhole()
             if case .problems(let lines) = reply { throw Refusal(lines.joined(separator: " ")) }

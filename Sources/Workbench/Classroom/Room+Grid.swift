@@ -32,7 +32,7 @@ extension Room {
         }
         let question = JudgeRequest.replay(lab: lab.name, step: step)
         DispatchQueue.global().asyncWithFuture(eventLoop: loop) { [settings] in
-            try? settings.ask(question, about: name)
+            try? settings.askJudge(question, inFolderOf: name)
         }.assumeIsolated().whenSuccess { [self] reply in
             isReplaying = false
             guard case .replay(let json) = reply,

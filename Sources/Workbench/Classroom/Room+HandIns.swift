@@ -33,7 +33,7 @@ extension Room {
         let request = JudgeRequest.handIn(
             next.proof, lab: lab.description, learner: name, seedWord: record.seedWord)
         DispatchQueue.global().asyncWithFuture(eventLoop: loop) { [settings] in
-            try settings.ask(request)
+            try settings.askJudge(request)
         }.assumeIsolated().whenComplete { [self] result in
             isJudging = false
             switch result {
@@ -114,7 +114,7 @@ extension Room {
             Array(proof.text.utf8), lab: proof.lab.description, learner: name,
             seedWord: record.seedWord)
         background.asyncWithFuture(eventLoop: loop) { [settings] in
-            try settings.ask(request)
+            try settings.askJudge(request)
         }.assumeIsolated().whenComplete { [self] result in
             let notice: Phrase
             switch result {

@@ -121,7 +121,7 @@ struct GradeCommand: ParsableCommand {
 
         var (labs, faulty) = knownLabs(in: library, choice)
         let isOfClass = storedWord != nil || ClassFiles.areHandIns(folder)
-        var handIns = HandInCollection(
+        let handIns = HandInCollection(
             files, labs: labs, choice: choice, faulty: faulty, isOfClass: isOfClass,
             label: { [labs] in Migrator.label(of: $0, among: labs) })
         let expected = list.map { Array($0.seeds.keys) } ?? emptyFolders
@@ -130,51 +130,55 @@ struct GradeCommand: ParsableCommand {
             throw Failure(texts.noFile(of: exam, among: handIns.exams))
         }
         labs += drills(of: handIns, besides: labs, in: library)
-        handIns.assignLearners(by: list, texts)
-        for argument in accept {
-            do { try handIns.accept(belowFolder(argument), by: list, texts) } catch {
+        var workbench = LabWorkbench(library: library, texts: texts)
+        workbench.trust = anyVersion ? .all : confirmedOnly ? .nothing : .knownVersions
+        var options = Grader.Options()
+        options.expectedLearners = expected
+        options.takesOnlyProofs = proofsOnly
+        options.jobs = jobs ?? ProcessInfo.processInfo.activeProcessorCount
+        options.secondsPerFile = seconds
+        let report = try Self.grade(
+            handIns, labs: labs, accepting: accept.map(belowFolder), roster: list, word: word,
+            requiresOneLab: worksheet != nil && choice.isEmpty, workbench, options)
+        try show(report, labs: labs, chosen: choice.labs, of: library, filling: worksheet)
+        if !report.hasPassed { throw ExitCode(1) }
+    }
+
+    /// Finds the learners and seeds of `handIns`, and judges them. `accepted` are the arguments of `--accept`.
+    static func grade(
+        _ handIns: HandInCollection, labs: [Lab], accepting accepted: [String],
+        roster: Roster? = nil,
+        word: LearnerSeed?, requiresOneLab: Bool = false, _ workbench: LabWorkbench,
+        _ options: Grader.Options
+    ) throws(Failure) -> GradeReport {
+        let texts = workbench.texts
+        var handIns = handIns
+        handIns.assignLearners(by: roster, texts)
+        for argument in accepted {
+            do { try handIns.accept(argument, by: roster, texts) } catch {
                 throw Failure(error.description)
             }
         }
         // Collect the errors, so that one run reports all missing options.
         var questions: [String] = []
-        if worksheet != nil, choice.isEmpty {
+        if requiresOneLab {
             do { try handIns.requireOneLab(among: labs, texts) } catch {
                 questions.append(error.description)
             }
         }
-        do { try handIns.checkSeeds(word: word, roster: list, labs: labs, texts) } catch {
+        do { try handIns.checkSeeds(word: word, roster: roster, labs: labs, texts) } catch {
             questions.append(error.description)
         }
         guard questions.isEmpty else { throw Failure(questions.joined(separator: "\nkubarium: ")) }
 
-        var options = Grader.Options()
-        options.expectedLearners = expected
-        options.hasClassWord = word != nil
-        options.hasDistinctSeeds = list?.hasDistinctSeeds ?? false
-        let report = grade(handIns, labs: labs, in: library, options)
-        try show(report, labs: labs, chosen: choice.labs, of: library, filling: worksheet)
-        if !report.hasPassed { throw ExitCode(1) }
-    }
-
-    private func grade(
-        _ handIns: HandInCollection, labs: [Lab], in library: LabLibrary, _ options: Grader.Options
-    )
-        -> GradeReport
-    {
-        var workbench = LabWorkbench(library: library, texts: language.texts)
-        workbench.trust = anyVersion ? .all : confirmedOnly ? .nothing : .knownVersions
         var options = options
-        options.takesOnlyProofs = proofsOnly
-        options.jobs = jobs ?? ProcessInfo.processInfo.activeProcessorCount
-        options.secondsPerFile = seconds
-        options.reader = Migrator.verdict
+        options.hasClassWord = word != nil
+        options.hasDistinctSeeds = roster?.hasDistinctSeeds ?? false
         let bar = ProgressBar("grade")
         defer { bar.clear() }
         bar.show(0, of: handIns.all.count)
-        return Grader(workbench, labs: labs, options: options).grade(handIns) {
-            bar.show($0, of: handIns.all.count)
-        }
+        return Grader(workbench, labs: labs, options: options, convertAndJudge: Migrator.verdict)
+            .grade(handIns) { bar.show($0, of: handIns.all.count) }
     }
 
     // MARK: - Labs
@@ -318,7 +322,7 @@ struct GradeCommand: ParsableCommand {
         throws(Failure)
     {
         let (text, notes) = worksheet.table.filled(
-            from: book, labs: library.allLabs().labs.map(\.name), dividing: EarlierFeedback.parts)
+            from: book, labs: library.allLabs().labs.map(\.name), splitter: EarlierFeedback.parts)
         let bytes = Array(((worksheet.needsMark ? "\u{FEFF}" : "") + text).utf8)
         let path = worksheet.copyPath
         var keeper = FileKeeper(cause: "kubarium grade --fill")

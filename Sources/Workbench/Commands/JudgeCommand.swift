@@ -50,20 +50,16 @@ struct JudgeCommand: ParsableCommand {
         let (library, lab) = try language.lab(name)
         var choice = HandInCollection.Choice()
         choice.labs = [lab]
-        var handIns = HandInCollection([file], labs: [lab], choice: choice) {
+        let handIns = HandInCollection([file], labs: [lab], choice: choice) {
             Migrator.label(of: $0, among: [lab])
         }
-        handIns.assignLearners(by: nil, texts)
-        try handIns.accept(file.path, by: nil, texts)
-        try handIns.checkSeeds(
-            word: seedWord.map(LearnerSeed.init), roster: nil, labs: [lab], texts)
         var workbench = LabWorkbench(library: library, texts: texts)
         workbench.trust = .knownVersions
         var options = Grader.Options()
-        options.hasClassWord = seedWord != nil
         options.jobs = 1
-        options.reader = Migrator.verdict
-        let report = Grader(workbench, labs: [lab], options: options).grade(handIns)
+        let report = try GradeCommand.grade(
+            handIns, labs: [lab], accepting: [file.path], word: seedWord.map(LearnerSeed.init),
+            workbench, options)
         return JudgeReply(report.rows[0], texts)
     }
 
@@ -74,7 +70,7 @@ struct JudgeCommand: ParsableCommand {
                 language.library(), state.requiredStore(), now: StateOptions.now()
             )
             .judgeEndedExams().lines
-        } catch { return ["\(error)"] }
+        } catch { return [error.message] }
     }
 
     private func problems(ofMoment name: String) throws -> [String] {
@@ -110,6 +106,6 @@ struct JudgeCommand: ParsableCommand {
         let replay = try AttemptReplay(
             attempts.session(number).recording, of: lab,
             LabWorkbench(library: library, texts: language.texts))
-        return ["attempt": Value(count: number), "turns": replay.turns(inStep: step)]
+        return ["attempt": Value(count: number), "turns": replay.commands(inStep: step)]
     }
 }

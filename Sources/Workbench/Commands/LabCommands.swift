@@ -133,7 +133,7 @@ struct VerifyCommand: ParsableCommand {
         let lab = named.with(seed: seed ?? proofSeed ?? named.seed)
         if seed == nil, lab.seed != named.seed { print(language.texts.usesSeedOfProof(lab.seed)) }
         let verdict = Judge(lab, workbench).isolatedVerdict(
-            of: text, seconds: seconds, reader: Migrator.verdict)
+            of: text, seconds: seconds, convertAndJudge: Migrator.verdict)
         let report = VerifyReport(verdict, of: lab, language.texts, width: WindowSize.tableWidth)
         print(report.text, terminator: "")
         if verdict.outcome != .passed { throw ExitCode(1) }

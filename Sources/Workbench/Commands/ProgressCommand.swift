@@ -102,7 +102,7 @@ struct ProgressCommand: ParsableCommand {
         let library = try? language.library()
         let export = ProgressExport(
             of: store, library: library,
-            judge: Judge.ofProofs(library, language.texts, reader: Migrator.verdict))
+            judge: Judge.ofProofs(library, language.texts, convertAndJudge: Migrator.verdict))
         guard let output else { return print(export.rendered) }
         let old = output.text
         let new = export.rendered + "\n"

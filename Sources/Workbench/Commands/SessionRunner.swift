@@ -198,7 +198,7 @@ struct SessionRunner {
         var environment = SessionEnvironment(
             store: kept.state.store, workspace: try options.openWorkspace(),
             judge: Judge.ofProofs(
-                library, language.texts, keepsScreen: true, reader: Migrator.verdict),
+                library, language.texts, keepsScreen: true, convertAndJudge: Migrator.verdict),
             wallClock: StateOptions.now)
         environment.learner = options.learner
         environment.trash = isInClass ? nil : .standard

@@ -168,7 +168,7 @@ struct SubmitCommand: ParsableCommand {
             from: try state.requiredStore(), LabWorkbench(library: library, texts: texts),
             judge: Judge.ofProofs(
                 library, texts, keepsScreen: path.map(ConsoleTextFile.isWanted) == true,
-                reader: Migrator.verdict))
+                convertAndJudge: Migrator.verdict))
         let outcome: Submission.Outcome
         do { outcome = try submission.run() } catch { throw Failure(error.description, code: 1) }
         if outcome.isWithoutStep {

@@ -35,11 +35,6 @@ extension RecordingText {
         TextFile.lines(withOwnLineEnds(text)).last != "end"
     }
 
-    /// Whether the recording `text` has any line `seal`, with a correct checksum or not.
-    package static func hasSealLines(_ text: String) -> Bool {
-        TextFile.lines(text).contains { $0.hasPrefix(sealMark) }
-    }
-
     /// The seed of the proof that begins with `text`.
     package static func seed(of text: String) -> UInt64? {
         text.prefix(100).firstMatch(of: /[\r\n]seed (\d+)/.matchingSemantics(.unicodeScalar))

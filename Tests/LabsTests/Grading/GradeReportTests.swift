@@ -29,6 +29,13 @@ struct ReceivedHandInTests {
         #expect(name.labNumber == lab)
     }
 
+    @Test("a file in memory has the same size limit as a file on disk")
+    func largeFile() {
+        let count = HandInText.mostBytes + 1
+        let file = HandInFile(Array(repeating: 10, count: count), path: "ann.txt")
+        #expect(throws: HandInText.Refusal.large(bytes: count)) { try file.texts() }
+    }
+
     @Test("the solution that comes with each lab is recognized as the model solution")
     func modelSolutions() throws {
         for lab in try RealLab.names.map({ try RealLab.lab($0) }) {
@@ -245,7 +252,7 @@ struct GradeFormatTests {
             "3\tCy\t=A1\t6,25\t",
         ]
         #expect(
-            table.filled(from: book, labs: []).text == heading
+            table.filled(from: book, labs: [], splitter: { [($0, false)] }).text == heading
                 + filled.map { $0 + "\r\n" }.joined())
     }
 

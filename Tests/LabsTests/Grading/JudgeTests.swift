@@ -86,7 +86,9 @@ struct JudgeTests {
         let file = try #require(learner.best(of: lab))
             .contents(ofFile: "a.txt", learner: nil, learner.workbench)
         func judged(_ text: String) -> Verdict {
-            Judge(lab, learner.workbench).verdict(ofFile: text) { $1.verdict(of: $0, in: $2) }
+            Judge(lab, learner.workbench).verdict(ofFile: text) { text, judge, fresh in
+                judge.verdict(of: text, in: fresh)
+            }
         }
         #expect(judged(file.replacing("\n", with: "\r\n")).outcome == .passed)
         let changed = file.replacing("configmap/two created", with: "configmap/too created")

@@ -63,8 +63,8 @@ struct EarlierSessionTests {
         let step = CarriedStep(name: "create", points: 3, isShown: false, release: release)
         let origin = try #require(
             Receipt(step, at: SimulatedInstant(secondsSinceEpoch: 0)).carriedFrom)
-        var lab = try RealLab.lab("03-downward-env")
-        lab.firstCheckedRelease = Release.firstWithKnownVersions
+        // The lab is used as the library loads it.
+        let lab = try RealLab.lab("03-downward-env")
         #expect(origin.isKnown(to: lab) == (release < 5))
     }
 
@@ -74,9 +74,15 @@ struct EarlierSessionTests {
     func profiles() {
         let heads = ["3", "5\nbegan-in 3", "4", "5", "5\nbegan-in 4"]
         let checked = heads.map {
-            EarlierSession("kubarium-session \($0)\nend\n")?.firstRelease.hasCheckedProfiles
+            EarlierSession("kubarium-session \($0)\nend\n")?.firstRelease.requiresCurrentProfile
         }
         #expect(checked == [false, false, true, true, true])
+    }
+
+    @Test("a session that has lost its seal does not count as work from before seals")
+    func lostSeal() {
+        let heads = (1...RecordingText.currentRelease).map { "kubarium-session \($0)\nend\n" }
+        #expect(heads.filter(Migrator().predatesSeals) == Array(heads.prefix(3)))
     }
 
     @Test("a proof of release 1 belongs to the last lab that `lab N` has opened")

@@ -31,11 +31,11 @@ struct FeedbackCell {
     private let isHTML: Bool
 
     /// - Parameter isHTML: Whether learners see the cell as HTML, as they do in Moodle.
-    init(_ text: String, isHTML: Bool, dividing: TeachersTable.Dividing) {
+    init(_ text: String, isHTML: Bool, splitter: TeachersTable.FeedbackSplitter) {
         original = text
         originalParts = Self.parts(of: text).flatMap { part -> [Part] in
             if part.isReasons { return [part] }
-            return dividing(part.text).map {
+            return splitter(part.text).map {
                 Part(
                     text: $0.isReason ? Self.bracketed($0.text, about: nil) : $0.text.trimmed,
                     isReasons: $0.isReason)

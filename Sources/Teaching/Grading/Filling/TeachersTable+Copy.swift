@@ -36,7 +36,7 @@ extension TeachersTable {
     }
 
     /// A function that divides feedback without brackets into the teacher's words and Kubarium's reasons.
-    package typealias Dividing = (String) -> [(text: String, isReason: Bool)]
+    package typealias FeedbackSplitter = (String) -> [(text: String, isReason: Bool)]
 
     /// Returns a copy of the table with the points and feedback from `book` filled in, and notes
     /// that tell the teacher what was written.
@@ -44,8 +44,7 @@ extension TeachersTable {
     /// - Parameter labs: The names of all labs for which an earlier run may have added a column.
     ///   Reading them is slow, so they are read only if the table has no column for the total.
     package func filled(
-        from book: Gradebook, labs: @autoclosure () -> [String],
-        dividing: Dividing = { [($0, false)] }
+        from book: Gradebook, labs: @autoclosure () -> [String], splitter: FeedbackSplitter
     ) -> (
         text: String, notes: [String]
     ) {
@@ -58,7 +57,7 @@ extension TeachersTable {
             let comment = columns.feedback.map { cells[$0] } ?? ""
             var entry = Entry(
                 cells: cells,
-                feedback: FeedbackCell(comment, isHTML: isFromMoodle, dividing: dividing),
+                feedback: FeedbackCell(comment, isHTML: isFromMoodle, splitter: splitter),
                 earlierMarks: earlierMarks(of: member, layout))
             if let result = book.rows.first(where: { $0.learner == member.label }) {
                 enter(result, of: book, into: &entry, layout)

@@ -42,7 +42,7 @@ package struct HandInCollection {
     /// - Parameter label: Reads the label of a handed-in text.
     package init(
         _ files: [HandInFile], labs: [Lab], choice: Choice = Choice(), faulty: Set<Int> = [],
-        isOfClass: Bool = false, label: (String) -> HandInLabel = HandInLabel.init
+        isOfClass: Bool = false, label: (String) -> HandInLabel
     ) {
         self.isOfClass = isOfClass
         let finder = LabFinder(labs: labs, choice: choice)

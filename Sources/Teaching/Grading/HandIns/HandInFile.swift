@@ -186,6 +186,9 @@ package struct HandInFile: Sendable, Hashable {
 extension HandInFile {
     /// Makes a file that exists only in memory.
     package init(_ bytes: [UInt8], path: String) {
-        self.init(path: path, modified: 0, content: .unpacked(bytes))
+        let isLarge = bytes.count > HandInText.mostBytes
+        self.init(
+            path: path, modified: 0,
+            content: isLarge ? .refused(.large(bytes: bytes.count)) : .unpacked(bytes))
     }
 }

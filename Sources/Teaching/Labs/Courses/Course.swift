@@ -42,6 +42,7 @@ package struct Course: Sendable {
     /// The file that makes a folder a course, and names it.
     package static let headFile = "course.yaml"
     private static let keys = ["name", "title"]
+    /// A key that a course may have. It is accepted and ignored.
     private static let ignoredKey = "stamps"
 
     /// Opens the course in the folder `path`, without reading its labs. If there is no

@@ -20,8 +20,8 @@ package struct Lab: Sendable {
     /// opened.
     package var knownVersions: [LabVersion: Int] = [:]
     /// The first release whose versions of this lab are in `knownVersions`. A step that was finished
-    /// in a release before it is trusted with any version.
-    package var firstCheckedRelease = 0
+    /// in a release before it is trusted with any version. `LabLibrary` sets it with `knownVersions`.
+    package internal(set) var firstReleaseWithKnownVersions = 0
     /// The seed in the lab's file, if `seed` has been replaced by a learner's personal seed;
     /// otherwise nil.
     var replacedSeed: UInt64?

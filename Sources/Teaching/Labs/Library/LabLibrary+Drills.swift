@@ -19,6 +19,7 @@ extension LabLibrary {
         defer { for (key, path) in ignored { onIgnored(key, path) } }
         func drillFile(_ path: String) throws(DrillError) -> DrillFile {
             let written = try self.drillFile(path)
+            // The key `seeds` is accepted and ignored.
             if written.keys.contains("seeds") { ignored.append(("seeds", path)) }
             return written.removing("seeds")
         }

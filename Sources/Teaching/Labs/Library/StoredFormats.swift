@@ -8,6 +8,12 @@ package protocol StoredFormats: Sendable {
     /// Reads a file's content; nil if the file cannot be read.
     typealias Reader = @Sendable () -> [UInt8]?
 
+    /// The first release whose versions of labs are known.
+    var firstReleaseWithKnownVersions: Int { get }
+
+    /// Whether the release that wrote the session or proof `text` had no seals.
+    func predatesSeals(_ text: String) -> Bool
+
     /// Reads a saved session or a proof.
     ///
     /// - Throws: If `text` is damaged, or was written by a newer release of Kubarium.
@@ -24,7 +30,10 @@ package protocol StoredFormats: Sendable {
     /// Returns the stored JSON record of exams, with any missing members added.
     func examRecord(_ json: [UInt8]) -> [UInt8]
 
-    /// Finds the files of attempts that are in `state` but outside its folder `attempts`, and makes them private.
+    /// Finds the files of attempts that are in `state` but outside its folder `attempts`.
     /// The keys are the lab's name, and then the name that the file would have in `attempts`.
-    func openAttemptFiles(in state: PrivateFolder) -> [String: [String: Reader]]
+    func attemptFiles(in state: PrivateFolder) -> [String: [String: Reader]]
+
+    /// Makes those files private. Returns the names of the entries of `state` that hold them.
+    func protectAttemptFiles(in state: PrivateFolder) -> [String]
 }

@@ -66,6 +66,7 @@ extension LabLibrary {
     func withKnownVersions(_ lab: Lab) -> Lab {
         var lab = lab
         let isInstalled = root == home && lab.course == nil && lab.loosePath == nil
+        lab.firstReleaseWithKnownVersions = formats.firstReleaseWithKnownVersions
         lab.knownVersions = VersionLog.totals(of: lab, in: releasedVersions)
         if !isInstalled, let entered = versionLog?.enter(lab) {
             lab.knownVersions.merge(entered) { $1 }

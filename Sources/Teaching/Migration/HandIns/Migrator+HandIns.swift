@@ -24,33 +24,35 @@ extension Migrator {
         return label
     }
 
-    /// The `Judge.Reader` for hand-ins of any release. It converts `text`, and gives `judge` the lab that fits it.
+    /// The `Judge.Conversion` for hand-ins of any release. It converts `text`, and gives `judge` the lab that fits it.
     package static func verdict(
         of text: String, by judge: Judge, in fresh: LabWorkbench.FreshSession? = nil
     ) -> Verdict {
-        var judge = judge
-        judge.lab.firstCheckedRelease = Release.firstWithKnownVersions
         let proof =
             RecordingText.isRecording(text)
             ? text : StampedScreen(text)?.proof(of: judge.lab, in: judge.workbench.library)
         guard let proof else { return verdict(ofScreen: text, by: judge, in: fresh) }
         guard let earlier = EarlierSession(proof),
-            !earlier.release.hasSeals || !earlier.firstRelease.hasCheckedProfiles,
+            !earlier.release.hasSeals || !earlier.firstRelease.requiresCurrentProfile,
             let work = try? RecordedWork(proof: proof, of: judge.lab, judge.workbench),
             work.otherLab == nil
         else { return judge.verdict(of: proof, in: fresh) }
-        func fitted(_ judge: Judge) -> Judge {
+        // A session that began before release 4 ran on a profile that has changed since. Accept
+        // that profile if it has as many nodes as the lab's.
+        func acceptingRecordedProfile(_ judge: Judge) -> Judge {
             var judge = judge
-            if !earlier.firstRelease.hasCheckedProfiles, judge.lab.profile != nil,
+            if !earlier.firstRelease.requiresCurrentProfile, judge.lab.profile != nil,
                 work.recording.profile != nil, work.recording.nodeCount == judge.lab.start.nodeCount
             {
                 judge.lab.profile = work.recording.profile
             }
             return judge
         }
-        if earlier.release.hasSeals { return fitted(judge).verdict(of: proof, in: fresh) }
+        if earlier.release.hasSeals {
+            return acceptingRecordedProfile(judge).verdict(of: proof, in: fresh)
+        }
         var verdict = judge.bestVerdict(byGoalsOf: earlier.release, in: fresh) {
-            fitted($0).verdict(ofUnsealed: work, of: earlier.release, in: $1)
+            acceptingRecordedProfile($0).verdict(ofUnsealed: work, of: earlier.release, in: $1)
         }
         verdict.kind = .proof
         return verdict
@@ -60,9 +62,10 @@ extension Migrator {
         ofScreen stored: String, by judge: Judge, in fresh: LabWorkbench.FreshSession?
     ) -> Verdict {
         let text = EarlierScreen.reworded(stored)
-        guard let migrated = EarlierScreen.migrated(text), let release = Release(2) else {
+        guard let migrated = EarlierScreen.migrated(text) else {
             return judge.verdict(of: text, in: fresh)
         }
+        let release = Release.second
         var verdict = judge.bestVerdict(byGoalsOf: release, in: fresh) { judge, fresh in
             var verdict = judge.verdict(of: migrated, in: fresh)
             verdict.release = release.number

@@ -8,7 +8,7 @@ import Session
 import Simulation
 import Tutor
 
-/// Prepares work of releases 1 to 3, which does not list its finished steps, for the judge.
+/// Replays and scores work of releases 1 to 3.
 extension Judge {
     /// Calls `judging` with a judge whose lab has the goals that it had in `release`.
     ///
@@ -42,7 +42,7 @@ extension Judge {
         ofUnsealed work: RecordedWork, of release: Release, in fresh: LabWorkbench.FreshSession?
     ) -> Verdict {
         if var refusal = refusal(of: work) {
-            refusal.note(work)
+            refusal.recordOrigin(of: work)
             return refusal
         }
         let core: TutorCore
@@ -59,7 +59,7 @@ extension Judge {
         }
         var verdict = scoreReplay(core, at: work.lastLine)
         verdict.note(unchecked: texts.isUnsealed(release))
-        verdict.note(work)
+        verdict.recordOrigin(of: work)
         return verdict
     }
 }

@@ -12,7 +12,7 @@ struct EarlierSession {
 
     /// Returns nil unless an earlier release has written `text`.
     init?(_ text: String) {
-        guard let release = RecordingText.release(of: text).flatMap(Release.init) else {
+        guard let release = RecordingText.release(of: text).flatMap(Release.init(_:)) else {
             return nil
         }
         self.text = text
@@ -36,7 +36,7 @@ struct EarlierSession {
     /// one. A continued session kept the cluster of that first release.
     var firstRelease: Release {
         RecordingText.lines(of: text).first { $0.hasPrefix(Self.beganIn) }
-            .flatMap { Int($0.dropFirst(Self.beganIn.count).trimmedEnd) }.flatMap(Release.init)
+            .flatMap { Int($0.dropFirst(Self.beganIn.count).trimmedEnd) }.flatMap(Release.init(_:))
             ?? release
     }
 

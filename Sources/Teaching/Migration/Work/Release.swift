@@ -8,6 +8,10 @@ struct Release {
     /// The release's number, as in the first line of a saved session or a proof.
     let number: Int
 
+    static let second = Release(number: 2)
+
+    private init(number: Int) { self.number = number }
+
     /// Returns nil unless `number` belongs to a release before the running one.
     init?(_ number: Int) {
         guard (1..<RecordingText.currentRelease).contains(number) else { return nil }
@@ -34,8 +38,5 @@ struct Release {
     var hasSeals: Bool { number >= 4 }
 
     /// Whether the profile of a session must equal today's. Release 4 made the nodes of the Killercoda profiles smaller.
-    var hasCheckedProfiles: Bool { number >= 4 }
-
-    /// The first release whose versions of labs are known.
-    static let firstWithKnownVersions = 5
+    var requiresCurrentProfile: Bool { number >= 4 }
 }

@@ -1,6 +1,5 @@
 import Encoding
 import Labs
-import SavedWork
 import UserFiles
 
 /// The folder `sessions` in the user's state folder, where releases 1 and 2 kept `LAB.session` and
@@ -9,7 +8,7 @@ import UserFiles
 /// Those files count as attempt 0. Kubarium never changes their content, because a learner who
 /// continues such a session begins a new attempt.
 struct SessionsFolder {
-    private static let name = "sessions"
+    static let name = "sessions"
 
     /// The two lines that today's attempt files have before the recorded session: the attempt's
     /// summary, and the state of the workspace. They are put in front of an old file when it is
@@ -20,31 +19,31 @@ struct SessionsFolder {
 
         """
 
-    private let state: PrivateFolder
+    private let folder: PrivateFolder
 
-    init(in state: PrivateFolder) { self.state = state }
+    init(in state: PrivateFolder) { folder = state.folder(Self.name) }
 
-    /// Makes the files private, because releases 1 and 2 left them readable by all users. Returns a reader for
-    /// each file, keyed by the lab's name and then by the name that the file would have in `attempts/LAB`.
-    func open() -> [String: [String: StoredFormats.Reader]] {
-        let folder = state.folder(Self.name)
-        guard state.names.contains(Self.name) else { return [:] }
-        folder.protectAll()
-        state.protect(names: ProgressStore.ownNames.union([Self.name]))
+    /// A reader for each file, keyed by the lab's name and then by the name that the file would
+    /// have in `attempts/LAB`.
+    var attemptFiles: [String: [String: StoredFormats.Reader]] {
         var files: [String: [String: StoredFormats.Reader]] = [:]
         for name in folder.names {
             if name.hasSuffix(".session") {
-                files[name.droppingSuffix(".session"), default: [:]]["0.session"] = {
+                files[name.droppingSuffix(".session"), default: [:]]["0.session"] = { [folder] in
                     (try? folder.read(name)).map {
                         Array((Self.head + TextFile.lossyText($0)).utf8)
                     }
                 }
             } else if name.hasSuffix(".proof") {
-                files[name.droppingSuffix(".proof"), default: [:]]["0-0.proof"] = {
+                files[name.droppingSuffix(".proof"), default: [:]]["0-0.proof"] = { [folder] in
                     try? folder.read(name)
                 }
             }
         }
         return files
     }
+
+    /// Makes the files accessible only to their owner. Releases 1 and 2 left the files readable by
+    /// all users.
+    func protect() { folder.protectAll() }
 }

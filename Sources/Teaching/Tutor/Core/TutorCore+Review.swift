@@ -19,7 +19,7 @@ extension TutorCore {
     package var isBlind: Bool { progress.lab?.refusals[.check] != nil && !isInReview }
 
     /// Returns the reply to `request` if the lab refuses it, or if a review answers it in its own way.
-    func specialAnswer(to request: PromptRequest) -> [TutorEvent]? {
+    func refusalOrReviewReply(to request: PromptRequest) -> [TutorEvent]? {
         guard let lab = progress.lab, let drill = lab.drill else { return nil }
         let asksForHint = request.word == .check && request.arguments == [PromptWord.hint.rawValue]
         let word = asksForHint ? .hint : request.word

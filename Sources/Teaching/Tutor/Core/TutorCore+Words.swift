@@ -28,9 +28,10 @@ extension TutorCore {
     /// needs real files or a new cluster, such as `undo`, returns a ``PromptAction``, which only
     /// the interactive prompt performs.
     package func dispatch(_ request: PromptRequest, hasNews: Bool = false) -> [TutorEvent] {
-        if let answer = specialAnswer(to: request) { return answer }
+        if let answer = refusalOrReviewReply(to: request) { return answer }
         if let refusal = refusalOnRealCluster(of: request) { return .note(refusal) }
         let arguments = request.arguments
+        // Where solutions are refused, `skip` opens the next task.
         let refusesSolution = progress.lab?.refusals[.solution] != nil
         switch (request.word, arguments.first) {
         case (.task, nil), (.lab, nil): return task(in: console)
