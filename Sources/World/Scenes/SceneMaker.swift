@@ -112,9 +112,7 @@ package struct SceneMaker {
                 return try LoopMap(self, subject).scene
             }
             return try LoopMap(self, subject(of: name, orLast: isReconciled)).scene
-        case .pod:
-            let pod = if let pod = usedPod() { pod } else { try namedPod() }
-            return isAboutAccess(pod) ? AccessMap(self, pod).scene : PodMap(self, pod).scene
+        case .pod: return if let pod = usedPod() { podScene(pod) } else { podScene(try namedPod()) }
         case .access:
             let caller = usedPod() ?? (name.object == nil ? lastCaller(in: name.namespace) : nil)
             let pod = if let caller { caller } else { try namedPod() }

@@ -274,6 +274,132 @@ struct SceneTests {
         Self.drawEverything(console)
     }
 
+    @Test("pod and access show variables, mounts and the last call, also after a later write")
+    func feedsAndCall() throws {
+        let console = try console()
+        console.type(
+            "kubectl create cm c $(for n in $(seq 10 21); do echo --from-literal=k$n=x; done)")
+        console.type(
+            PlantedFault.command(
+                "pod p containers: [{name: c, image: nginx, envFrom: [{configMapRef: {name: c}}], "
+                    + "volumeMounts: [{name: v, mountPath: /v}]}], volumes: [{name: v, emptyDir: {}}]"
+            ))
+        console.type("sleep 20; kubectl exec p -- curl -sk https://kubernetes/api")
+        console.type("kubectl create cm later")
+        for scene in ["pod p", "access p"] {
+            let lines = sentences(scene, console)
+            for line in [
+                "configmap/c: k19: k19=x.", "and 2 more.", "emptyDir v: /v.", "GET /api: 403.",
+                "Problem: ca.crt: not used: anybody could have played the server.",
+                "Problem: token: not sent, so the server does not know this pod.",
+            ] { #expect(lines.contains(line), "\(lines)") }
+            let fields = lines.first { $0.hasPrefix("metadata.name: p;") } ?? ""
+            #expect(fields.contains("metadata.namespace: default"), "\(lines)")
+        }
+    }
+
+    @Test("pod shows an idle pod's way to the API server, or says that it has no token")
+    func idlePod() throws {
+        let console = try console()
+        let spec = #"{"spec":{"automountServiceAccountToken":false}}"#
+        console.type(
+            "kubectl run p --image=nginx; kubectl run q --image=nginx --overrides='\(spec)'")
+        console.type("sleep 20")
+        #expect(sentences("pod p", console).last == "has got no request from this pod yet.")
+        #expect(sentences("pod q", console).contains("has no token: the pod does not mount one."))
+    }
+
+    @Test("an arrow in the JSON has its direction and its cargo")
+    func arrowFields() throws {
+        let console = try console()
+        console.type("kubectl run p --image=bitnami/kubectl --command -- sleep 9999; sleep 20")
+        console.type("kubectl exec p -- kubectl get pods")
+        let arrow = try JSONParser.parse(console.type("draw access p --json").joined())
+            .list("figures").first { $0.text("type") == "arrow" }
+        #expect(arrow["isUp"] == false && arrow["cargo"] == "token")
+    }
+
+    @Test("nodes and owners show the pods of the control plane")
+    func controlPlanePods() throws {
+        let console = try console()
+        let name = "kube-scheduler-server4-master"
+        #expect(
+            sentences("owners -n kube-system", console).contains("OK: \(name) on server4-master."))
+        console.type(
+            "sed -i 's/--leader-elect=true/--nosuch/' /etc/kubernetes/manifests/kube-scheduler.yaml; sleep 60"
+        )
+        #expect(sentences("nodes", console).contains { $0.hasPrefix("Problem: \(name) ") })
+        #expect(!sentences("cluster", console).joined().contains(name + " "))
+    }
+
+    @Test("owners leaves out the claims, volumes and Ingresses that its object does not use")
+    func ownersFocus() throws {
+        let console = try console()
+        for line in [
+            "site", "claim data 1Gi", "volume spare 1Mi ReadWriteOnce",
+            "kubectl create ingress door --rule=a/=web:80",
+            "kubectl create ingress stray --rule=b/=nosuch:80",
+        ] { console.type(PlantedFault.command(line)) }
+        for (words, expected) in [
+            ("owners", ["data", "spare", "door", "stray"]), ("owners deploy/web", ["door"]),
+            ("owners pvc/data", ["data"]), ("owners pv/spare", ["spare"]),
+        ] {
+            let text = sentences(words, console).joined()
+            #expect(["data", "spare", "door", "stray"].filter { text.contains($0) } == expected)
+        }
+    }
+
+    @Test("owners counts the Jobs of a CronJob that it does not list")
+    func manyJobs() throws {
+        let console = try console()
+        console.type("kubectl create cronjob c --image=busybox --schedule='* * * * *' -- true")
+        console.type(#"kubectl patch cronjob c -p '{"spec":{"successfulJobsHistoryLimit":9}}'"#)
+        console.type("sleep 480")
+        let lines = sentences("owners", console)
+        #expect(
+            lines.count { $0.hasPrefix("job/c-") } == 6 && lines.contains("and 2 more."), "\(lines)"
+        )
+    }
+
+    @Test("owners compares the available pods with the rollout's limits, also after the rollout")
+    func rolloutLimits() throws {
+        let console = try console()
+        console.type("kubectl create deploy web --image=nginx --replicas=2; sleep 20")
+        console.type(#"kubectl patch deploy web -p '{"spec":{"minReadySeconds":60}}'; sleep 60"#)
+        for (line, pods) in [("kubectl set env deploy web A=1; sleep 30", 3), ("sleep 200", 2)] {
+            console.type(line)
+            let lines = sentences("owners", console)
+            #expect(lines.contains("pods: \(pods); at most 3 = 2 + maxSurge 1."), "\(lines)")
+            #expect(lines.contains("available: 2; at least 2 = 2 - maxUnavailable 0."), "\(lines)")
+        }
+    }
+
+    @Test("packet counts a command's connections also if no Service address is dialled")
+    func spread() throws {
+        let console = try console()
+        console.type("kubectl run web --image=nginx; kubectl run client --image=nginx")
+        console.type("kubectl expose pod web --port=80 --cluster-ip=None; sleep 20")
+        for host in ["web", "$(kubectl get pod web -o jsonpath={.status.podIP})"] {
+            console.type(
+                "kubectl exec client -- sh -c \"for n in 1 2 3; do curl -s \(host); done\"")
+            #expect(
+                sentences("packet", console).suffix(2) == [
+                    "The last 3 connections of this command went to:", "web: 3.",
+                ], "\(host)")
+        }
+    }
+
+    @Test("loop says if the running controller manager does not have the controller")
+    func absentController() throws {
+        let console = try console()
+        console.type("kubectl create deploy web --image=nginx; sleep 20")
+        console.type(
+            "sed -i 's/--controllers=[*]/&,-deployment/' /etc/kubernetes/manifests/kube-controller-manager.yaml; sleep 60"
+        )
+        #expect(
+            sentences("loop deploy/web", console).contains("not in a running controller manager."))
+    }
+
     @Test("versions shows a conflict, also if both writes come from one terminal")
     func versions() throws {
         let console = try console()
@@ -357,8 +483,7 @@ struct SceneTests {
             let sides = scene.list("figures").flatMap { $0.list("boxes") }.filter {
                 $0.text("tone") == "good"
             }
-            let members = sides.flatMap { $0.list("figures") }.compactMap { $0["id"].string }
-            #expect(members == writing.map { "etcd/" + $0 }, "\(fault)")
+            #expect(sides.flatMap { $0.text("id").parts(between: ",") } == writing, "\(fault)")
             if let last = writing.last {
                 let row =
                     sentences("raft", console).first { $0.contains("entry: k\(index) = \(last);") }

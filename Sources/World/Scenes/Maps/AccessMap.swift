@@ -10,9 +10,11 @@ import Simulation
 struct AccessMap {
     private let maker: SceneMaker
     private let pod: Item
+    /// Has the containers' variables and mounts, which only the terminal shows in this scene.
+    private let contents: PodMap
     /// The last attempt of a typed command in the pod.
     private let call: Exchange?
-    /// Whether a later command has changed an object or connected to the pod. The call's result is then hidden.
+    /// Whether a later command has changed an object or connected to the pod. The page then hides the call's result.
     private let isCallOutdated: Bool
     /// The last connection to the pod's address, if no program listened there and nothing has been changed since.
     private let refusal: (exchange: Exchange, dialled: PodNetwork.Endpoint)?
@@ -29,6 +31,7 @@ struct AccessMap {
     private static let authority = Rect(270, 291, 88, 42)
 
     init(_ maker: SceneMaker, _ pod: Item) {
+        contents = PodMap(maker, pod)
         self.maker = maker
         self.pod = pod
         let call = maker.lastCall(from: pod)
@@ -133,9 +136,11 @@ struct AccessMap {
             let band = Shape(
                 .band, id, box, Phrase("container \(name)", "容器 \(name)"),
                 state: isStopped ? .off : .plain, names: [name])
-            return name.isEmpty
-                ? band.written(as: .group(limit: .max))
-                : maker.container(band, named: name, in: pod)
+            guard let container = contents.containers.first(where: { $0.names == [name] }) else {
+                return band.inTerminal(as: .group(limit: .max))
+            }
+            return band.with { $0.terminalWords = container.words }
+                .holding(container.parts.terminalOnly)
         }
         let command = call.map { [Shape.line(maker.typed($0.command))] } ?? []
         let first = ambassador == nil ? name : others.first ?? ""
@@ -152,13 +157,17 @@ struct AccessMap {
             let way = Phrase(
                 "plain HTTP to \(address), without token or certificate: the containers of a pod share one network, and with it localhost",
                 "用普通 HTTP 连接 \(address)，不需要令牌和证书：同一 Pod 的容器共用一个网络，也共用 localhost")
+            let files = Phrase(
+                "has the same three files, and need not read them", "也有同样的三个文件，但不必读取它们")
             inside += [
                 band(
                     "application's container", Rect(20, 38, 148, 332), of: first,
                     isStopped: state == .off
                 )
-                .holding([state == .off ? .pageOnly([card]) : card] + command),
-                Shape(wire: "inwards", inwards, isStopped ? .off : state).written(as: .arrow, way),
+                .holding(
+                    [.pageOnly([card])] + (hasAccount ? [.line(files, .faint)] : []) + command),
+                Shape(wire: "inwards", inwards, isStopped ? .off : state).inTerminal(
+                    as: .arrow, way),
                 Shape(.tag, "plain", Rect(170, 102, 86, 16), Phrase("plain HTTP", "普通 HTTP")),
                 Shape(.tag, "localhost", Rect(170, 118, 86, 16), "localhost", names: ["localhost"]),
             ]
@@ -179,15 +188,23 @@ struct AccessMap {
                 ? ""
                 : Phrase("; the proxy checks the certificate and adds the token", "；代理负责验证证书并加上令牌"))
         let isDistrusted = stage >= .checked && trust.state == .bad
-        return [
-            frame.written(SceneMaker.heading(of: pod)).holding(inside),
+        let outside = [
             Shape(
                 wire: "request's way", toServer,
                 isDistrusted ? .off : stage >= .sent && hasToken ? .good : .plain
             )
-            .written(as: .arrow, way, tone: isDistrusted ? .bad : .plain),
+            .inTerminal(
+                as: .arrow, way, value: hasToken ? "token" : "", tone: isDistrusted ? .bad : .plain),
             server(stage),
         ]
+        return contents.origin.terminalOnly + [
+            frame.inTerminal(SceneMaker.heading(of: pod)).holding(inside)
+        ] + (hasAccount || call != nil ? outside : [.pageOnly(outside)])
+    }
+
+    /// The page shows an outdated call as not yet made. The terminal always describes its result.
+    private var present: [Shape] {
+        isCallOutdated ? [.pageOnly(shapes(.begun))] + shapes(.over).terminalOnly : shapes(.over)
     }
 
     private func credentials(_ stage: Stage) -> [Shape] {
@@ -204,8 +221,8 @@ struct AccessMap {
             let paper = Shape(
                 .paper, name, box, Phrase(name), note: note, state: state, names: [name])
             return [
-                paper.written(
-                    as: .link, Phrase(name), value: hasAccount ? effect : note,
+                paper.inTerminal(
+                    as: .link, Phrase(name), value: effect,
                     tone: isUsed == false ? .bad : nil)
             ]
                 + (hasAccount && isUsed != false ? [Shape(wire: "from \(name)", way, state)] : [])
@@ -239,22 +256,26 @@ struct AccessMap {
                 "ca.crt", Self.authority,
                 isUsed: trust.state == .plain ? nil : trust.state == .good, fromAuthority, proof)
             + paper("token", Self.token, isUsed: isTokenUsed, fromToken, identity)
-        return [.line(Phrase("Files in \(Feed.accountPath):", "\(Feed.accountPath) 中的文件："), .faint)]
-            + files
-            + (hasAccount ? [.link("namespace", paths)] : []) + [
-                Shape(
-                    .diamond, "check", check, trust.label,
-                    state: trust.state == .plain ? .faint : trust.state
-                ).written(as: .hidden),
-                Shape(wire: "certificate's way", fromServer, trust.state),
-                Shape(
-                    wire: "trust", Path(check.top, caller.bottom),
-                    trust.state == .bad ? .off : trust.state,
-                    head: trust.state == .bad ? .none : .arrow),
+        let heading = Phrase("Files in \(Feed.accountPath):", "\(Feed.accountPath) 中的文件：")
+        let none = Phrase("has no token: the pod does not mount one", "没有令牌：这个 Pod 没有挂载令牌")
+        let listing: [Shape] =
+            hasAccount
+            ? [.line(heading, .faint)] + files + [.link("namespace", paths)]
+            : [.line(none, .faint), .pageOnly(files)]
+        return listing + [
+            Shape(
+                .diamond, "check", check, trust.label,
+                state: trust.state == .plain ? .faint : trust.state
+            ).inTerminal(as: .hidden),
+            Shape(wire: "certificate's way", fromServer, trust.state),
+            Shape(
+                wire: "trust", Path(check.top, caller.bottom),
+                trust.state == .bad ? .off : trust.state,
+                head: trust.state == .bad ? .none : .arrow),
 
-                Shape(
-                    .tag, "channel", Rect(550, 116, 164, 18), channel),
-            ]
+            Shape(
+                .tag, "channel", Rect(550, 116, 164, 18), channel),
+        ]
     }
 
     private func server(_ stage: Stage) -> Shape {
@@ -305,7 +326,7 @@ struct AccessMap {
         return Examiner.Component.apiServer.shape(
             .frame, Rect(716, 8, 236, 374), isRunning: maker.cluster.apiServer != nil
         )
-        .written(tone: request?.effect.status ?? 0 >= 400 ? .bad : nil)
+        .inTerminal(tone: request?.effect.status ?? 0 >= 400 ? .bad : nil)
         .holding([.pageOnly(parts + reply)] + (verdicts ?? [.line(silence, .faint)]))
     }
 
@@ -314,10 +335,7 @@ struct AccessMap {
         let client = Rect(570, 14, 130, 30)
         let way = Path(client.bottom, Point(client.centre.x, 70), Point(554, 70))
         let rest = shapes(.begun)
-        let before =
-            rest + [
-                Shape(.terminal, "client", client, Phrase(exchange.program)).written(as: .hidden)
-            ]
+        let before = rest + [Shape(.terminal, "client", client, Phrase(exchange.program))]
         let verdict = [
             Shape(wire: "refused way", way, .bad, head: .cross),
             Shape(
@@ -332,7 +350,8 @@ struct AccessMap {
             flights: [Flight([way], state: .bad, head: .cross).marked(at: nil)], lit: ["client"])
         return Scene(
             kind: .access, title: SceneMaker.title(of: pod),
-            shapes: before + verdict + [.line(caption, .bad)], caption: caption,
+            shapes: [.pageOnly(before + verdict)] + present.terminalOnly + [.line(caption, .bad)],
+            caption: caption,
             film: Film("access \(exchange.run)", maker.typed(exchange.command), [hop]), atRest: rest
         )
     }
@@ -364,7 +383,7 @@ struct AccessMap {
         let current = isCallOutdated ? nil : call
         return Scene(
             kind: .access, title: SceneMaker.title(of: pod),
-            shapes: shapes(isCallOutdated ? .begun : .over), caption: caption,
+            shapes: present, caption: caption,
             film: current.flatMap(film), atRest: current == nil ? nil : shapes(.begun))
     }
 

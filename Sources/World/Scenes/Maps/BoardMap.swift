@@ -132,7 +132,7 @@ struct BoardMap {
             Shape(
                 .band, "rule", Rect(Self.margin, Self.margin, Scene.width - 2 * Self.margin, 28),
                 title, note: verdict, state: rule.isBroken ? .bad : rule.isJudged ? .good : .plain
-            ).written(as: .line, verdict)
+            ).inTerminal(as: .line, verdict)
         ]
     }
 
@@ -149,7 +149,7 @@ struct BoardMap {
         }
         let title = Phrase("API server: what is true", "API 服务器：实际情况")
         return frame("truth", title, reading.truth, in: server, sparing: buttonsHeight)
-            .written(SceneMaker.apiServer).holding(buttons)
+            .inTerminal(SceneMaker.apiServer).holding(buttons)
     }
 
     private func machines() -> [Shape] {
@@ -192,7 +192,7 @@ struct BoardMap {
         var shapes = ordered.enumerated().flatMap { index, row in
             let box = Rect(room.x, room.y + pitch * index, room.width, pitch - 4)
             let shapes = self.shapes(of: row, id: "\(owner) \(row.title) \(row.uid)", in: box)
-            return index < fitting ? shapes : shapes.unplaced
+            return index < fitting ? shapes : shapes.terminalOnly
         }
         if fitting < rows.count {
             let hidden = stale.count - fitting
@@ -202,7 +202,7 @@ struct BoardMap {
             let box = Rect(room.x, room.y + pitch * fitting, room.width, 14)
             shapes.append(.pageOnly([Shape(.text, "\(owner) rest", box, text, state: .faint)]))
         }
-        return .first(limit, of: shapes)
+        return .atMost(limit, of: shapes)
     }
 
     /// A pod has its hexagon at the left, as on the other maps.
@@ -226,7 +226,7 @@ struct BoardMap {
             }
         let remark = state == .plain ? "" : Phrase("({0})", "（{0}）", row.freshness.remark)
         let blank = row.facts.isEmpty || remark.isEmpty ? "" : Phrase(" ", "")
-        card.ownWords = Words(
+        card.terminalWords = Words(
             .entry, card.label, value: row.facts + blank + remark,
             tone: state == .plain ? .plain : .bad)
         guard let pod = row.pod else { return [card] }
@@ -280,7 +280,7 @@ struct BoardMap {
             Shape(
                 .text, "\(name) \(id)", Rect(left, y, Self.labelWidth - 4, 21), text,
                 names: [text.english, text.chinese]
-            ).written(text + Phrase(": ", "：") + content)
+            ).inTerminal(text + Phrase(": ", "：") + content)
         }
         var shapes =
             [Shape(.frame, "actor \(name)", box, names: [name])] + heading(of: actor, in: box)
@@ -427,7 +427,7 @@ struct BoardMap {
         return [
             .pageOnly(events + [expiry, title].compactMap(\.self)),
             Shape(wire: "watch \(id)", Path(lane.left, lane.right))
-                .written(
+                .inTerminal(
                     as: count == 0 ? .hidden : .wire(cargo: cargo, isBack: false), label),
         ]
     }
@@ -454,7 +454,7 @@ struct BoardMap {
         return [
             Shape(
                 wire: "write \(name)", Path(lane.right, lane.left), write == nil ? .faint : .busy
-            ).written(as: write.map { .wire(cargo: [$0], isBack: true) } ?? .hidden, label),
+            ).inTerminal(as: write.map { .wire(cargo: [$0], isBack: true) } ?? .hidden, label),
             Shape(
                 .tag, "write \(name) label",
                 Rect(lane.x + 8, lane.y - (faults.isEmpty ? 18 : 26), lane.width - 16, 14), text,

@@ -11,7 +11,7 @@ extension ClusterMap {
     private static let connectionsMax = 6
 
     /// A bar for each Service, a line to each of its ready pods, and the requests of `traffic`.
-    func services(of census: Census, _ placed: [Placed]) -> [Shape] {
+    func services(of census: Census, _ placed: [PodsShape]) -> [Shape] {
         let shown = bars(in: census)
         let others = Self.services(in: census).filter { other in
             !shown.contains { $0.subject == other.subject }
@@ -55,7 +55,7 @@ extension ClusterMap {
                 + (dead > 0 ? Phrase(", \(dead) without a pod", "，\(dead) 个没有 Pod") : ""),
             state: dead > 0 ? .busy : ready.isEmpty ? .open : .plain, thing: service.argument,
             names: [service.name]
-        ).written(
+        ).inTerminal(
             as: .link, "\(service.title) \(service.spec.text("clusterIP"))",
             value: pods.isEmpty
                 ? alias ?? Phrase("no ready pod", "没有就绪的 Pod") : .list(Phrase.first(3, of: pods)))
@@ -87,7 +87,7 @@ extension ClusterMap {
     // MARK: - Ways
 
     /// From a pod down to `y`: below its name, or beside it if another pod stands below.
-    private static func tail(of pod: Shape, among placed: [Placed], to y: Int) -> [Point] {
+    private static func tail(of pod: Shape, among placed: [PodsShape], to y: Int) -> [Point] {
         let box = pod.box
         let isCovered = placed.contains {
             $0.shape.box.y > box.y && abs($0.shape.box.centre.x - box.centre.x) < box.width * 3 / 4
@@ -138,7 +138,7 @@ extension ClusterMap {
 
     private func hop(
         _ key: String, _ sent: Journey, _ delivered: Journey, _ exchange: Exchange,
-        _ placed: [Placed]
+        _ placed: [PodsShape]
     ) -> Hop {
         func pod(at address: IPv4Address) -> (shape: Shape, pod: PodMark)? {
             placed.lazy.compactMap { shape, pods in

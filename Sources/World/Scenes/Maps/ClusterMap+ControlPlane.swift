@@ -29,7 +29,7 @@ extension ClusterMap {
         let contents: [(Examiner.Component, [Shape])] = [
             (.apiServer, isServing ? gates : [.pageOnly(gates)]), (.etcd, revision ?? []),
             (.controllerManager, isManaged ? controllers : [.pageOnly(controllers)]),
-            (.scheduler, [waiting.isEmpty ? idle : .first(Self.listed.pods, of: waiting)]),
+            (.scheduler, [waiting.isEmpty ? idle : .atMost(Self.terminalLimits.pods, of: waiting)]),
         ]
         return .box(
             "control plane", Phrase("control plane", "控制平面"), .plain,
@@ -40,7 +40,7 @@ extension ClusterMap {
         let runs = components.runs(component)
         let title = component.label + components.place(of: component)
         return component.shape(.panel, box, isRunning: runs).with { $0.label = title }
-            .written(runs ? title : nil, tone: components.lacksLeader(component) ? .bad : nil)
+            .inTerminal(runs ? title : nil, tone: components.lacksLeader(component) ? .bad : nil)
     }
 
     /// The workloads that wait for a stopped controller manager.
@@ -49,7 +49,7 @@ extension ClusterMap {
         guard let first = work.first else { return [] }
         return [
             Self.pile("controllers' work", work.count, at: Point(80, 160), thing: first.argument)
-                .written(as: .group(limit: 3)).holding(
+                .inTerminal(as: .group(limit: 3)).holding(
                     work.map { .line(Phrase("waiting: \($0.title)", "待处理：\($0.title)")) })
         ]
     }
@@ -97,7 +97,7 @@ extension ClusterMap {
         guard let sides = EtcdSides(maker.cluster),
             let state = maker.cluster.etcdGroup?.presentState
         else {
-            return etcd.shape(.store, Floor.etcd, isRunning: components.runs(.etcd)).written(
+            return etcd.shape(.store, Floor.etcd, isRunning: components.runs(.etcd)).inTerminal(
                 as: .box
             )
             .holding([.line(Phrase("stores every object", "保存所有对象"))])
@@ -117,7 +117,7 @@ extension ClusterMap {
                     ? .off : !hasQuorum ? .bad : role == .leader ? .good : .plain,
                 thing: "etcd/\(name)", names: [name]
 
-            ).with { $0.member = name }.written(
+            ).with { $0.member = name }.inTerminal(
                 as: .item, Phrase(name),
                 value: role == nil
                     ? Phrase("stopped", "已停止")
@@ -129,7 +129,7 @@ extension ClusterMap {
         }
         let count = "\(sides.voters.count - sides.down.count)/\(sides.voters.count)"
         return Shape(.tag, etcd.id, Rect(366, 274, 62, 14), "etcd", names: ["etcd"])
-            .written(as: .box, tone: sides.hasQuorum ? .plain : .bad)
+            .inTerminal(as: .box, tone: sides.hasQuorum ? .plain : .bad)
             .holding([.line(Phrase("members that run: \(count)", "运行中的成员：\(count)"))] + members)
     }
 }

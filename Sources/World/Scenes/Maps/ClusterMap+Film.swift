@@ -293,7 +293,7 @@ extension ClusterMap {
 
     /// From the kubelet through the runtime to the pod.
     private func start(_ step: Plot.Step, _ census: Census, lit kubelets: [String]) -> Hop {
-        let shapes = shapes(of: census).placed
+        let shapes = shapes(of: census).forPage
         let ids = step.writes.map(\.subject.argument)
         let flights = perNode(step) { room, label in
             let from = room.kubelet.bottom

@@ -13,8 +13,8 @@ extension ClusterMap {
         guard step.actor == .user || step.kind == Pod.kind && step.deed != .starts else {
             return nil
         }
-        let old = shapes(of: before).placed
-        let new = shapes(of: after).placed
+        let old = shapes(of: before).forPage
+        let new = shapes(of: after).forPage
         let ids = step.writes.prefix(12).map(\.subject.argument)
         func box(_ id: String, in shapes: [Shape]) -> Rect? { shapes.first { $0.id == id }?.box }
         var flights: [Flight] = []

@@ -54,7 +54,7 @@ extension ClusterMap {
         return Shape(
             .frame, "wishes", frame,
             hidden > 0 ? title + Phrase(" (\(hidden) not shown)", "（另有 \(hidden) 个）") : title
-        ).holding(placed).written(as: placed.isEmpty ? .hidden : .box)
+        ).holding(placed).inTerminal(as: placed.isEmpty ? .hidden : .box)
     }
 
     /// The page measures texts, so this is an estimate.

@@ -29,7 +29,7 @@ struct ClusterMap {
     static let usualControllers = ["Deployment", "ReplicaSet", "EndpointSlice"]
 
     /// The most pods that the terminal lists for one node, and the most Services and hops.
-    static let listed = (pods: 16, services: 4, hops: 14)
+    static let terminalLimits = (pods: 16, services: 4, hops: 14)
 
     let maker: SceneMaker
     private let kind: SceneName.Kind
@@ -136,9 +136,12 @@ struct ClusterMap {
         }
     }
 
-    /// Leaves out the ready pods of kube-system. Pods that are on no existing node have the key "".
+    /// Leaves out the ready pods of kube-system, and the components except in `nodes`.
+    /// Pods that are on no existing node have the key "".
     private func podsByNode(in census: Census) -> [String: [PodMark]] {
-        let stored = census.pods.filter { !$0.isOfSystem || $0.stage != .ready }
+        let stored = census.pods.filter {
+            !$0.isOfSystem || $0.stage != .ready && (kind == .nodes || !$0.isComponent)
+        }
         // In a frame before its deletion, the API server still has a forgotten pod.
         let unknown = forgotten.filter { pod in
             !census.pods.contains { $0.subject == pod.subject && $0.node == pod.node }
@@ -170,11 +173,12 @@ struct ClusterMap {
                     ? rest(names.count, in: room)
                     : node(names[0], items[names[0]], in: room, placed.flatMap(\.pods))
                 return frame.holding(
-                    [.first(Self.listed.pods, of: placed.map(\.shape))]
+                    [.atMost(Self.terminalLimits.pods, of: placed.map(\.shape))]
                         + (kind == .nodes ? systemPods(on: names) : []))
             })
         let tray = Shape(.band, "tray", Rect(8, 98, 112, 176), Phrase("no node yet", "还没有节点"))
-        let unbound = waiting.isEmpty ? [] : [tray.holding([.first(Self.listed.pods, of: waiting)])]
+        let unbound =
+            waiting.isEmpty ? [] : [tray.holding([.atMost(Self.terminalLimits.pods, of: waiting)])]
         if kind == .nodes { return [nodes] + unbound }
 
         let user = Shape(
@@ -189,7 +193,10 @@ struct ClusterMap {
         // With the components, the terminal has no room for the cards.
         let cards = floor.isFolded ? band(of: census) : .pageOnly([band(of: census)])
         return [.pageOnly(scenery + [user]), cards] + middle
-            + [.first(Self.listed.services, of: services(of: census, Array(placed.joined())))]
+            + [
+                .atMost(
+                    Self.terminalLimits.services, of: services(of: census, Array(placed.joined())))
+            ]
     }
 
     /// Each room, with the nodes that it stands for.
@@ -200,7 +207,7 @@ struct ClusterMap {
     }
 
     /// The pods without a node, and then the pods of each room.
-    func placedPods(of census: Census) -> [[Placed]] {
+    func placedPods(of census: Census) -> [[PodsShape]] {
         let byNode = podsByNode(in: census)
         let text: (PodMark) -> Phrase = kind == .nodes ? \.summary : \.plainSummary
         let waiting = palette.shapes(
@@ -276,7 +283,7 @@ struct ClusterMap {
         let frame = Shape(
             .frame, "node \(name)", box, state: !hasPower ? .off : isReady ? .plain : .bad,
             thing: "node/\(name)", names: [name]
-        ).written(
+        ).inTerminal(
             Phrase(name + (isReady ? "" : " NotReady"))
                 + (isCordoned ? Phrase(", cordoned", "，已封锁") : "")
                 + (isDeleted ? Phrase(", whose Node is deleted", "，其 Node 对象已被删除") : ""),
@@ -292,7 +299,7 @@ struct ClusterMap {
                 thing: part.id(on: name),
                 names: [part.rawValue] + (part == .runtime ? ["runtime", "运行时"] : []))
         }
-        let shown = floor.isFolded ? programs.filter { $0.state == .off }.unplaced : programs
+        let shown = floor.isFolded ? programs.filter { $0.state == .off }.terminalOnly : programs
         var shapes: [Shape] =
             [.pageOnly([heading])]
             + (hasPower ? shown : [.pageOnly(shown), .line(Phrase("switched off", "已关机"), .bad)])
@@ -334,7 +341,8 @@ struct ClusterMap {
         var scene = scene(with: film)
         guard let film else { return scene }
         let hops = film.hops.enumerated().map { Shape.line("\($0 + 1). " + $1.caption) }
-        scene.shapes.append(.box("film", film.title, .plain, [.first(Self.listed.hops, of: hops)]))
+        scene.shapes.append(
+            .box("film", film.title, .plain, [.atMost(Self.terminalLimits.hops, of: hops)]))
         return scene
     }
 

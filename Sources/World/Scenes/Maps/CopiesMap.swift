@@ -71,7 +71,7 @@ struct CopiesMap {
     }
 
     /// Adds the picture that the page shows in place of the lanes.
-    func add(to scene: inout Scene) {
+    func addPageDrawing(to scene: inout Scene) {
         let rest = server + writers.indices.flatMap(shapes)
         scene.shapes.append(.pageOnly(rest))
         guard let (access, side) = lastWrite else {

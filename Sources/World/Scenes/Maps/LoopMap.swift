@@ -63,9 +63,10 @@ struct LoopMap {
         return item.spec["replicas"].int.map { Phrase("wants \($0)", "需要 \($0) 个") } ?? ""
     }
 
-    /// `keys` wait in the queue. The queue and the worker hold the further shapes `queued` and `found`.
+    /// `keys` wait in the queue; nil if no running manager has the controller.
+    /// The queue and the worker hold the further shapes `queued` and `found`.
     private func shapes(
-        of item: Item?, keys: [String], isPresent: Bool = false, queued: [Shape] = [],
+        of item: Item?, keys: [String]?, isPresent: Bool = false, queued: [Shape] = [],
         found: [Shape] = []
     ) -> [Shape] {
         let isStopped = isPresent && !components.runs(.controllerManager)
@@ -77,40 +78,41 @@ struct LoopMap {
             note: isStopped ? Phrase("cache is lost", "缓存已丢失") : Phrase("cached copy", "缓存的副本"),
             state: state, names: ["informer", "cache", "缓存"]
         ).with { $0.remark = isStopped ? "" : Self.wants(item) }
-        let waiting =
-            keys.first.map { first in
-                Shape(
-                    .cell, "key", Self.queueContent,
-                    Phrase(first + (keys.count > 1 ? " +\(keys.count - 1)" : "")), hue: 0
-                )
-                .written(
-                    Phrase("waiting: ", "等待中：")
-                        + .list(Phrase.first(3, of: keys.map { Phrase($0) })))
-            }
-            ?? Shape(.tag, "no key", Self.queueContent, Phrase("empty", "空")).written(
-                as: .line, Phrase("no key is waiting", "没有等待中的键"))
+        var waiting = Shape(.tag, "no key", Self.queueContent, Phrase("empty", "空")).inTerminal(
+            as: .line,
+            keys == nil
+                ? Phrase("not in a running controller manager", "不在运行中的控制器管理器里")
+                : Phrase("no key is waiting", "没有等待中的键"), tone: keys == nil ? .faint : .plain)
+        if let keys, let first = keys.first {
+            waiting = Shape(
+                .cell, "key", Self.queueContent,
+                Phrase(first + (keys.count > 1 ? " +\(keys.count - 1)" : "")), hue: 0
+            )
+            .inTerminal(
+                Phrase("waiting: ", "等待中：") + .list(Phrase.first(3, of: keys.map { Phrase($0) })))
+        }
         let round = [
-            informer.written(as: .box, "informer", tone: .plain).holding([
+            informer.inTerminal(as: .box, "informer", tone: .plain).holding([
                 isStopped ? lost : .line(copy)
             ]),
             Shape(wire: "enqueue", Self.enqueue, state)
-                .written(
+                .inTerminal(
                     as: .arrow, Phrase("only the key, not the change", "只传键，不传变更内容"), tone: .plain),
             Shape(
                 .panel, "queue", Self.queue, Phrase("queue", "队列"), state: state,
                 names: ["queue", "队列"]
             )
-            .written(tone: .plain).holding(
+            .inTerminal(tone: .plain).holding(
                 isStopped ? [lost, .pageOnly([waiting] + queued)] : [waiting] + queued),
             Shape(wire: "dequeue", Self.dequeue, state)
-                .written(
+                .inTerminal(
                     as: .arrow, Phrase("a worker takes the next key", "worker 取出下一个键"), tone: .plain
                 ),
             Shape(
                 .panel, "worker", Self.worker, Phrase("worker compares", "worker 比较"), state: state,
                 names: ["worker", "sync", "同步"]
             )
-            .written(
+            .inTerminal(
                 Phrase("last sync, of \(syncs.count) in all", "上一次同步（共 \(syncs.count) 次）"),
                 tone: last.failure == nil ? .plain : .bad
             )
@@ -140,22 +142,22 @@ struct LoopMap {
                 .frame, Self.server, isRunning: components.runs(.apiServer)
             )
             .holding([item.map { Self.status(of: $0, on: object) } ?? object]),
-            Shape(wire: "watch", Self.watch, state).written(as: .arrow, watch),
+            Shape(wire: "watch", Self.watch, state).inTerminal(as: .arrow, watch),
             Examiner.Component.controllerManager.shape(.frame, Self.manager, isRunning: !isStopped)
-                .with { $0.label = "" }.written(Phrase(last.component)).holding(round),
+                .with { $0.label = "" }.inTerminal(Phrase(last.component)).holding(round),
             .pageOnly(labels + (isStopped ? [] : Self.gauges(of: item))),
         ]
     }
 
     private static func status(of item: Item, on card: Shape) -> Shape {
         guard let wanted = item.spec["replicas"].int else {
-            return card.written(Phrase(item.title))
+            return card.inTerminal(Phrase(item.title))
         }
         let ready = item.count("readyReplicas")
         let text = Phrase(
             "\(item.title): its spec wants \(wanted) pods, its status reports \(ready) ready",
             "\(item.title)：spec 要求 \(wanted) 个 Pod，status 报告 \(ready) 个就绪")
-        return card.written(text, tone: wanted == ready ? .good : .bad)
+        return card.inTerminal(text, tone: wanted == ready ? .good : .bad)
     }
 
     private static func gauges(of item: Item?) -> [Shape] {
@@ -199,8 +201,9 @@ struct LoopMap {
                 ? Phrase("the worker has taken {0}", "worker 已取出 {0}", Phrase(key))
                 : Phrase("{0} comes back after a delay", "{0} 稍后会回到队列", Phrase(key))
             queued.append(
-                Shape(.tag, "key's place", Rect(656, 312, 290, 18), remark, state: .busy).written(
-                    as: .line))
+                Shape(.tag, "key's place", Rect(656, 312, 290, 18), remark, state: .busy)
+                    .inTerminal(
+                        as: .line))
         }
         if case let count = syncs.reversed().prefix(while: { $0.reconcile?.failure != nil }).count,
             count > 0
@@ -212,7 +215,7 @@ struct LoopMap {
                     .bad))
         }
         let shapes = shapes(
-            of: maker.reader.item(subject), keys: queue?.dueNames.map(\.description) ?? [],
+            of: maker.reader.item(subject), keys: queue?.dueNames.map(\.description),
             isPresent: true, queued: queued, found: outcome)
         return Scene(
             kind: .loop,

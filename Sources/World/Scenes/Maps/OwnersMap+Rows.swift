@@ -45,7 +45,7 @@ extension OwnersMap {
         guard let end = shapes.first?.box.centre.moved(x: -20) else {
             return [.line(Phrase("no pods", "没有 Pod"), .faint)]
         }
-        return [.first(Self.listed.pods, of: shapes)]
+        return [.atMost(Self.terminalLimits.pods, of: shapes)]
             + (owner.map { [Self.wire(from: $0, to: "pods of \(id)", at: end)] } ?? [])
     }
 
@@ -93,7 +93,8 @@ extension OwnersMap {
             return .link(
                 Phrase(route), fault ?? "service/\(name):\(port)", fault == nil ? .plain : .bad)
         }
-        return .box(ingress.title, Phrase(ingress.title), .plain, [.first(listed.pods, of: links)])
+        return .box(
+            ingress.title, Phrase(ingress.title), .plain, [.atMost(terminalLimits.pods, of: links)])
     }
 
     func family(_ root: Item, _ children: [Item], _ pods: [PodMark], on sheet: inout Sheet)
@@ -108,6 +109,7 @@ extension OwnersMap {
             byOwner[child.name] == nil && child.spec["replicas"].int == 0
         }
         let inUse = children.filter { !isIdle($0) || $0.revision == root.revision }.map(\.name)
+        let listed = inUse.suffix(Self.terminalLimits.children)
         var cards: [Shape] = []
         for (index, child) in children.enumerated() {
             let box = sheet.box(1)
@@ -124,8 +126,8 @@ extension OwnersMap {
                 child, in: box, note: (image ?? "") + wants(child),
                 state: isIdle(child) ? .faint : .plain, hue: palette.hue(of: child)
             )
-            .written(
-                as: inUse.suffix(4).contains(child.name) ? .box : .hidden,
+            .inTerminal(
+                as: listed.contains(child.name) ? .box : .hidden,
                 name + wants(child, after: " "), tone: .plain
             )
             .holding(
@@ -135,16 +137,21 @@ extension OwnersMap {
                 ]
                     + row(
                         of: byOwner[child.name] ?? [], after: box, of: child.subject.argument,
-                        on: sheet, withNodes: inUse.count == 1))
+                        on: sheet, withNodes: inUse.count == 1 || child.kind == .job))
             let hasRoom = index >= children.count - Self.childrenMax
-            cards += hasRoom ? [card] : [card].unplaced
+            cards += hasRoom ? [card] : [card].terminalOnly
             if hasRoom { sheet.y += pitch }
         }
         var parts = sheet.count(children.count - Self.childrenMax, beside: root, in: 1)
-        parts += limits(
-            of: root, children.flatMap { byOwner[$0.name] ?? [] },
-            in: Rect(16, first.y + pitch, 294, first.height))
+        if root.kind == .deployment, children.count > 1 {
+            parts += limits(
+                of: root, children.flatMap { byOwner[$0.name] ?? [] },
+                in: Rect(16, first.y + pitch, 294, first.height))
+        }
         parts.append(.columns(cards))
+        if inUse.count > listed.count {
+            parts.append(.line(.more(inUse.count - listed.count), .faint))
+        }
         let idle = children.filter { !inUse.contains($0.name) }.map { String($0.revision) }.joined(
             separator: ", ")
         if !idle.isEmpty {
@@ -166,38 +173,46 @@ extension OwnersMap {
             Phrase(root.title) + (owner ?? "") + wants(root, after: " ")
             + (root.metadata.isBeingDeleted ? Phrase(", being deleted", "，正在删除") : "")
         return [
-            Self.card(root, in: first, note: wants(root), hue: palette.hue(of: root)).written(
+            Self.card(root, in: first, note: wants(root), hue: palette.hue(of: root)).inTerminal(
                 as: .box, title, tone: .plain
             ).holding(parts)
         ]
     }
 
-    /// During a rollout, how many pods there are and how many are ready, with the limits of the strategy.
+    /// The numbers of pods, with the limits of the strategy. The page shows them only during a rollout.
     private func limits(of item: Item, _ pods: [PodMark], in box: Rect) -> [Shape] {
         let deployment = Deployment(item.value)
-        let active = pods.filter { $0.stage != .leaving }
-        guard item.kind == .deployment, deployment.isRolling, Set(active.map(\.owner)).count > 1
-        else { return [] }
-        let most = deployment.spec.replicas + deployment.maxSurge
-        let least = deployment.spec.replicas - deployment.maxUnavailable
+        guard deployment.isRolling else { return [] }
+        let active = pods.filter(\.isActive)
+        let wanted = deployment.spec.replicas
+        let most = wanted + deployment.maxSurge
+        let least = wanted - deployment.maxUnavailable
         let ready = active.count { $0.stage == .ready }
+        let available = item.count("availableReplicas")
         // A strategy that was changed during the rollout can leave more pods than it allows.
         let sign = active.count > most ? ">" : "≤"
-        return [
+        let rows = [
             Shape(
                 .row, "surge \(item.name)", box.cell(0, columns: 2, height: 42, gap: 6), "maxSurge",
                 note: Phrase(
                     "\(active.count) pods \(sign) \(most)", "现有 \(active.count) \(sign) \(most)"),
                 names: ["maxSurge"]
-            ).written("maxSurge \(deployment.maxSurge)"),
+            ).inTerminal(
+                as: .gauge(part: active.count, whole: most), Phrase("pods", "现有"),
+                value: Phrase("\(active.count); at most", "\(active.count) 个；最多")
+                    + " \(most) = \(wanted) + maxSurge \(deployment.maxSurge)"),
             Shape(
                 .row, "floor \(item.name)", box.cell(1, columns: 2, height: 42, gap: 6),
                 "maxUnavailable",
                 note: Phrase(
                     "\(ready) ready \(ready < least ? "<" : "≥") \(least)",
                     "就绪 \(ready) \(ready < least ? "<" : "≥") \(least)"), names: ["maxUnavailable"]
-            ).written("maxUnavailable \(deployment.maxUnavailable)"),
+            ).inTerminal(
+                as: .gauge(part: available, whole: most), Phrase("available", "可用"),
+                value: Phrase("\(available); at least", "\(available) 个；至少")
+                    + " \(least) = \(wanted) - maxUnavailable \(deployment.maxUnavailable)"),
         ]
+        return Set(active.map(\.owner)).count > 1 ? rows : rows.terminalOnly
     }
 
     func traffic(
@@ -253,16 +268,19 @@ extension OwnersMap {
         let card = Self.card(
             service, in: box, note: isEmpty ? none : Phrase(labels), state: isEmpty ? .open : .plain
         )
-        .written(as: .box, "\(service.title) \(service.spec.text("clusterIP"))")
+        .inTerminal(as: .box, "\(service.title) \(service.spec.text("clusterIP"))")
         .holding([
             .line(.list(facts)),
-            isEmpty ? .line(none, .bad) : .first(Self.listed.pods, of: endpoints),
+            isEmpty ? .line(none, .bad) : .atMost(Self.terminalLimits.pods, of: endpoints),
         ])
         return [card, .pageOnly(around)] + sheet.count(entrances.count - 1, beside: service, in: 0)
     }
 
     /// The terminal has one link for the row: from the claim to its volume and its pods.
-    func storage(_ claim: Item?, _ volume: Item?, _ pods: [PodMark], on sheet: inout Sheet)
+    func storage(
+        _ claim: Item?, _ volume: Item?, usedBy users: [String], _ pods: [PodMark],
+        on sheet: inout Sheet
+    )
         -> [Shape]
     {
         defer { sheet.y += pitch }
@@ -279,13 +297,13 @@ extension OwnersMap {
             target = "\(volume.title) (\(typed.storage), \(typed.reclaimPolicy))"
             if claim == nil {
                 return [
-                    card.written(as: .link, Phrase("no claim", "没有声明"), value: target + " \(phase)")
+                    card.inTerminal(
+                        as: .link, Phrase("no claim", "没有声明"), value: target + " \(phase)")
                 ]
             }
             around = [card, Self.wire(from: middle, to: volume.subject.argument, at: right.left)]
         }
         guard let claim else { return [] }
-        let users = maker.reader.pods(of: claim, in: namespace).map(\.name)
         if let user = pods.first(where: { users.contains($0.name) }) {
             let box = Rect(around: sheet.box(0).centre, 176, 30)
             around += [
@@ -306,7 +324,7 @@ extension OwnersMap {
             isBound ? target : Phrase("\(phase): no volume", "\(phase)：没有卷"), use,
         ])
         return [
-            card.written(
+            card.inTerminal(
                 as: .link, "\(claim.title) (\(size))", value: value, tone: isBound ? .good : .bad),
             .pageOnly(around),
         ]

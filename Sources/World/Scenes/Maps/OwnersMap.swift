@@ -10,15 +10,15 @@ struct OwnersMap {
     ]
     /// The most rows of one section on the page.
     private static let rowsMax = 5
-    /// The most rows of one section, and pods of one owner, that the terminal lists.
-    static let listed = (rows: 12, pods: 8)
+    /// The most rows of one section, and ReplicaSets, Jobs or pods of one owner, that the terminal lists.
+    static let terminalLimits = (rows: 12, children: 6, pods: 8)
     /// The least and the most room for one row.
     private static let pitches = 62...92
 
     let maker: SceneMaker
     private let plot: Plot
     let namespace: String
-    /// If set, only the workloads and Services that are related to this object are drawn.
+    /// If set, only this object and those that share a pod with it are drawn.
     private let focus: (subject: History.Subject, pods: Set<String>)?
     private let present: Census
     private let frames: [Census]
@@ -85,19 +85,20 @@ struct OwnersMap {
             var parts = rows.prefix(OwnersMap.rowsMax).flatMap { make(&self, $0) }
             let frame = Shape(.frame, id, Rect(8, top, 944, y - top), title)
             var scratch = self
-            parts += rows.prefix(OwnersMap.listed.rows).dropFirst(OwnersMap.rowsMax).flatMap {
-                make(&scratch, $0).unplaced
+            parts += rows.prefix(OwnersMap.terminalLimits.rows).dropFirst(OwnersMap.rowsMax).flatMap
+            {
+                make(&scratch, $0).terminalOnly
             }
             if case let more = rows.count - OwnersMap.rowsMax, more > 0 {
-                let unlisted = rows.count - OwnersMap.listed.rows
+                let unlisted = rows.count - OwnersMap.terminalLimits.rows
                 parts.append(
                     Shape(
                         .text, "more \(id)", Rect(18, top + 28, 100, 18), .more(more), state: .faint
                     )
-                    .written(as: unlisted > 0 ? .line : .hidden, .more(unlisted)))
+                    .inTerminal(as: unlisted > 0 ? .line : .hidden, .more(unlisted)))
             }
             y += 4
-            return frame.written(as: .group(limit: .max)).holding(parts)
+            return frame.inTerminal(as: .group(limit: .max)).holding(parts)
         }
     }
 
@@ -143,14 +144,17 @@ struct OwnersMap {
         ) { sheet, pods in
             defer { sheet.y += pitch }
             return row(of: pods, after: nil, of: "loose", on: sheet)
-        }?.written(as: .box, Phrase("pods without a workload", "不属于工作负载的 Pod"))
+        }?.inTerminal(as: .box, Phrase("pods without a workload", "不属于工作负载的 Pod"))
         let services = items([.service]).filter { service in
             service.title != "service/kubernetes"
                 && matters(
                     [service],
                     census.endpoints(of: service).compactMap { $0["targetRef"]["name"].string })
         }
-        let ingresses = items([.ingress]).map { (item: $0, backends: $0.backends) }
+        let shown = Set(services.map(\.name))
+        let ingresses = items([.ingress]).map { (item: $0, backends: $0.backends) }.filter {
+            matters([$0.item], []) || $0.backends.contains { shown.contains($0.service) }
+        }
         let traffic = sheet.section(Phrase("sends traffic to", "把流量发给"), "traffic", services) {
             sheet, service in
             let entrances = ingresses.filter { $0.backends.contains { $0.service == service.name } }
@@ -176,11 +180,7 @@ struct OwnersMap {
                 Self.wire(from: sheet.box(0), to: id, at: box.left, .bad),
             ]
         }
-        let shown = Set(services.map(\.name))
-        let entrances = ingresses.filter { ingress, backends in
-            matters([ingress], [])
-                || backends.contains { known[$0.service] == nil || shown.contains($0.service) }
-        }.map { Self.rules(of: $0.item, known) }
+        let entrances = ingresses.map { Self.rules(of: $0.item, known) }
         let volumes = census.items(.volume)
         let volumesByName = Dictionary(volumes.map { ($0.name, $0) }) { first, _ in first }
         let claims = items([.claim]).map { claim in
@@ -190,11 +190,14 @@ struct OwnersMap {
         let free = volumes.filter {
             $0.status.text("phase") != "Bound" && !claimed.contains($0.name)
         }
-        let storage = sheet.section(
-            Phrase("stores in", "存储于"), "storage", claims + free.map { (nil, $0) }
-        ) {
-            self.storage($1.claim, $1.volume, pods, on: &$0)
-        }?.written(as: .box, Phrase("claims and volumes", "声明和卷"))
+        let rows = (claims + free.map { (nil, $0) }).compactMap { claim, volume in
+            let users = claim.map { maker.reader.pods(of: $0, in: namespace).map(\.name) } ?? []
+            return matters([claim, volume].compactMap(\.self), users)
+                ? (claim: claim, volume: volume, users: users) : nil
+        }
+        let storage = sheet.section(Phrase("stores in", "存储于"), "storage", rows) {
+            self.storage($1.claim, $1.volume, usedBy: $1.users, pods, on: &$0)
+        }?.inTerminal(as: .box, Phrase("claims and volumes", "声明和卷"))
 
         // The terminal follows a request from the top to the bottom. Each layer has the arrow that leads to it.
         let layers: [(arrow: Phrase, shapes: [Shape?])] = [
@@ -202,7 +205,10 @@ struct OwnersMap {
                 "",
                 entrances.isEmpty
                     ? []
-                    : [.first(Self.listed.rows, of: entrances), deadEnds?.written(as: .hidden)]
+                    : [
+                        .atMost(Self.terminalLimits.rows, of: entrances),
+                        deadEnds?.inTerminal(as: .hidden),
+                    ]
             ),
             (
                 Phrase(
@@ -224,7 +230,7 @@ struct OwnersMap {
 
     var scene: Scene {
         let shapes = picture(of: present).shapes
-        let pictures = plot.steps.isEmpty ? [] : frames.map { picture(of: $0).shapes.placed }
+        let pictures = plot.steps.isEmpty ? [] : frames.map { picture(of: $0).shapes.forPage }
         let hops = plot.steps.enumerated().compactMap {
             hop(of: $1, from: pictures[$0], to: pictures[$0 + 1])
         }

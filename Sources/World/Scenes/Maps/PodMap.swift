@@ -12,13 +12,11 @@ struct PodMap {
         let id: String
         let feed: Feed
         let box: Rect
-        /// The id of the band that holds it.
-        let band: String
     }
 
-    /// The most containers that are drawn.
+    /// The most containers on the page.
     private static let containersMax = 5
-    /// The most feeds that are drawn for one container.
+    /// The most feeds of one container on the page, and of one band in the terminal.
     private static let linesMax = 10
 
     private let maker: SceneMaker
@@ -26,8 +24,8 @@ struct PodMap {
     /// The height of a line: the largest with which all lines fit the frame.
     private var pitch = 25
     private var scenery: [Shape] = []
-    /// The frame of each container, and the bands of its variables, files and mounts.
-    private var containers: [(frame: Shape, bands: [Shape])] = []
+    /// The frame of each container, with its variables, files and mounts.
+    private(set) var containers: [Shape] = []
     private var lines: [Line] = []
     /// Order: from top to bottom.
     private var sources: [(feed: Feed, box: Rect)] = []
@@ -37,23 +35,28 @@ struct PodMap {
     init(_ maker: SceneMaker, _ pod: Item) {
         self.maker = maker
         self.pod = pod
-        let containers = pod.containers.prefix(Self.containersMax).map { container in
+        let all = pod.containers.map { container in
             let process = maker.reader.process(of: container.text("name"), in: pod)
             return (container, process, maker.feeds(of: container, process, pod))
         }
-        // The first pass only measures the height.
-        var y = containers.reduce(6) { place($1.0, $1.1, $1.2, at: $0) + 6 }
-        pitch = min(44, pitch + max(0, Scene.height - y) / max(1, lines.count))
-        self.containers = []
+        let shown = all.prefix(Self.containersMax)
+        for (container, process, feeds) in all.dropFirst(shown.count) {
+            _ = place(container, process, feeds, at: 0)
+        }
+        let others = containers.terminalOnly
         lines = []
-        y = containers.reduce(6) { place($1.0, $1.1, $1.2, at: $0) + 6 }
-        if case let more = pod.containers.count - Self.containersMax, more > 0 {
-            self.containers.append(
-                (
-                    Shape(
-                        .text, "more containers", Rect(540, y, 210, 18), .more(more), state: .faint),
-                    []
-                ))
+        // The first pass only measures the height.
+        var y = shown.reduce(6) { place($1.0, $1.1, $1.2, at: $0) + 6 }
+        pitch = min(44, pitch + max(0, Scene.height - y) / max(1, lines.count))
+        containers = []
+        lines = []
+        y = shown.reduce(6) { place($1.0, $1.1, $1.2, at: $0) + 6 }
+        containers += others
+        if !others.isEmpty {
+            scenery.append(
+                Shape(
+                    .text, "more containers", Rect(540, y, 210, 18), .more(others.count),
+                    state: .faint))
         }
         placeSources(reaching: y - 6)
         if !lines.isEmpty {
@@ -87,17 +90,14 @@ struct PodMap {
         var y = top + 28
         var bands: [Shape] = []
         for run in shown.map({ (index: $0, feed: all[$0]) }).runs(by: \.feed.target) {
-            let (title, note, heading) = Self.labels(of: run[0].feed.target)
+            let (title, note, _) = Self.labels(of: run[0].feed.target)
             let box = Rect(528, y, 416, 26 + run.count * pitch)
-            let band = Shape(.band, "\(name) \(run[0].index) group", box, title, note: note)
-            bands.append(
-                band.written(
-                    as: heading.isEmpty ? .group(limit: .max) : .line, heading, tone: .faint))
+            bands.append(Shape(.band, "\(name) \(run[0].index) group", box, title, note: note))
             for (row, (index, feed)) in run.enumerated() {
                 lines.append(
                     Line(
                         id: "\(name) \(index)", feed: feed,
-                        box: Rect(534, y + 25 + row * pitch, 404, pitch - 4), band: band.id))
+                        box: Rect(534, y + 25 + row * pitch, 404, pitch - 4)))
             }
             y = box.maxY + 4
         }
@@ -107,10 +107,8 @@ struct PodMap {
             Phrase("listens on \($0.local)", "监听 \($0.local)")
         }
         for (index, fact) in facts.enumerated() {
-            let text = Shape(
-                .text, "\(name) fact \(index)", Rect(534, y, 400, 18), fact, state: .faint)
-            // The terminal has the image and the sockets in the words of the frame.
-            bands.append(index == 0 && all.count > shown.count ? text : .pageOnly([text]))
+            bands.append(
+                Shape(.text, "\(name) fact \(index)", Rect(534, y, 400, 18), fact, state: .faint))
             y += 19
         }
         let frame = Shape(
@@ -118,7 +116,13 @@ struct PodMap {
             Phrase("container \(name)", "容器 \(name)"),
             note: process == nil ? Phrase("not running", "未运行") : "",
             state: process == nil ? .off : .plain, names: [name])
-        containers.append((maker.container(frame, named: name, in: pod), bands))
+        let links = all.runs(by: \.target).flatMap { run -> [Shape] in
+            let heading = Self.labels(of: run[0].target).2
+            return (heading.isEmpty ? [] : [.line(heading, .faint)])
+                + [.atMost(Self.linesMax, of: run.map(link))]
+        }
+        containers.append(
+            maker.container(frame, named: name, in: pod).holding([.pageOnly(bands)] + links))
         return y + 2
     }
 
@@ -141,8 +145,8 @@ struct PodMap {
         }
     }
 
-    /// Makes `row` a link from the source of `feed` to the value that the container has.
-    private func link(_ row: Shape, of feed: Feed) -> Shape {
+    /// A link from the source of `feed` to the value that the container has.
+    private func link(of feed: Feed) -> Shape {
         var value = Phrase(feed.name)
         if let text = feed.lines?.joined(separator: " ") {
             let isVariable = feed.target == .variable
@@ -157,7 +161,7 @@ struct PodMap {
                     (isVariable ? "=" : ": ") + TextWidth.shortened(text, to: isVariable ? 60 : 50))
                 + (feed.isStale ? warning : "")
         }
-        return row.written(Phrase(feed.source), value: value, tone: feed.isStale ? .bad : .plain)
+        return .link(Phrase(feed.source), value, feed.isStale ? .bad : .plain)
     }
 
     private static func rank(_ feed: Feed) -> Int {
@@ -218,11 +222,10 @@ struct PodMap {
         change.map { feed.wanted(in: $0.old) != feed.wanted(in: pod) } ?? false
     }
 
-    /// With `isBefore`, the files are as they were before the kubelet wrote the last change.
-    private func shapes(isBefore: Bool = false, hasValues: (Feed) -> Bool = { _ in true })
-        -> [Shape]
-    {
-        let left = sources.map { feed, box in
+    /// The fields and objects that the feeds come from. The terminal lists the fields, and adds
+    /// those that pods use most often.
+    var origin: [Shape] {
+        let rows = sources.map { feed, box in
             // A resource comes with its amount: `limits.memory 1Gi / 1Mi`.
             let parts =
                 feed.source.wholeMatch(of: /(.*?(?:limits|requests)\.\S+) (.*)/)
@@ -237,7 +240,39 @@ struct PodMap {
                 } ?? text(feed.wanted(in: pod), of: feed),
                 names: [feed.source])
         }
-        func shapes(of line: Line) -> [Shape] {
+        let fields = zip(sources, rows).map { source, row in
+            row.inTerminal(
+                as: source.feed.isField ? .item : .hidden, row.label + ": " + row.note, value: "")
+        }
+        let unused = [
+            "metadata.name", "metadata.namespace", "metadata.labels", "spec.nodeName",
+            "status.podIP",
+        ]
+        .filter { name in !sources.contains { $0.feed.source == name } }
+        .compactMap { name -> Shape? in
+            let feed = Feed(source: name, target: .variable, name: "")
+            return feed.wanted(in: pod).map {
+                Shape(Words(.item, "\(name): " + text($0, of: feed)))
+            }
+        }
+        let origin: [Shape] = [
+            .box(
+                "object/\(pod.title)",
+                Phrase("the pod object in the API server", "API 服务器中的 Pod 对象"), .plain,
+                fields + unused),
+            .arrow(
+                Phrase(
+                    "The kubelet copies its fields into the containers, which send no request.",
+                    "kubelet 把它的字段复制到容器中；容器不必发送任何请求。")),
+        ]
+        return lines.contains { $0.feed.target != .mount } ? origin : [.pageOnly(origin)]
+    }
+
+    /// With `isBefore`, the files are as they were before the kubelet wrote the last change.
+    private func shapes(isBefore: Bool = false, hasValues: (Feed) -> Bool = { _ in true })
+        -> [Shape]
+    {
+        let rows = lines.flatMap { line -> [Shape] in
             let feed = line.feed
             let isDue =
                 feed.target != .variable && (feed.isStale || isBefore && isChanged(feed))
@@ -254,37 +289,16 @@ struct PodMap {
                 isStuck || isDue
                 ? Phrase("old", "旧值") : state == .good ? Phrase("new", "新值") : ""
             return [
-                link(row, of: feed),
+                row,
                 Shape(
                     wire: "to \(line.id)", way(to: line, stops: isStuck), state,
                     head: isStuck ? .barrier : .arrow),
             ]
         }
-        let frames = containers.map { frame, bands in
-            frame.holding(
-                bands.map { band in
-                    band.holding(lines.filter { $0.band == band.id }.flatMap(shapes))
-                })
-        }
-
-        let fields = zip(sources, left).map { source, row in
-            row.written(
-                as: source.feed.isField ? .item : .hidden, row.label + ": " + row.note, value: "")
-        }
-        let origin: [Shape] = [
-            .box(
-                "object/\(pod.title)",
-                Phrase("the pod object in the API server", "API 服务器中的 Pod 对象"), .plain, fields),
-            .arrow(
-                Phrase(
-                    "The kubelet copies its fields into the containers, which send no request.",
-                    "kubelet 把它的字段复制到容器中；容器不必发送任何请求。")),
+        return origin + [
+            .pageOnly(scenery), .box(pod.title, SceneMaker.heading(of: pod), .plain, containers),
+            .pageOnly(rows),
         ]
-        return (lines.contains { $0.feed.target != .mount } ? origin : [.pageOnly(origin)])
-            + [
-                .pageOnly(scenery),
-                .box(pod.title, SceneMaker.heading(of: pod), .plain, frames),
-            ]
     }
 
     var scene: Scene {

@@ -203,9 +203,16 @@ struct RaftMap {
                 ? Phrase("can elect a leader and commit", "能选出领导者并提交")
                 : Phrase("commits nothing, and may hold old data", "无法提交，数据可能过时")
             bands.append(
-                Shape(.band, "side \(index)", box, label, state: hasQuorum ? .good : .bad)
-                    .written(as: running.isEmpty ? .hidden : .box).holding(
+                .pageOnly([
+                    Shape(.band, "side \(index)", box, label, state: hasQuorum ? .good : .bad)
+                ]))
+            if !running.isEmpty {
+                bands.append(
+                    .box(
+                        running.map(\.member).joined(separator: ","), label,
+                        hasQuorum ? .good : .bad,
                         running + [.line(power, .faint)]))
+            }
             down += members.filter { $0.state == .off }
             if index > 0 {
                 let y = box.y - Seating.gap / 2
@@ -230,7 +237,7 @@ struct RaftMap {
             note: Phrase("down", "已停止"), state: .off, thing: "etcd/\(name)", names: [name])
         shape.member = name
         guard let details = state.members[name] else {
-            return shape.written(Phrase("down: \(name)", "已停止：\(name)"))
+            return shape.inTerminal(Phrase("down: \(name)", "已停止：\(name)"))
         }
         let standing = details.standing
         (shape.note, shape.state) =
@@ -255,7 +262,7 @@ struct RaftMap {
             shape.pulses = isPresent
         }
         let role = shape.state == .good ? Phrase("LEADER", "领导者") : shape.note
-        return shape.written(
+        return shape.inTerminal(
             Phrase("{0}: {1}, {2}", "{0}: {1}，{2}", Phrase(name), role, term), tone: .plain)
     }
 

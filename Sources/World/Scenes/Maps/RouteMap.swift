@@ -162,7 +162,7 @@ struct RouteMap {
         let fault = journey.hasArrived ? nil : maker.fault(of: exchange)
         shapes =
             [maker.client(stations[0].shape, of: exchange), .pageOnly(shapes)]
-            + maker.way(of: journey, fault: fault ?? "")
+            + maker.way(of: journey, fault: fault ?? "") + maker.spread(of: exchange)
         let hops = (1...end).map { index in
             let way = way(to: index)
             let isLost = isLost(at: index)

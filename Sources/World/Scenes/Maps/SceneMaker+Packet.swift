@@ -49,8 +49,28 @@ extension SceneMaker {
         let title = Phrase(
             "\(exchange.program) on \(exchange.host)\(address)",
             "\(exchange.host)\(address) 上的 \(exchange.program)")
-        return shape.written(as: .box, title, tone: .plain).holding([.line(typed(exchange.command))]
+        return shape.inTerminal(as: .box, title, tone: .plain).holding([
+            .line(typed(exchange.command))
+        ]
         )
+    }
+
+    /// For the terminal: where the connections have ended, if the command of `last` has opened several.
+    func spread(of last: Exchange) -> [Shape] {
+        let targets = exchanges.filter {
+            $0.command == last.command
+                && $0.connections.first?.dialled == last.connections.first?.dialled
+        }.compactMap(\.connections.last).filter(\.hasArrived).map(\.target.address)
+        guard targets.count > 1 else { return [] }
+        let gauges = Dictionary(grouping: targets) { $0 }.sorted { $0.key < $1.key }.map {
+            Shape(
+                gauge: "", .zero, part: $1.count, of: targets.count,
+                Phrase(reader.pod(at: $0.description)?.name ?? $0.description), note: "\($1.count)")
+        }
+        let heading = Phrase(
+            "The last \(targets.count) connections of this command went to:",
+            "这条命令最近的 \(targets.count) 个连接分别到了：")
+        return [.line(heading, .faint), .atMost(8, of: gauges)]
     }
 
     /// For the terminal: each kernel that has rewritten `journey`, and the place where it has ended.

@@ -60,14 +60,21 @@ extension SceneMaker {
         }
     }
 
-    /// Whether `pod` calls the API server or runs a proxy, and takes no value from a field or an object.
-    func isAboutAccess(_ pod: Item) -> Bool {
+    /// The scene `pod`. The terminal shows both the containers' feeds and the way to the API server.
+    /// The page has room for one of them, and prefers the feeds.
+    func podScene(_ pod: Item) -> Scene {
         let processes = pod.spec.list("containers").compactMap {
             reader.process(of: $0.text("name"), in: pod)
         }
-        return !hasFields(pod)
-            && (lastCall(from: pod) != nil
-                || processes.contains { Self.proxySocket(of: $0) != nil })
+        let callsServer =
+            lastCall(from: pod) != nil || processes.contains { Self.proxySocket(of: $0) != nil }
+        if callsServer, !hasFields(pod) { return AccessMap(self, pod).scene }
+        var scene = PodMap(self, pod).scene
+        if callsServer || !hasFields(pod) && !processes.isEmpty {
+            scene.shapes =
+                [.pageOnly(scene.shapes)] + AccessMap(self, pod).scene.shapes.terminalOnly
+        }
+        return scene
     }
 
     /// Where the container's `kubectl proxy` listens; nil if it runs none.
@@ -105,7 +112,7 @@ extension SceneMaker {
         let title =
             (isInit ? Phrase("init container ", "init 容器 ") : Phrase("container ", "容器 "))
             + "\(name) (\(image))"
-        let box = frame.written(as: .box, title, tone: .plain)
+        let box = frame.inTerminal(as: .box, title, tone: .plain)
         guard let process = reader.process(of: name, in: pod) else {
             let statuses =
                 pod.status.list("initContainerStatuses") + pod.status.list("containerStatuses")

@@ -131,7 +131,7 @@ extension SceneMaker {
                 }
             return deeds.isEmpty
                 ? nil
-                : .box(stage.rawValue, title, .plain, [.first(3, of: deeds.map { .line($0) })])
+                : .box(stage.rawValue, title, .plain, [.atMost(3, of: deeds.map { .line($0) })])
         }
         let told = Phrase(
             "The write is sent to every watch that it fits (\(clients.count)).",

@@ -125,7 +125,7 @@ extension SceneMaker {
             shapes: [Shape(lanes)] + (omitted > 0 ? [.line(rest, .faint)] : []) + [
                 .line(legend, .faint)
             ])
-        CopiesMap(self, subject, unfiltered, writers: writers)?.add(to: &scene)
+        CopiesMap(self, subject, unfiltered, writers: writers)?.addPageDrawing(to: &scene)
         return scene
     }
 

@@ -105,7 +105,7 @@ struct SchedulerMap {
             return Shape(
                 .frame, row.node.title, box(index), Phrase(name),
                 state: index == chosen ? .good : .plain, thing: row.node.title, names: [name]
-            ).written(tone: isRejected(index) ? .bad : nil).holding(
+            ).inTerminal(tone: isRejected(index) ? .bad : nil).holding(
                 parts + (index == chosen ? [.line(choice, .good)] : []))
         }
         let method = Phrase(
@@ -115,8 +115,8 @@ struct SchedulerMap {
             .text, "more", Rect(214, box(rows.count).y, 200, 18), .more(hidden), state: .faint)
         return [
             .pageOnly(headings),
-            subject.written(as: .box, Phrase(pod.title), tone: .plain).holding([
-                asked.written(as: .entry)
+            subject.inTerminal(as: .box, Phrase(pod.title), tone: .plain).holding([
+                asked.inTerminal(as: .entry)
             ]),
             report == nil ? .arrow(caption, own.isEmpty ? .bad : .plain) : .arrow(method),
             .columns(nodes),
@@ -144,11 +144,11 @@ struct SchedulerMap {
                 Shape(
                     gauge: "\(name) \(resource) with the pod", place, part: sum, of: whole,
                     label, note: "\(percent)%", state: sum > whole ? .bad : .goal
-                ).written(as: .hidden),
+                ).inTerminal(as: .hidden),
                 Shape(
                     gauge: "\(name) \(resource) taken", place, part: taken, of: whole, state: .faint
                 )
-                .written(
+                .inTerminal(
                     label, value: Phrase("\(texts[0]) of \(texts[1])", "\(texts[0]) / \(texts[1])")),
             ]
         }
@@ -165,12 +165,12 @@ struct SchedulerMap {
             let card = Shape(
                 .card, "verdict on \(name)", gate, Phrase("rejected", "被排除"), note: reasons,
                 state: .bad)
-            return [wire, card.written(reasons)]
+            return [wire, card.inTerminal(reasons)]
                 + rejection.details.prefix(2).map { .line(Phrase($0), .faint) }
         }
         let fits = Shape(.card, "verdict on \(name)", gate, Phrase("fits", "可行"), state: .good)
         guard isScored, case .scored(let points, let plugins) = outcome else {
-            return [wire, fits.written(Phrase("passes all filters", "通过了所有过滤"), tone: .plain)]
+            return [wire, fits.inTerminal(Phrase("passes all filters", "通过了所有过滤"), tone: .plain)]
         }
         let best = rows.indices.compactMap(self.points).max() ?? 0
         return [
@@ -179,7 +179,7 @@ struct SchedulerMap {
             Shape(
                 gauge: "points of \(name)", score(index), part: points, of: best, note: "\(points)",
                 state: points == best ? .good : .plain
-            ).written(as: .line, Phrase("score \(points)", "得分 \(points)"), value: ""),
+            ).inTerminal(as: .line, Phrase("score \(points)", "得分 \(points)"), value: ""),
         ] + plugins.map { .line("\($0.name) \($0.score)", .faint) }
     }
 

@@ -213,20 +213,22 @@ struct ServiceMap {
         ] + entrance.enumerated().map { Shape(wire: "entrance \($0)", $1) }
     }
 
+    /// Whether the connections end at the backends of a Service.
+    private var hasCounters: Bool { service != nil && onward == nil }
+
     /// The backends, and how many of `exchanges` have reached each.
     private func receivers(counting exchanges: some Collection<Exchange>) -> [Shape] {
         let arrived = exchanges.filter { delivery(of: $0)?.hasArrived == true }.compactMap(target)
         let most = Dictionary(grouping: arrived) { $0 }.values.map(\.count).max() ?? 0
         var shapes: [Shape] = []
         var counters: [Shape] = []
-        let counts = service != nil && onward == nil
-        if counts, let top = place(of: backends.first?.address) {
+        if hasCounters, let top = place(of: backends.first?.address) {
             let label = Phrase(
                 arrived.count == 1 ? "1 connection" : "\(arrived.count) connections",
                 "\(arrived.count) 个连接")
             counters.append(
                 Shape(.tag, "counters", Rect(750, top.y - 20, 130, 16), label)
-                    .written(
+                    .inTerminal(
                         as: .line,
                         Phrase(
                             "The Service's pods have got {0}:", "Service 的各个 Pod 共收到 {0}：", label),
@@ -251,13 +253,13 @@ struct ServiceMap {
                         wire: "to \(index)", way(to: box, isLost: isLost), isLost ? .bad : .plain,
                         head: isLost ? .cross : .arrow))
             }
-            guard counts else { continue }
+            guard hasCounters else { continue }
             let count = arrived.count { address in group.contains { $0.address == address } }
             counters.append(
                 Shape(
                     gauge: "count \(index)", Rect(760, box.centre.y - 7, 130, 14), part: count,
                     of: max(4, most), note: "\(count)", hue: backend.pod.flatMap(palette.hue)
-                ).written(pod.words.text))
+                ).inTerminal(pod.words.text))
         }
         if let (journey, box, way) = onward {
             let address = journey.target.address.description
@@ -329,7 +331,7 @@ struct ServiceMap {
         let fault = last.connections.isEmpty ? fault : nil
         return [
             Shape(wire: "to dns", Self.toNames, head: question.hasArrived ? .arrow : .cross)
-                .written(
+                .inTerminal(
                     as: .arrow,
                     Phrase(
                         "asks \(question.dialled) for the address", "向 \(question.dialled) 查询地址"),
@@ -338,7 +340,7 @@ struct ServiceMap {
                 .card, "dns", Rect(8, 320, 100, 44), "DNS",
                 note: Phrase(question.dialled.address.description),
                 state: question.hasArrived ? .plain : .bad, names: ["CoreDNS", "DNS"]
-            ).written(as: .box, "DNS\(server ?? "")", tone: fault == nil ? .plain : .bad)
+            ).inTerminal(as: .box, "DNS\(server ?? "")", tone: fault == nil ? .plain : .bad)
                 .holding(nameRows() + (fault.map { [.line($0)] } ?? [])),
         ]
     }
@@ -353,7 +355,7 @@ struct ServiceMap {
             let box = Rect(118, 301 + pitch * index, 450, pitch - 2)
             if index == 0, earlier > 1 {
                 let label = Phrase("\(earlier) earlier names", "此前的 \(earlier) 个名称")
-                return Shape(.row, id, box, label, state: .faint).written(
+                return Shape(.row, id, box, label, state: .faint).inTerminal(
                     as: .group(limit: Self.lookupsMax)
                 )
                 .holding(
@@ -387,7 +389,8 @@ struct ServiceMap {
                 )
             }
         return Scene(
-            kind: .service, title: SceneMaker.packetTitle, shapes: shapes(counting: counted),
+            kind: .service, title: SceneMaker.packetTitle,
+            shapes: shapes(counting: counted) + (hasCounters ? [] : maker.spread(of: last)),
             caption: fault ?? summary, film: film())
     }
 

@@ -106,7 +106,7 @@ struct Shape: Hashable {
     /// The shapes that belong to this one, in the order in which the terminal prints them.
     var parts: [Shape] = []
     /// Nil if the terminal prints the same texts as the page.
-    var ownWords: Words?
+    var terminalWords: Words?
 
     init(
         _ form: Form, _ id: String, _ box: Rect, _ label: Phrase = "", note: Phrase = "",
@@ -140,7 +140,7 @@ struct Shape: Hashable {
     ) {
         self.init(.gauge, id, box, label, note: note, state: state, hue: hue)
         share = whole > 0 ? Int(min(100, (100 * Double(part) / Double(whole)).rounded(.up))) : 0
-        ownWords = Words(.gauge(part: part, whole: whole), label, value: note)
+        terminalWords = Words(.gauge(part: part, whole: whole), label, value: note)
     }
 
     /// Returns a copy to which `change` was applied.
@@ -153,22 +153,22 @@ struct Shape: Hashable {
 
 extension [Shape] {
     /// The shapes of the tree that have a place, without what only the terminal needs.
-    var placed: [Shape] {
+    var forPage: [Shape] {
         flatMap { shape -> [Shape] in
             var own = shape
             own.parts = []
-            own.ownWords = nil
-            return (shape.path == nil && shape.box == .zero ? [] : [own]) + shape.parts.placed
+            own.terminalWords = nil
+            return (shape.path == nil && shape.box == .zero ? [] : [own]) + shape.parts.forPage
         }
     }
 
     /// The same shapes without places, so that only the terminal shows them.
-    var unplaced: [Shape] {
+    var terminalOnly: [Shape] {
         map { shape in
             shape.with {
                 $0.box = .zero
                 $0.path = nil
-                $0.parts = $0.parts.unplaced
+                $0.parts = $0.parts.terminalOnly
             }
         }
     }

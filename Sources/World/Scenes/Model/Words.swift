@@ -11,7 +11,7 @@ enum Tone: String {
 struct Words: Hashable {
     /// How the text and the shape's parts are arranged.
     enum Style: Hashable {
-        /// Neither the shape nor its parts are printed. For labels and lines that only explain places.
+        /// Neither the shape nor its parts are printed. For wires and legends of the page.
         case hidden
         /// Only the parts are printed. Of more than `limit`, the least urgent ones are only counted.
         case group(limit: Int)
@@ -25,6 +25,7 @@ struct Words: Hashable {
         /// `text`, a bar, and `value`.
         case gauge(part: Int, whole: Int)
         /// An arrow from the box above to the box below. A bad one does not arrive.
+        /// `value` is what it carries, which only the JSON shows.
         case arrow
         /// A frame around the parts, with `text` as its title.
         case box
@@ -77,9 +78,9 @@ struct Words: Hashable {
 }
 
 extension Shape {
-    /// Its `ownWords`, or else the texts that it has on the page.
+    /// Its `terminalWords`, or else the texts that it has on the page.
     var words: Words {
-        if let ownWords { return ownWords }
+        if let terminalWords { return terminalWords }
         let tone: Tone =
             switch state {
             case .good: .good
@@ -100,13 +101,14 @@ extension Shape {
         }
     }
 
-    /// A copy with other words, such as a name that the page has to shorten. Nil changes nothing.
-    func written(
+    /// A copy with other words, such as a name that the page has to shorten.
+    /// Omitted arguments keep their value.
+    func inTerminal(
         as style: Words.Style? = nil, _ text: Phrase? = nil, value: Phrase? = nil, tone: Tone? = nil
     ) -> Shape {
         let old = words
         return with {
-            $0.ownWords = Words(
+            $0.terminalWords = Words(
                 style ?? old.style, text ?? old.text, value: value ?? old.value,
                 tone: tone ?? old.tone)
         }
@@ -117,7 +119,7 @@ extension Shape {
     /// A shape without a place, which only the terminal shows.
     init(_ words: Words, id: String = "", parts: [Shape] = []) {
         self.init(.text, id, .zero)
-        ownWords = words
+        terminalWords = words
         self.parts = parts
     }
 
@@ -142,8 +144,9 @@ extension Shape {
         Shape(Words(.columns(isCut: isCut)), parts: boxes)
     }
 
-    /// The terminal prints the first `limit` of `shapes`, and counts the others.
-    static func first(_ limit: Int, of shapes: [Shape]) -> Shape {
+    /// The terminal prints at most `limit` of `shapes`, and counts the others. If it must leave some
+    /// out, it sorts them by tone, with problems first.
+    static func atMost(_ limit: Int, of shapes: [Shape]) -> Shape {
         Shape(Words(.group(limit: limit)), parts: shapes)
     }
 

@@ -6,7 +6,7 @@ extension Scene {
     ///
     /// - Throws: The caption, if the scene has neither a drawing nor lanes.
     package func page(in language: Language) throws(SceneRefusal) -> Value {
-        let isDrawn = film != nil || !shapes.placed.isEmpty
+        let isDrawn = film != nil || !shapes.forPage.isEmpty
         guard isDrawn || kind == .versions else { throw SceneRefusal(caption) }
         var page: Value = isDrawn ? ["drawing": drawing(in: language)] : value(in: language)
         page["zoom"] = .string(kind.rawValue)
@@ -17,15 +17,15 @@ extension Scene {
     /// Each hop has only the shapes that differ from the hop before it. The first hop has those
     /// that differ from the present.
     private func drawing(in language: Language) -> Value {
-        let shapes = shapes.placed
-        let frames = [shapes] + (film?.hops ?? []).map(\.shapes.placed)
+        let shapes = shapes.forPage
+        let frames = [shapes] + (film?.hops ?? []).map(\.shapes.forPage)
         let bottom = frames.joined().map(\.bottom).max() ?? 0
         var value: Value = [
             "width": Value(count: Self.width), "height": Value(count: max(Self.height, bottom)),
             "shapes": .array(shapes.map { $0.value(in: language) }),
             "caption": .string(caption.text(in: language)), "cutCommand": .string(cutCommand),
         ]
-        if let atRest { value["atRest"] = atRest.placed.changes(since: shapes, in: language) }
+        if let atRest { value["atRest"] = atRest.forPage.changes(since: shapes, in: language) }
         guard let film else { return value }
         value["film"] = [
             "key": .string(film.key), "title": .string(film.title.text(in: language)),

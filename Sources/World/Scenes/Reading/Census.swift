@@ -20,8 +20,7 @@ struct Census {
 
     /// The pods, and the objects of `kinds`.
     init(_ reader: ClusterReader, with kinds: [Item.Kind] = []) {
-        pods = reader.lastKnown(.pod).filter { !PodMark.isComponent($0) }.map(PodMark.init).sorted(
-            by: Self.isOlder)
+        pods = reader.lastKnown(.pod).map(PodMark.init).sorted(by: Self.isOlder)
         for pod in pods {
             podsByName[NamespacedName(namespace: pod.subject.namespace, name: pod.name)] = pod
         }
@@ -76,7 +75,7 @@ struct Census {
         let name = NamespacedName(namespace: subject.namespace, name: subject.name)
         let item = value.map { Item($0, kind: subject.kind) }
         if kind == .pod {
-            setPod(name, to: item.flatMap { PodMark.isComponent($0) ? nil : PodMark($0) })
+            setPod(name, to: item.map(PodMark.init))
         } else if others[kind] != nil {
             let old = others[kind, default: []].set(name, to: item)
             guard kind == .endpointSlice else { return }

@@ -34,6 +34,9 @@ struct PodMark {
     let created: String
     /// Empty while the pod has no address, or if it uses the host's network.
     let address: String
+    private(set) var isComponent = false
+    /// Whether it has neither ended nor been deleted.
+    private(set) var isActive = false
 
     private static let startingStatuses = [
         "Pending", "ContainerCreating", "PodInitializing", "Running",
@@ -47,6 +50,8 @@ struct PodMark {
             hash.map { name.replacing($0, with: mark) } ?? name
         }
         subject = item.subject
+        isComponent = Self.isComponent(item)
+        isActive = pod.isActive
         node = item.spec.text("nodeName")
         status = pod.printedStatus
         owner = metadata.controller?.name ?? ""
@@ -159,7 +164,7 @@ extension History.Subject {
 }
 
 /// A shape, and the pods that it stands for.
-typealias Placed = (shape: Shape, pods: [PodMark])
+typealias PodsShape = (shape: Shape, pods: [PodMark])
 
 /// Gives the pods of each owner a colour, and draws pods.
 struct Palette {
@@ -188,11 +193,13 @@ struct Palette {
     }
 
     func shape(of pod: PodMark, in box: Rect) -> Shape {
-        Shape(
+        let isStuck =
+            pod.stage == .unschedulable || pod.stage == .starting && pod.status == "Running"
+        return Shape(
             .pod, pod.id, box, Phrase(pod.label), note: pod.note, state: pod.state,
             hue: hues[pod.ownerKey], thing: pod.thing,
             names: [pod.name] + (pod.family.isEmpty ? [] : [pod.family])
-        ).written(pod.summary, tone: pod.stage == .unschedulable ? .bad : nil)
+        ).inTerminal(pod.summary, tone: isStuck ? .bad : nil)
     }
 
     /// At most `capacity` shapes for `pods`. If there are more pods, those of one owner and stage share a
@@ -200,12 +207,12 @@ struct Palette {
     func shapes(
         of pods: [PodMark], at place: String, capacity: Int, text: (PodMark) -> Phrase,
         box: (_ index: Int, _ count: Int) -> Rect
-    ) -> [Placed] {
+    ) -> [PodsShape] {
         let groups = Self.groups(of: pods, capacity: capacity)
         return groups.enumerated().map { index, group in
             let first = group[0]
             if group.count == 1 {
-                let shape = shape(of: first, in: box(index, groups.count)).written(text(first))
+                let shape = shape(of: first, in: box(index, groups.count)).inTerminal(text(first))
                 return (Self.wrapped(shape, of: first), group)
             }
             let isFamily =
@@ -218,8 +225,8 @@ struct Palette {
                 hue: isFamily ? hues[first.ownerKey] : nil, thing: first.thing,
                 names: isFamily ? [first.family] : [])
             shape.count = group.count
-            shape.parts = group.map { self.shape(of: $0, in: .zero).written(text($0)) }
-            return (shape.written(as: .group(limit: .max)), group)
+            shape.parts = group.map { self.shape(of: $0, in: .zero).inTerminal(text($0)) }
+            return (shape.inTerminal(as: .group(limit: .max)), group)
         }
     }
 

@@ -89,11 +89,11 @@ extension Shape {
     /// A copy in which no group and no wire lists more than `limit` things.
     fileprivate func limited(to limit: Int) -> Shape {
         switch words.style {
-        case .group(let own): written(as: .group(limit: min(own, limit)))
+        case .group(let own): inTerminal(as: .group(limit: min(own, limit)))
         case .wire(let cargo, isBack: false) where limit == 0:
-            written(as: .wire(cargo: [], isBack: false), words.text + ": \(cargo.count)")
+            inTerminal(as: .wire(cargo: [], isBack: false), words.text + ": \(cargo.count)")
         case .wire(let cargo, isBack: false):
-            written(as: .wire(cargo: Phrase.first(min(limit, 4), of: cargo), isBack: false))
+            inTerminal(as: .wire(cargo: Phrase.first(min(limit, 4), of: cargo), isBack: false))
         default: with { $0.parts = $0.parts.map { $0.limited(to: limit) } }
         }
     }

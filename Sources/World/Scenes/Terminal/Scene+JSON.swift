@@ -39,7 +39,11 @@ private struct FigureWriter {
             ]
         case .line: return line(words.text, words)
         case .entry: return ["type": "entry", "title": text(words.text), "text": text(words.value)]
-        case .arrow: return ["type": "arrow", "label": text(words.text), "tone": tone(words)]
+        case .arrow:
+            return [
+                "type": "arrow", "label": text(words.text), "tone": tone(words), "isUp": false,
+                "cargo": text(words.value),
+            ]
         case .link:
             let links = figure.shapes.map(\.words).map { link -> Value in
                 ["from": text(link.text), "to": text(link.value), "tone": tone(link)]
